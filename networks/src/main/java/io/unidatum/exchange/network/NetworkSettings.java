@@ -8,6 +8,7 @@ import java.math.BigInteger;
 import java.net.URI;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -113,6 +114,11 @@ public record NetworkSettings(
             final Confirmations own = asset.confirmations() == null ? confirmations : asset.confirmations();
             check(!isBitcoin || !own.askForFinal(), name + ": Bitcoin calls no block final: give a number of blocks");
         }
+    }
+
+    /** What the chain is called whatever the operator names it: {@code eip155:1}, {@code bitcoin:main}. */
+    public String id() {
+        return isBitcoin() ? BITCOIN + ":" + chain.toLowerCase(Locale.ROOT) : "eip155:" + chainId;
     }
 
     /** The branches of a seed that belong to the network. */

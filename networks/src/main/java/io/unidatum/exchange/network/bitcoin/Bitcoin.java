@@ -60,7 +60,7 @@ public final class Bitcoin implements Network {
 
     @Override
     public Optional<String> canonical(final String text) {
-        return BitcoinAddress.script(text, chain).flatMap(script -> BitcoinAddress.ofScript(script, chain));
+        return BitcoinAddress.canonical(text, chain);
     }
 
     @Override

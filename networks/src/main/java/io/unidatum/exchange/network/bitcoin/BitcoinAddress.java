@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Addresses, and the scripts that outputs have for them. */
-final class BitcoinAddress {
+public final class BitcoinAddress {
     private static final Pattern TO_KEY = Pattern.compile("76a914([0-9a-f]{40})88ac");
     private static final Pattern TO_SCRIPT = Pattern.compile("a914([0-9a-f]{40})87");
     private static final Pattern TO_WITNESS = Pattern.compile("(00|5[1-9a-f]|60)([0-9a-f]{2})([0-9a-f]{4,80})");
@@ -18,6 +18,11 @@ final class BitcoinAddress {
     private static final int HASH_LENGTH = 20;
 
     private BitcoinAddress() {}
+
+    /** The one form of an address; empty if it is mistyped or of another chain. */
+    public static Optional<String> canonical(final String text, final BitcoinChain chain) {
+        return script(text, chain).flatMap(script -> ofScript(script, chain));
+    }
 
     /** The address that pays to a key by SegWit's version 0. */
     static String of(final byte[] compressedKey, final BitcoinChain chain) {

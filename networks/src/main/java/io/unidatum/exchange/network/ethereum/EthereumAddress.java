@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.bouncycastle.crypto.digests.KeccakDigest;
 
 /** Addresses with their checksum in the case of their letters (EIP-55). */
-final class EthereumAddress {
+public final class EthereumAddress {
     private static final Pattern FORM = Pattern.compile("0[xX][0-9a-fA-F]{40}");
     private static final int LENGTH = 20;
     private static final int PREFIX = 2;
@@ -28,7 +28,7 @@ final class EthereumAddress {
     }
 
     /** The one form of an address; empty if it has none. Letters of one case carry no checksum. */
-    static Optional<String> canonical(final String text) {
+    public static Optional<String> canonical(final String text) {
         if (!FORM.matcher(text).matches()) {
             return Optional.empty();
         }
