@@ -30,6 +30,10 @@
       <artifactId>trader-client</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.unidatum.exchange</groupId>
+      <artifactId>ethereum-devnet</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.aeron</groupId>
       <artifactId>aeron-cluster</artifactId>
     </dependency>

@@ -208,19 +208,19 @@ groups:
         annotations:
           summary: 'The wallets hold {{ $value }} base units of DEC less than customers own'
           runbook: docs/operations.md#runbook-ledger-settlement-reconciliation
-      - alert: NetworkWaits
+      - alert: NetworkDegraded
         # A ledger adapter that stands by leaves networks alone.
         expr: exchange_network_up == 0 and on (instance) exchange_ledger_role{state="ACTIVE"} == 1
         for: 10m
         labels: {severity: ticket}
         annotations:
-          summary: 'Deposits or withdrawals on {{ $labels.network }} have waited for 10 min'
+          summary: 'Something on {{ $labels.network }} has waited for 10 min, or its reserve for fees is low'
           runbook: docs/operations.md#runbook-ledger-settlement-reconciliation
-      - alert: DepositsLost
-        expr: exchange_network_deposits_lost > 0
+      - alert: NetworkAlarm
+        expr: exchange_network_alarm > 0
         labels: {severity: page}
         annotations:
-          summary: '{{ $labels.network }} has dropped {{ $value }} deposits that were credited'
+          summary: 'Money on {{ $labels.network }} is in danger'
           runbook: docs/operations.md#runbook-ledger-settlement-reconciliation
       - alert: ReconciliationDifference
         expr: exchange_reconciliation_differences > 0

@@ -168,24 +168,24 @@ tests:
     interval: 1m
     input_series:
       - {series: 'exchange_network_up{instance="a", network="ethereum"}', values: '0x30'}
-      - {series: 'exchange_network_deposits_lost{instance="a", network="ethereum"}', values: '0x5 1x25'}
+      - {series: 'exchange_network_alarm{instance="a", network="ethereum"}', values: '0x5 1x25'}
       - {series: 'exchange_ledger_role{instance="a", state="ACTIVE"}', values: '1x30'}
     alert_rule_test:
-      - {alertname: NetworkWaits, eval_time: 9m, exp_alerts: []}
-      - alertname: NetworkWaits
+      - {alertname: NetworkDegraded, eval_time: 9m, exp_alerts: []}
+      - alertname: NetworkDegraded
         eval_time: 11m
         exp_alerts:
           - exp_labels: {instance: a, network: ethereum, severity: ticket}
             exp_annotations:
-              summary: Deposits or withdrawals on ethereum have waited for 10 min
+              summary: Something on ethereum has waited for 10 min, or its reserve for fees is low
               runbook: docs/operations.md#runbook-ledger-settlement-reconciliation
-      - {alertname: DepositsLost, eval_time: 4m, exp_alerts: []}
-      - alertname: DepositsLost
+      - {alertname: NetworkAlarm, eval_time: 4m, exp_alerts: []}
+      - alertname: NetworkAlarm
         eval_time: 7m
         exp_alerts:
           - exp_labels: {instance: a, network: ethereum, severity: page}
             exp_annotations:
-              summary: ethereum has dropped 1 deposits that were credited
+              summary: Money on ethereum is in danger
               runbook: docs/operations.md#runbook-ledger-settlement-reconciliation
 
   - name: reconciliation; not a number before the first run, which is no alert

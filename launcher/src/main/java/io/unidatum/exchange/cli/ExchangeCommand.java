@@ -27,6 +27,7 @@ import io.unidatum.exchange.cli.running.RunningSettings;
 import io.unidatum.exchange.cli.running.StatusCommand;
 import io.unidatum.exchange.cli.settings.NeedsAllCommands;
 import io.unidatum.exchange.cli.settings.SettingSource;
+import io.unidatum.exchange.cli.settlement.ColdReturnCommand;
 import io.unidatum.exchange.cli.settlement.ProveSettlementCommand;
 import io.unidatum.exchange.cli.settlement.TestDecoinCommand;
 import io.unidatum.exchange.cli.settlement.TestNetworkCommand;
@@ -83,6 +84,7 @@ public final class ExchangeCommand implements Runnable {
             ProveSettlementCommand.class,
             TestDecoinCommand.class,
             TestNetworkCommand.class,
+            ColdReturnCommand.class,
             DatabaseShellCommand.class,
             RedisShellCommand.class,
             ClassArchiveCommand.class,

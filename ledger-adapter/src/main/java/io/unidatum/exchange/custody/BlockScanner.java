@@ -1,18 +1,14 @@
 package io.unidatum.exchange.custody;
 
-import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.network.Arrival;
 import io.unidatum.exchange.network.Block;
+import io.unidatum.exchange.network.Change;
 import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.Network;
-import io.unidatum.exchange.network.NetworkAsset;
-import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.runtime.postgres.Sql;
-import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,92 +17,56 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads a network's blocks, in order and each once, and records what arrived for accounts in the same transaction as
+ * Reads a network's blocks, in order and each once, and records what concerns the exchange in the same transaction as
  * how far it is. When the network has replaced blocks, goes back to the last one that is still there. Not thread safe.
  */
 final class BlockScanner {
     private static final Logger LOGGER = LoggerFactory.getLogger(BlockScanner.class);
 
-    /** In one transaction, while there is much to read. */
+    /** In one step, while there is much to read. */
     private static final int MAX_BLOCKS = 32;
 
     /** How many blocks can be replaced before an operator has to look: more than Ethereum takes to call one final. */
     private static final int MAX_REPLACED = 1_000;
 
-    /** What is less is not worth its row: anybody can send a thousand of them. */
-    private static final int PARTS_OF_MINIMUM = 100;
+    private static final String DISAGREE = "disagree";
+    private static final String SCAN = "SELECT first_hash, next_height FROM network_scans WHERE network = ?";
+    private static final String BLOCK = """
+            INSERT INTO network_blocks VALUES (?, ?, ?) ON CONFLICT (network, height) DO UPDATE SET hash = excluded.hash""";
+    private static final String ADVANCE = """
+            UPDATE network_scans SET next_height = ?, updated_at = clock_timestamp()
+            WHERE network = ? AND next_height = ?""";
 
-    private static final String FOUND = """
-            INSERT INTO network_deposits (deposit_id, network, transaction_id, address, account_id, asset, units,
-              amount, block_height, state, reason) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
-            ON CONFLICT (deposit_id) DO UPDATE SET block_height = excluded.block_height, units = excluded.units,
-              amount = excluded.amount, reason = excluded.reason,
-              state = CASE WHEN network_deposits.state = 'gone' THEN excluded.state
-                WHEN network_deposits.state = 'lost' AND network_deposits.units = excluded.units THEN 'due'
-                ELSE network_deposits.state END""";
-    private static final String REPLACED = """
-            UPDATE network_deposits SET state = CASE WHEN state IN ('due', 'credited') THEN 'lost' ELSE 'gone' END
-            WHERE network = ? AND block_height >= ? AND state IN ('seen', 'small', 'due', 'credited')""";
-
-    private final NetworkSettings settings;
-    private final List<Network> nodes;
-    private final Database database;
-    private final NetworkAddresses addresses;
-    private final CoinRecords coins;
+    private final NetworkSession session;
+    private final String name;
+    private final Network first;
     private final TreeMap<Long, String> hashes = new TreeMap<>();
     private long nextHeight;
     private boolean upToDate;
 
-    /** Goes on where the records end; begins with the newest block, or the one that the settings name. */
-    BlockScanner(
-            final NetworkSettings settings,
-            final List<Network> nodes,
-            final Database database,
-            final NetworkAddresses addresses)
-            throws SQLException, NodeException {
-        this.settings = settings;
-        this.nodes = nodes;
-        this.database = database;
-        this.addresses = addresses;
-        coins = new CoinRecords(settings);
-        final String first = nodes.get(0).chain();
-        for (final Network node : nodes) {
-            if (!node.chain().equals(first)) {
-                throw new NodeException("the nodes have different chains");
-            }
+    /** Goes on where the records end; begins behind the newest block, or with the one that the settings name. */
+    BlockScanner(final NetworkSession session) throws SQLException, NodeException {
+        this.session = session;
+        name = session.name();
+        first = session.nodes().first();
+        final String chain = session.nodes().chain();
+        if (session.list(SCAN, row -> row.getLong(2)).isEmpty()) {
+            begin(chain);
         }
-        final long start = settings.firstBlock() == null ? head().height() + 1 : settings.firstBlock();
-        database.transact(connection -> {
-            Sql.change(
-                    connection,
-                    "INSERT INTO network_scans (network, first_hash, next_height) VALUES (?, ?, ?)"
-                            + " ON CONFLICT DO NOTHING",
-                    settings.name(),
-                    first,
-                    start);
-            final String known = Sql.find(
-                    connection,
-                    "SELECT first_hash, next_height FROM network_scans WHERE network = ?",
-                    row -> {
-                        nextHeight = row.getLong(2);
-                        return row.getString(1);
-                    },
-                    settings.name());
-            if (!first.equals(known)) {
-                throw new IllegalStateException("this is another chain than before: its first block is " + first
-                        + ", not " + known + ". Give a new chain a name of its own in NETWORKS_FILE");
-            }
-            Sql.each(
-                    connection,
-                    "SELECT height, hash FROM network_blocks WHERE network = ? AND height < ?",
-                    row -> hashes.put(row.getLong(1), row.getString(2)),
-                    settings.name(),
-                    nextHeight);
-            return null;
-        });
+        final String known = session.list(SCAN, row -> row.getString(1)).get(0);
+        if (!chain.equals(known)) {
+            throw new IllegalStateException("this is another chain than before: its first block is " + chain + ", not "
+                    + known + ". Give a new chain a name of its own in NETWORKS_FILE");
+        }
+        nextHeight = session.list(SCAN, row -> row.getLong(2)).get(0);
+        session.list(
+                        "SELECT height, hash FROM network_blocks WHERE network = ? AND height < ?",
+                        row -> Map.entry(row.getLong(1), row.getString(2)),
+                        nextHeight)
+                .forEach(block -> hashes.put(block.getKey(), block.getValue()));
         int added = 1;
         while (added > 0) {
-            added = database.transact(addresses::complete);
+            added = session.database().transact(session.addresses()::complete);
         }
     }
 
@@ -119,58 +79,70 @@ final class BlockScanner {
         return upToDate;
     }
 
-    /** What all nodes agree on. */
-    Head head() throws NodeException {
-        Head head = nodes.get(0).head();
-        for (final Network node : nodes.subList(1, nodes.size())) {
-            head = head.and(node.head());
-        }
-        return head;
-    }
-
     /** Reads some blocks, and returns how many. */
     int doWork(final Head head) throws SQLException, NodeException {
-        final List<Block> blocks = new ArrayList<>();
-        String parent = hashes.get(nextHeight - 1);
-        final long last = Math.min(head.height(), nextHeight + MAX_BLOCKS - 1);
-        for (long height = nextHeight; height <= last; height++) {
-            final Optional<Block> block = nodes.get(0).block(height);
-            if (block.isEmpty()) {
-                break;
-            }
-            if (parent != null && !parent.equals(block.get().parent())) {
-                if (blocks.isEmpty()) {
-                    goBack();
-                }
-                break;
-            }
-            blocks.add(block.get());
-            parent = block.get().hash();
-        }
-        if (!blocks.isEmpty()) {
-            record(blocks);
+        int read = 0;
+        while (read < MAX_BLOCKS && nextHeight <= head.height() && readNext()) {
+            read++;
         }
         upToDate = nextHeight > head.height() && isSame(head);
-        return blocks.size();
+        return read;
+    }
+
+    private void begin(final String chain) throws SQLException, NodeException {
+        final Long given = session.settings().firstBlock();
+        final long start = given == null ? session.nodes().head().height() + 1 : given;
+        final FlowRecords flows = new FlowRecords(session);
+        flows.add(FlowRecords.opening(session, start - 1), Map.of());
+        session.database().transact(connection -> {
+            flows.record(connection, start - 1);
+            return Sql.change(
+                    connection,
+                    "INSERT INTO network_scans (network, first_hash, next_height) VALUES (?, ?, ?)",
+                    name,
+                    chain,
+                    start);
+        });
+    }
+
+    private boolean readNext() throws SQLException, NodeException {
+        final List<Block> versions = session.nodes().blocks(nextHeight);
+        if (versions.isEmpty()) {
+            return false;
+        }
+        final String parent = hashes.get(nextHeight - 1);
+        if (parent != null && !parent.equals(versions.get(0).parent())) {
+            goBack();
+            return false;
+        }
+        if (!session.database().transact(connection -> record(connection, versions))) {
+            // For a moment this is how every reorganisation looks.
+            session.waits(DISAGREE, "the nodes disagree about block " + nextHeight + ": if it stays, one is wrong");
+            return false;
+        }
+        session.troubles().over(DISAGREE);
+        hashes.put(nextHeight++, versions.get(0).hash());
+        hashes.headMap(nextHeight - MAX_REPLACED).clear();
+        return true;
     }
 
     /** A chain that was replaced by one of the same length shows no new block. */
     private boolean isSame(final Head head) throws SQLException, NodeException {
         final String known = hashes.get(head.height());
-        if (known == null
-                || known.equals(head.hash())
-                || nodes.get(0).hash(head.height()).equals(Optional.of(known))) {
+        if (known == null || known.equals(head.hash()) || isStillThere(head.height())) {
             return true;
         }
         goBack();
         return false;
     }
 
+    private boolean isStillThere(final long height) throws NodeException {
+        return first.hash(height).equals(Optional.of(hashes.get(height)));
+    }
+
     private void goBack() throws SQLException, NodeException {
         long fork = nextHeight;
-        while (fork > 0
-                && hashes.containsKey(fork - 1)
-                && !nodes.get(0).hash(fork - 1).equals(Optional.of(hashes.get(fork - 1)))) {
+        while (hashes.containsKey(fork - 1) && !isStillThere(fork - 1)) {
             fork--;
         }
         if (hashes.size() >= MAX_REPLACED && fork <= hashes.firstKey()) {
@@ -179,16 +151,16 @@ final class BlockScanner {
                     + " network_blocks");
         }
         final long from = fork;
-        final int affected = database.transact(connection -> {
-            Sql.change(
-                    connection, "DELETE FROM network_blocks WHERE network = ? AND height >= ?", settings.name(), from);
+        final int affected = session.database().transact(connection -> {
+            Sql.change(connection, "DELETE FROM network_blocks WHERE network = ? AND height >= ?", name, from);
+            Sql.change(connection, "DELETE FROM network_flows WHERE network = ? AND block_height >= ?", name, from);
             advance(connection, from);
-            coins.goBack(connection, from);
-            return Sql.change(connection, REPLACED, settings.name(), from);
+            CoinRecords.goBack(connection, name, from);
+            return DepositRecords.goBack(connection, name, from);
         });
         LOGGER.warn(
                 "event=blocks_replaced network={} blocks={} from={} deposits={}",
-                settings.name(),
+                name,
                 nextHeight - from,
                 from,
                 affected);
@@ -196,85 +168,54 @@ final class BlockScanner {
         hashes.tailMap(from, true).clear();
     }
 
-    private void record(final List<Block> blocks) throws SQLException {
-        final long end = nextHeight + blocks.size();
-        database.transact(connection -> {
-            final Map<String, Long> accounts = addresses.accounts(
-                    connection,
-                    blocks.stream()
-                            .flatMap(block -> block.arrivals().stream())
-                            .map(Arrival::address)
-                            .distinct()
-                            .toList());
-            for (final Block block : blocks) {
-                for (final Arrival arrival : block.arrivals()) {
-                    if (accounts.containsKey(arrival.address())) {
-                        record(connection, block.height(), accounts.get(arrival.address()), arrival);
-                    }
-                }
-                coins.record(connection, block, accounts);
-                Sql.change(
+    /** Returns false, and records nothing, if the nodes differ in what concerns the exchange. */
+    private boolean record(final Connection connection, final List<Block> versions) throws SQLException {
+        final Block block = versions.get(0);
+        final Map<String, Long> accounts = session.addresses()
+                .accounts(
                         connection,
-                        "INSERT INTO network_blocks VALUES (?, ?, ?) ON CONFLICT (network, height)"
-                                + " DO UPDATE SET hash = excluded.hash",
-                        settings.name(),
-                        block.height(),
-                        block.hash());
-            }
-            Sql.change(
-                    connection,
-                    "DELETE FROM network_blocks WHERE network = ? AND height < ?",
-                    settings.name(),
-                    end - MAX_REPLACED);
-            advance(connection, end);
-            return null;
-        });
-        blocks.forEach(block -> hashes.put(block.height(), block.hash()));
-        hashes.headMap(end - MAX_REPLACED).clear();
-        nextHeight = end;
-    }
-
-    private void record(final Connection connection, final long height, final long account, final Arrival arrival)
-            throws SQLException {
-        final NetworkAsset asset = settings.asset(arrival.asset());
-        final Optional<Long> amount = asset.amount(arrival.units());
-        if (amount.isPresent() && amount.get() < Math.max(1, asset.minimumAmount() / PARTS_OF_MINIMUM)) {
-            return;
+                        versions.stream()
+                                .flatMap(version -> version.changes().stream())
+                                .map(Change::address)
+                                .distinct()
+                                .toList());
+        if (versions.stream()
+                .anyMatch(other -> !other.hash().equals(block.hash())
+                        || !ours(other, accounts).equals(ours(block, accounts)))) {
+            return false;
         }
+        final FlowRecords flows = new FlowRecords(session);
+        flows.add(block.changes(), accounts);
+        for (final Arrival arrival : block.arrivals()) {
+            final Long account = accounts.get(arrival.address());
+            if (account != null) {
+                flows.deposit(
+                        arrival, DepositRecords.record(connection, session.settings(), nextHeight, account, arrival));
+            }
+        }
+        CoinRecords.record(connection, session, block, accounts, flows);
+        flows.record(connection, nextHeight);
+        Sql.change(connection, BLOCK, name, nextHeight, block.hash());
         Sql.change(
                 connection,
-                FOUND,
-                DepositId.of(settings.name(), arrival),
-                settings.name(),
-                arrival.transaction(),
-                arrival.address(),
-                account,
-                arrival.asset(),
-                new BigDecimal(arrival.units()),
-                amount.map(BigDecimal::valueOf).orElse(BigDecimal.ZERO),
-                height,
-                amount.isPresent() ? "seen" : "unclaimed",
-                amount.isPresent() ? null : "BALANCE_OVERFLOW");
-        LOGGER.info(
-                "event=deposit_seen network={} transaction={} account={} asset={} units={} height={}",
-                settings.name(),
-                arrival.transaction(),
-                account,
-                arrival.asset(),
-                arrival.units(),
-                height);
+                "DELETE FROM network_blocks WHERE network = ? AND height <= ?",
+                name,
+                nextHeight - MAX_REPLACED);
+        advance(connection, nextHeight + 1);
+        return true;
+    }
+
+    /** Nodes of different makers may tell the rest in different ways. */
+    private List<Change> ours(final Block block, final Map<String, Long> accounts) {
+        final List<String> wallets = session.own().all();
+        return block.changes().stream()
+                .filter(change -> accounts.containsKey(change.address()) || wallets.contains(change.address()))
+                .toList();
     }
 
     private void advance(final Connection connection, final long to) throws SQLException {
-        if (Sql.change(
-                        connection,
-                        "UPDATE network_scans SET next_height = ?, updated_at = clock_timestamp()"
-                                + " WHERE network = ? AND next_height = ?",
-                        to,
-                        settings.name(),
-                        nextHeight)
-                != 1) {
-            throw new SQLException("somebody else has changed how far " + settings.name() + " is read: going on there");
+        if (Sql.change(connection, ADVANCE, to, name, nextHeight) != 1) {
+            throw new SQLException("somebody else has changed how far " + name + " is read: going on there");
         }
     }
 }

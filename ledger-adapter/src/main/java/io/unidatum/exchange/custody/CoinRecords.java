@@ -1,79 +1,104 @@
 package io.unidatum.exchange.custody;
 
 import io.unidatum.exchange.network.Block;
+import io.unidatum.exchange.network.Change;
 import io.unidatum.exchange.network.Coin;
-import io.unidatum.exchange.network.NetworkSettings;
-import io.unidatum.exchange.network.bitcoin.Bitcoin;
 import io.unidatum.exchange.runtime.postgres.Sql;
+import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The coins that the exchange has on a network such as Bitcoin, as blocks make and spend them. Others have none.
- */
+/** The coins that the exchange has on a network such as Bitcoin, as blocks make and spend them. Others have none. */
 final class CoinRecords {
-    private static final long WALLET = 0;
-    private static final long COLD = -1;
+    static final long WALLET = 0;
+    static final long COLD = -1;
+
     private static final String MADE = """
-            INSERT INTO network_coins (network, coin_id, address, account_id, units, block_height)
-            VALUES (?, ?, ?, ?, ?, ?)
-            ON CONFLICT (network, coin_id) DO UPDATE SET block_height = excluded.block_height""";
-    private static final String KNOWN = "SELECT coin_id FROM network_coins WHERE network = ? AND coin_id = ANY (?)";
-    private static final String SPENT =
-            "UPDATE network_coins SET spent_by = ?, spent_height = ? WHERE network = ? AND coin_id = ?";
+            INSERT INTO network_coins (network, coin_id, address, account_id, units, is_mined, block_height)
+            VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (network, coin_id) DO UPDATE SET block_height = excluded.block_height""";
+    private static final String SPENT = """
+            UPDATE network_coins SET spent_height = ? WHERE network = ? AND coin_id = ANY (?)
+            RETURNING coin_id, address, account_id, units""";
 
-    private final String name;
-    private final Map<String, Long> wallets = new HashMap<>();
-
-    CoinRecords(final NetworkSettings settings) {
-        name = settings.name();
-        if (settings.isBitcoin()) {
-            Bitcoin.wallet(settings).ifPresent(address -> wallets.put(address, WALLET));
-            if (settings.coldAddress() != null) {
-                wallets.put(settings.coldAddress(), COLD);
-            }
-        }
-    }
+    private CoinRecords() {}
 
     /**
-     * Records what a block has changed.
+     * Records what a block has changed, and tells the flows what it has spent, which the block does not say.
      *
      * @param accounts by deposit address.
      */
-    void record(final Connection connection, final Block block, final Map<String, Long> accounts) throws SQLException {
+    static void record(
+            final Connection connection,
+            final NetworkSession session,
+            final Block block,
+            final Map<String, Long> accounts,
+            final FlowRecords flows)
+            throws SQLException {
+        if (block.coins().isEmpty()) {
+            return;
+        }
+        final Map<String, Long> owners = new HashMap<>(accounts);
+        session.own()
+                .all()
+                .forEach(each -> owners.put(each, each.equals(session.own().cold()) ? COLD : WALLET));
+        final Map<String, Long> outputs = new HashMap<>();
         for (final Coin coin : block.coins()) {
-            final Long account = accounts.getOrDefault(coin.address(), wallets.get(coin.address()));
-            if (account != null) {
-                Sql.change(connection, MADE, name, coin.id(), coin.address(), account, coin.units(), block.height());
+            outputs.merge(coin.transaction(), coin.units(), Long::sum);
+            if (owners.containsKey(coin.address())) {
+                Sql.change(
+                        connection,
+                        MADE,
+                        session.name(),
+                        coin.id(),
+                        coin.address(),
+                        owners.get(coin.address()),
+                        coin.units(),
+                        coin.mined(),
+                        block.height());
             }
         }
-        if (!block.spent().isEmpty()) {
-            final List<String> ours = Sql.list(
-                    connection,
-                    KNOWN,
-                    row -> row.getString(1),
-                    name,
-                    block.spent().keySet().toArray(String[]::new));
-            for (final String id : ours) {
-                Sql.change(connection, SPENT, block.spent().get(id), block.height(), name, id);
-            }
-        }
+        final String asset = session.settings().coin().asset();
+        final Map<String, List<Change>> inputs = new HashMap<>();
+        final Map<String, Long> spenders = new HashMap<>();
+        Sql.each(
+                connection,
+                SPENT,
+                row -> {
+                    final String transaction = block.spent().get(row.getString(1));
+                    inputs.computeIfAbsent(transaction, key -> new ArrayList<>())
+                            .add(new Change(
+                                    transaction, row.getString(2), asset, BigInteger.valueOf(-row.getLong(4)), false));
+                    if (row.getLong(3) > WALLET) {
+                        spenders.put(row.getString(2), row.getLong(3));
+                    }
+                },
+                block.height(),
+                session.name(),
+                block.spent().keySet().toArray(String[]::new));
+        inputs.forEach((transaction, changes) -> {
+            final long units = -changes.stream()
+                    .mapToLong(change -> change.units().longValue())
+                    .sum();
+            // The fee is a part of what was spent.
+            final BigInteger fee = BigInteger.valueOf(Math.max(0, units - outputs.getOrDefault(transaction, 0L)));
+            final String payer = changes.get(0).address();
+            changes.add(new Change(transaction, payer, asset, fee, false));
+            changes.add(new Change(transaction, payer, asset, fee.negate(), true));
+            flows.add(changes, spenders);
+        });
     }
 
-    /** Forgets what blocks from a height on have changed. A coin keeps its batch: it may be made again. */
-    void goBack(final Connection connection, final long height) throws SQLException {
+    /** Forgets what blocks from a height on have changed. */
+    static void goBack(final Connection connection, final String network, final long height) throws SQLException {
+        Sql.change(connection, "DELETE FROM network_coins WHERE network = ? AND block_height >= ?", network, height);
         Sql.change(
                 connection,
-                "UPDATE network_coins SET spent_by = NULL, spent_height = NULL WHERE network = ? AND spent_height >= ?",
-                name,
-                height);
-        Sql.change(
-                connection,
-                "UPDATE network_coins SET block_height = NULL WHERE network = ? AND block_height >= ?",
-                name,
+                "UPDATE network_coins SET spent_height = NULL WHERE network = ? AND spent_height >= ?",
+                network,
                 height);
     }
 }

@@ -6,7 +6,6 @@ import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.ledger.cluster.CommandThreads;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.fence.Terms;
-import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.runtime.FactMetrics;
 import io.unidatum.exchange.runtime.Metrics;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
-import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
@@ -49,15 +47,12 @@ public final class Custody implements LedgerCompanion {
         watches = new ArrayList<>();
         custodian = new CustodianApi(context.custodianSecret);
         for (final NetworkSettings network : context.networks) {
-            // An asset that is on several networks leaves by the first one that has keys to pay with.
-            final Set<String> paidOut = network.payoutKey() == null
-                    ? Set.of()
-                    : network.assets().stream()
-                            .map(NetworkAsset::asset)
-                            .filter(paidHere::add)
-                            .collect(Collectors.toUnmodifiableSet());
-            watches.add(new NetworkWatch(network, paidOut, context, committed));
+            if (context.routes.stream().anyMatch(route -> network.asset(route.asset()) != null)) {
+                throw new IllegalArgumentException(network.name() + " cannot have DEC while DeCoin pays it");
+            }
+            watches.add(new NetworkWatch(network, context, committed));
         }
+        paidHere.addAll(context.vaultAssets());
         final List<DepositRoute> routes = new ArrayList<>(context.routes);
         watches.forEach(watch -> routes.addAll(watch.routes()));
         context.routes.forEach(route -> paidHere.add(route.asset()));
@@ -135,15 +130,16 @@ public final class Custody implements LedgerCompanion {
         for (final NetworkWatch watch : watches) {
             final String name = watch.name();
             final String[] label = {"network", name};
-            facts.gauge("exchange_network_up", "1 if a network's deposits are credited", name + ".status", label)
+            facts.gauge("exchange_network_up", "1 if nothing waits on a network", name + ".status", label)
                     .gauge("exchange_network_height", "Height of a network's chain", name + ".height", label)
                     .gauge("exchange_network_scanned_height", "Up to which it was read", name + ".scannedHeight", label)
                     .gauge("exchange_network_deposits_due", "Deposits to be credited", name + ".due", label)
                     .gauge(
-                            "exchange_network_deposits_lost",
-                            "Deposits that were credited, and whose block the network has replaced",
-                            name + ".lost",
-                            label);
+                            "exchange_network_reserve",
+                            "What is left for fees, in the network's coin",
+                            name + ".reserve",
+                            label)
+                    .gauge("exchange_network_alarm", "1 if money on a network is in danger", name + ".alarm", label);
         }
     }
 

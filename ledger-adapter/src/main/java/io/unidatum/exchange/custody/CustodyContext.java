@@ -1,5 +1,6 @@
 package io.unidatum.exchange.custody;
 
+import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.runtime.OperatorChecks;
 import io.unidatum.exchange.runtime.settings.Setting;
@@ -7,6 +8,8 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** What {@link Custody} needs to know. Not to be changed afterwards. */
 public final class CustodyContext {
@@ -46,9 +49,26 @@ public final class CustodyContext {
     /** How often withdrawals are paid on networks where several share a transaction. */
     public long batchMs = 10_000;
 
-    /** How often deposits are brought from their addresses, and what wallets have is looked at. */
-    public long sweepMs = 10_000;
+    /** How often deposits are brought from their addresses, and what waits is tried again. */
+    public long roundMs = 10_000;
+
+    /** How long a trouble is told after it was last found: some rounds, by when one that is still there is found again. */
+    public long troubleMs = 30_000;
 
     /** How long a read waits for the sequence that it is to see. */
     public long readWaitMs = 2_000;
+
+    /** Whether the exchange pays withdrawals on a network itself. */
+    boolean pays(final NetworkSettings network) {
+        return vaultUrl != null && network.payoutKey() != null;
+    }
+
+    /** The assets whose withdrawals the vault signs. */
+    Set<String> vaultAssets() {
+        return networks.stream()
+                .filter(this::pays)
+                .flatMap(network -> network.assets().stream())
+                .map(NetworkAsset::asset)
+                .collect(Collectors.toSet());
+    }
 }

@@ -87,7 +87,7 @@ final class CustodyEndpoints {
         final String asset = named == null ? "DEC" : named;
         final String network = matching(request, "network", NETWORK, "the name of a network");
         final List<DepositRoute> found = routes.stream()
-                .filter(route -> route.asset().equals(asset))
+                .filter(route -> route.asset().equals(asset) && route.takesDeposits())
                 .filter(route -> network == null || route.network().equals(network))
                 .toList();
         if (found.size() != 1) {
@@ -157,21 +157,13 @@ final class CustodyEndpoints {
             return refusal;
         }
         final List<Map<String, Object>> found =
-                known.transact(connection -> FundsQueries.deposits(connection, account, before, limit, this::route));
+                known.transact(connection -> FundsQueries.deposits(connection, account, before, limit, routes));
         final Map<String, Object> answer = new LinkedHashMap<>();
         answer.put("deposits", found);
         if (found.size() == limit) {
             answer.put("next_before", found.get(limit - 1).get("deposit_id"));
         }
         return JsonAnswer.ok(answer);
-    }
-
-    private DepositRoute route(final String network, final String asset) {
-        return routes.stream()
-                .filter(route ->
-                        route.network().equals(network) && route.asset().equals(asset))
-                .findFirst()
-                .orElse(null);
     }
 
     private JsonAnswer withdrawals(final JsonRequest request) throws SQLException, InterruptedException {
@@ -198,7 +190,7 @@ final class CustodyEndpoints {
                 ? new WithdrawalFilter(account, id - 1, id == Long.MAX_VALUE ? id : id + 1, null, null, 1)
                 : new WithdrawalFilter(account, 0, before, asset, status, limit);
         return known.transact(connection -> {
-            final List<Map<String, Object>> found = FundsQueries.withdrawals(connection, filter, this::route);
+            final List<Map<String, Object>> found = FundsQueries.withdrawals(connection, filter, routes);
             if (one && found.isEmpty()) {
                 return JsonAnswer.error(404, "UNKNOWN_WITHDRAWAL", "account " + account + " has no withdrawal " + id);
             }

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.custody;
 
+import io.unidatum.exchange.network.address.Destination;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -19,6 +20,15 @@ public interface DepositRoute {
 
     /** The blocks that a deposit of an amount takes; null for as many as the network itself asks for. */
     Integer confirmations(long amount);
+
+    default boolean takesDeposits() {
+        return true;
+    }
+
+    /** Whether a withdrawal of the asset can go there by this network. */
+    default boolean pays(final Destination destination) {
+        return true;
+    }
 
     /** Where people can see a transaction; null if nowhere. */
     default String link(final String transaction) {

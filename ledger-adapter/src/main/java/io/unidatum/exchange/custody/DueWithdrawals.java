@@ -1,148 +1,148 @@
 package io.unidatum.exchange.custody;
 
-import io.unidatum.exchange.client.CommandResult;
-import io.unidatum.exchange.ledger.cluster.AdapterCommand;
-import io.unidatum.exchange.ledger.cluster.AdapterCommands;
-import io.unidatum.exchange.ledger.cluster.ClusterCommands;
-import io.unidatum.exchange.ledger.cluster.RequestId;
-import io.unidatum.exchange.ledger.fence.Database;
-import io.unidatum.exchange.network.Network;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
-import io.unidatum.exchange.protocol.Decimal8;
+import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.network.address.Destination;
 import io.unidatum.exchange.runtime.postgres.Sql;
-import io.unidatum.exchange.sbe.order.RejectReason;
+import java.math.BigInteger;
 import java.sql.SQLException;
-import java.util.HexFormat;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.stream.Collectors;
 
-/** The withdrawals that a network has to pay, and how they end in the books. Not thread safe. */
+/** The withdrawals that a network has to pay. One that has to wait holds up no other. Not thread safe. */
 final class DueWithdrawals {
-    private static final Logger LOGGER = LoggerFactory.getLogger(DueWithdrawals.class);
-    private static final int PAGE = 64;
-    private static final int MAX_REASON = 64;
+    /** In one step, and on Bitcoin in one transaction. */
+    private static final int PAGE = 200;
+
+    /** What Bitcoin's nodes do not pass on, because it costs more to spend than it is worth. */
+    private static final long SMALLEST_COIN = 546;
+
     private static final String UNPAID = """
-            SELECT w.withdrawal_id, w.account_id, a.name, w.amount, w.address
-            FROM withdrawals w JOIN assets a USING (asset_id)
-            WHERE w.state = 1 AND a.name = ANY (?)
-              AND NOT EXISTS (SELECT FROM network_payouts p WHERE p.withdrawal_id = w.withdrawal_id)
-              AND (SELECT c.state FROM withdrawal_checks c WHERE c.withdrawal_id = w.withdrawal_id) = 'accepted'
-            ORDER BY w.withdrawal_id LIMIT\s""" + PAGE;
+            SELECT w.withdrawal_id, w.account_id, a.name, w.amount, w.address,
+              CASE c.state WHEN 'refused' THEN c.reason END
+            FROM withdrawals w JOIN assets a USING (asset_id) CROSS JOIN LATERAL (SELECT * FROM withdrawal_checks s
+              WHERE s.withdrawal_id = w.withdrawal_id OFFSET 0) c
+            WHERE w.state = 1 AND a.name = ANY (?) AND c.state <> 'waiting'
+              AND (SELECT p.network FROM network_payouts p WHERE p.withdrawal_id = w.withdrawal_id) IS NULL
+            ORDER BY w.withdrawal_id LIMIT 100000""";
 
-    private final NetworkSettings settings;
-    private final Set<String> assets;
-    private final Network network;
-    private final Database database;
-    private final ClusterCommands commands;
+    private final NetworkSession session;
+    private final OpenPayments payments;
+    private final PaymentEnds ends;
+    private final Map<Long, Long> notBeforeMs = new HashMap<>();
+    private final Set<Long> waiting = new HashSet<>();
 
-    /**
-     * Constructs it.
-     *
-     * @param assets that leave by this network.
-     */
-    DueWithdrawals(
-            final NetworkSettings settings,
-            final Set<String> assets,
-            final Network network,
-            final Database database,
-            final ClusterCommands commands) {
-        this.settings = settings;
-        this.assets = assets;
-        this.network = network;
-        this.database = database;
-        this.commands = commands;
+    DueWithdrawals(final NetworkSession session, final OpenPayments payments, final PaymentEnds ends) {
+        this.session = session;
+        this.payments = payments;
+        this.ends = ends;
     }
 
-    /** A withdrawal that is open in the books. */
-    record Withdrawal(long id, long account, String asset, long amount, String address) {
-        String waits(final String why) {
-            return "withdrawal " + id + " of " + Decimal8.format(amount) + " " + asset + " waits: " + why;
-        }
+    /** A withdrawal that can be paid here, as the books have it. */
+    record Due(long id, long account, NetworkAsset asset, BigInteger units, String address) {}
+
+    private record Row(long id, long account, String asset, long amount, String address, String refusal) {}
+
+    /** The number of withdrawals that could not be paid when they were last looked at. */
+    int waiting() {
+        return waiting.size();
     }
 
-    /** Some of those that may be paid, and for which nothing has been signed yet. */
-    List<Withdrawal> unpaid() throws SQLException {
-        return database.look(connection -> Sql.list(
-                connection,
-                UNPAID,
-                row -> new Withdrawal(
-                        row.getLong(1), row.getLong(2), row.getString(3), row.getLong(4), row.getString(5)),
-                (Object) assets.toArray(String[]::new)));
-    }
-
-    /** Why a withdrawal can never be paid here; null if it can. */
-    String obstacle(final Withdrawal withdrawal, final List<String> wallets) throws SQLException {
-        final NetworkAsset asset = settings.asset(withdrawal.asset());
-        final String recipient = network.canonical(withdrawal.address()).orElse(null);
-        if (recipient == null) {
-            return "not an address of " + settings.name();
-        }
-        if (asset.units(withdrawal.amount()).isEmpty()) {
-            return asset.asset() + " has only " + asset.decimals() + " decimals there";
-        }
-        return wallets.contains(recipient) || isDepositAddress(recipient)
-                ? "the address is a wallet of the exchange itself"
-                : null;
-    }
-
-    /** Gives the money back. */
-    int fail(final Withdrawal withdrawal, final String why, final long nowMs) {
-        return send(
-                withdrawal,
-                AdapterCommands.failWithdrawal(
-                        withdrawal.account(), withdrawal.id(), why.substring(0, Math.min(MAX_REASON, why.length()))),
-                "fail-withdrawal",
-                nowMs);
-    }
-
-    /**
-     * Says that it has arrived.
-     *
-     * @param transaction id, as the network's explorers know it.
-     */
-    int complete(final Withdrawal withdrawal, final String transaction, final long nowMs) {
-        final String digits = transaction.startsWith("0x") ? transaction.substring(2) : transaction;
-        return send(
-                withdrawal,
-                AdapterCommands.completeWithdrawal(
-                        withdrawal.account(), withdrawal.id(), 0, HexFormat.of().parseHex(digits)),
-                "complete-withdrawal",
-                nowMs);
-    }
-
-    /** Hears what the cluster has answered. */
-    int collect() {
-        return commands.collect(this::onOutcome);
-    }
-
-    /** Why withdrawals cannot be ended; null if they can. */
-    String trouble() {
-        return commands.trouble();
-    }
-
-    private int send(
-            final Withdrawal withdrawal, final AdapterCommand command, final String purpose, final long nowMs) {
-        final String id = String.valueOf(withdrawal.id());
-        return commands.send(id, command, RequestId.derived(purpose, id), nowMs);
-    }
-
-    private void onOutcome(final String id, final CommandResult result) {
-        if (result.accepted()) {
-            LOGGER.info("event=withdrawal_ended network={} withdrawal={}", settings.name(), id);
-        } else if (result.rejectReason() != RejectReason.UNKNOWN_WITHDRAWAL) {
-            commands.trouble("the cluster refuses to end withdrawals: " + result.rejectReason());
-        }
-    }
-
-    private boolean isDepositAddress(final String address) throws SQLException {
-        return database.transact(connection -> Sql.number(
+    /** Some of those whose turn it is. Gives back the money of those that can never be paid. */
+    List<Due> next(final long nowMs) throws SQLException, NodeException {
+        final NetworkSettings settings = session.settings();
+        final List<Row> rows = session.database()
+                .look(connection -> Sql.list(
                         connection,
-                        "SELECT count(*) FROM network_addresses WHERE network = ? AND address = ?",
-                        settings.name(),
-                        address))
-                > 0;
+                        UNPAID,
+                        row -> new Row(
+                                row.getLong(1),
+                                row.getLong(2),
+                                row.getString(3),
+                                row.getLong(4),
+                                row.getString(5),
+                                row.getString(6)),
+                        (Object) settings.assets().stream()
+                                .map(NetworkAsset::asset)
+                                .toArray(String[]::new)));
+        final Set<Long> ids = rows.stream().map(Row::id).collect(Collectors.toSet());
+        waiting.stream().filter(id -> !ids.contains(id)).forEach(id -> session.troubles()
+                .over("withdrawal " + id));
+        waiting.retainAll(ids);
+        notBeforeMs.entrySet().removeIf(entry -> entry.getValue() <= nowMs || !ids.contains(entry.getKey()));
+        final List<Due> due = new ArrayList<>();
+        for (final Row row : rows) {
+            if (due.size() < PAGE && !notBeforeMs.containsKey(row.id())) {
+                take(row, nowMs).ifPresent(due::add);
+            }
+        }
+        return due;
+    }
+
+    /** Has it tried again in the next round. */
+    void waits(final Due withdrawal, final String why, final long nowMs) {
+        final NetworkAsset asset = withdrawal.asset();
+        waits(withdrawal.id(), " of " + asset.text(withdrawal.units()) + " " + asset.asset() + " waits: " + why, nowMs);
+    }
+
+    /** Gives the money back, unless something was signed: a crash or a restore can hide that from PostgreSQL. */
+    void fail(final long id, final long account, final String why, final long nowMs)
+            throws SQLException, NodeException {
+        final String doubt = payments.mayBePaid(id);
+        if (doubt == null) {
+            ends.fail(id, account, why, nowMs);
+            notBeforeMs.put(id, nowMs + session.context().retryMs);
+        } else {
+            waits(id, " is not given back: " + doubt, nowMs);
+        }
+    }
+
+    private void waits(final long id, final String message, final long nowMs) {
+        waiting.add(id);
+        notBeforeMs.put(id, nowMs + session.context().roundMs);
+        session.waits("withdrawal " + id, "withdrawal " + id + message);
+    }
+
+    private Optional<Due> take(final Row row, final long nowMs) throws SQLException, NodeException {
+        final NetworkSettings settings = session.settings();
+        final Destination destination = Destination.parse(row.address());
+        if (!settings.name()
+                .equals(destination
+                        .among(session.context().networks, row.asset())
+                        .name())) {
+            return Optional.empty();
+        }
+        final NetworkAsset asset = settings.asset(row.asset());
+        final String recipient = destination.on(settings).orElse(null);
+        final BigInteger units = asset.units(row.amount()).orElse(null);
+        final String obstacle;
+        if (row.refusal() != null) {
+            obstacle = row.refusal();
+        } else if (recipient == null) {
+            obstacle = "not an address of " + settings.name();
+        } else if (units == null) {
+            obstacle = asset.asset() + " has only " + asset.decimals() + " decimals there";
+        } else if (settings.isBitcoin() && row.amount() < SMALLEST_COIN) {
+            obstacle = "too little for " + settings.name();
+        } else if (isOwn(recipient)) {
+            obstacle = "the address is a wallet of the exchange itself";
+        } else {
+            return Optional.of(new Due(row.id(), row.account(), asset, units, recipient));
+        }
+        fail(row.id(), row.account(), obstacle, nowMs);
+        return Optional.empty();
+    }
+
+    private boolean isOwn(final String address) throws SQLException {
+        return session.own().all().contains(address)
+                || !session.list("SELECT 1 FROM network_addresses WHERE network = ? AND address = ?", row -> 1, address)
+                        .isEmpty();
     }
 }

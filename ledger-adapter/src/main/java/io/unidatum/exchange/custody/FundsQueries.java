@@ -1,5 +1,7 @@
 package io.unidatum.exchange.custody;
 
+import io.unidatum.exchange.network.Confirmations;
+import io.unidatum.exchange.network.address.Destination;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.math.BigDecimal;
@@ -12,7 +14,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
 
 /** What the endpoints read of deposits and withdrawals. Each read is one snapshot. */
 final class FundsQueries {
@@ -27,7 +28,7 @@ final class FundsQueries {
               d.amount::numeric AS amount, d.address,
               CASE WHEN l.deposit_id IS NULL THEN d.state ELSE 'credited' END AS status,
               greatest(0, s.next_height - d.block_height) AS confirmations, d.seen_at, l.credited_at, l.sequence,
-              d.reason
+              d.reason, false AS is_mined
             FROM chain_deposits d LEFT JOIN chain_scan s USING (chain)
               LEFT JOIN deposits l ON l.deposit_id = decode(d.tx_id, 'hex')
             WHERE d.account_id = ? AND (?::text IS NULL OR (d.seen_at, d.tx_id) < (SELECT seen_at, id FROM point))
@@ -37,9 +38,10 @@ final class FundsQueries {
               n.address, CASE WHEN l.deposit_id IS NOT NULL THEN 'credited' WHEN n.state = 'unclaimed' THEN n.state
                 ELSE 'pending' END, greatest(0, s.next_height - n.block_height), n.seen_at, l.credited_at, l.sequence,
               CASE n.state WHEN 'small' THEN 'below the smallest deposit: credited together with the next ones'
-                ELSE n.reason END
+                WHEN 'due' THEN CASE WHEN n.decision = 'waiting' THEN 'waiting for the operator' END
+                ELSE n.reason END, n.is_mined
             FROM network_deposits n LEFT JOIN network_scans s USING (network)
-              LEFT JOIN deposits l ON l.deposit_id = n.credit_id
+              LEFT JOIN deposits l ON l.deposit_id = n.deposit_id
             WHERE n.account_id = ? AND n.state <> 'gone' AND (?::text IS NULL OR (n.seen_at, n.deposit_id) <
               (SELECT seen_at, decode(id, 'hex') FROM point))
             ORDER BY n.seen_at DESC, n.deposit_id DESC LIMIT ?)
@@ -74,7 +76,7 @@ final class FundsQueries {
             final long account,
             final String before,
             final int limit,
-            final BiFunction<String, String, DepositRoute> routes)
+            final List<DepositRoute> routes)
             throws SQLException {
         return Sql.list(
                 connection,
@@ -93,13 +95,13 @@ final class FundsQueries {
                 limit);
     }
 
-    private static Map<String, Object> deposit(
-            final ResultSet row, final BiFunction<String, String, DepositRoute> routes) throws SQLException {
+    private static Map<String, Object> deposit(final ResultSet row, final List<DepositRoute> routes)
+            throws SQLException {
         final BigDecimal amount = row.getBigDecimal("amount");
         final String network = row.getString("network");
         final String asset = row.getString("asset");
         final String transaction = row.getString("transaction_id");
-        final DepositRoute route = routes.apply(network, asset);
+        final DepositRoute route = route(routes, network, asset);
         final Map<String, Object> deposit = new LinkedHashMap<>();
         deposit.put("deposit_id", row.getString("id"));
         deposit.put("transaction_id", transaction);
@@ -110,7 +112,10 @@ final class FundsQueries {
         deposit.put("address", row.getString("address"));
         deposit.put("status", row.getString("status"));
         deposit.put("confirmations", row.getLong("confirmations"));
-        deposit.put("required_confirmations", route == null ? null : route.confirmations(amount.longValueExact()));
+        final Integer required = route == null ? null : route.confirmations(amount.longValueExact());
+        deposit.put(
+                "required_confirmations",
+                row.getBoolean("is_mined") ? Integer.valueOf(Confirmations.BLOCKS_OF_REWARDS) : required);
         deposit.put("seen_at", time(row, "seen_at"));
         deposit.put("credited_at", time(row, "credited_at"));
         deposit.put("sequence", row.getLong("sequence"));
@@ -121,9 +126,7 @@ final class FundsQueries {
     }
 
     static List<Map<String, Object>> withdrawals(
-            final Connection connection,
-            final WithdrawalFilter filter,
-            final BiFunction<String, String, DepositRoute> routes)
+            final Connection connection, final WithdrawalFilter filter, final List<DepositRoute> routes)
             throws SQLException {
         return Sql.list(
                 connection,
@@ -143,21 +146,28 @@ final class FundsQueries {
         return Sql.number(connection, "SELECT sequence FROM journal_position WHERE consumer = 'ledger'");
     }
 
-    private static Map<String, Object> withdrawal(
-            final ResultSet row, final BiFunction<String, String, DepositRoute> routes) throws SQLException {
-        final String network = row.getString("network");
+    private static Map<String, Object> withdrawal(final ResultSet row, final List<DepositRoute> routes)
+            throws SQLException {
         final String asset = row.getString("asset");
+        final Destination destination = Destination.parse(row.getString("address"));
+        final String network = row.getString("network") != null || !"pending".equals(row.getString("status"))
+                ? row.getString("network")
+                : routes.stream()
+                        .filter(route -> route.asset().equals(asset) && route.pays(destination))
+                        .map(DepositRoute::network)
+                        .findFirst()
+                        .orElse(null);
         final String transaction = row.getString("transaction_id");
         final Map<String, Object> withdrawal = new LinkedHashMap<>();
         withdrawal.put("withdrawal_id", row.getString("withdrawal_id"));
         withdrawal.put("asset", asset);
         withdrawal.put("amount", Decimal8.format(row.getLong("amount")));
         withdrawal.put("fee", Decimal8.format(row.getLong("fee")));
-        withdrawal.put("address", row.getString("address"));
+        withdrawal.put("address", destination.address());
         withdrawal.put("status", row.getString("status"));
         withdrawal.put("network", network);
         withdrawal.put("transaction_id", transaction);
-        link(withdrawal, routes.apply(network, asset), transaction);
+        link(withdrawal, route(routes, network, asset), transaction);
         withdrawal.put("reason", row.getString("reason"));
         withdrawal.put("requested_at", time(row, "requested_at"));
         withdrawal.put("ended_at", time(row, "ended_at"));
@@ -165,7 +175,15 @@ final class FundsQueries {
         return withdrawal;
     }
 
-    /** Where people can see it; a route is null if the operator has taken its network away since. */
+    /** Null if the operator has taken the network away since. */
+    private static DepositRoute route(final List<DepositRoute> routes, final String network, final String asset) {
+        return routes.stream()
+                .filter(route ->
+                        route.network().equals(network) && route.asset().equals(asset))
+                .findFirst()
+                .orElse(null);
+    }
+
     private static void link(final Map<String, Object> facts, final DepositRoute route, final String transaction) {
         if (route != null && transaction != null && route.link(transaction) != null) {
             facts.put("transaction_url", route.link(transaction));

@@ -1,242 +1,305 @@
 package io.unidatum.exchange.custody;
 
-import io.unidatum.exchange.custody.VaultClient.Signed;
-import io.unidatum.exchange.custody.VaultClient.Source;
-import io.unidatum.exchange.ledger.fence.Database;
-import io.unidatum.exchange.network.Network;
+import io.unidatum.exchange.custody.DueWithdrawals.Due;
+import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
-import io.unidatum.exchange.network.Payments;
+import io.unidatum.exchange.network.Payment;
+import io.unidatum.exchange.network.PaymentRequest;
 import io.unidatum.exchange.network.Price;
-import io.unidatum.exchange.runtime.postgres.Sql;
-import java.math.BigDecimal;
+import io.unidatum.exchange.network.ethereum.EthereumPayments;
 import java.math.BigInteger;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
- * Keeps a network's wallets able to pay: brings credited deposits there from their addresses, stores what is too much
- * at the cold address, and has every signed transaction reach the network, so that no missing one holds up those behind
- * it. What is on its way follows from the chain and the vault alone. Not thread safe.
+ * Pays on networks like Ethereum, where each payment takes a nonce of a wallet. Every wallet keeps {@code fee_limit} of
+ * the coin for its fees.
  */
-final class HotWallets {
-    private static final Logger LOGGER = LoggerFactory.getLogger(HotWallets.class);
-    private static final int SWEEPS = 16;
-    private static final int SPARE = 2;
-    private static final String UNSWEPT = """
-            SELECT account_id, asset FROM network_deposits
-            WHERE network = ? AND state = 'credited' AND NOT is_swept GROUP BY account_id, asset LIMIT\s""" + SWEEPS;
-    private static final String SWEPT = """
-            UPDATE network_deposits SET is_swept = true
-            WHERE network = ? AND account_id = ? AND asset = ? AND state = 'credited' AND NOT is_swept
-              AND block_height <= ?""";
-    private static final String COMMITTED = """
-            SELECT coalesce(sum(CASE WHEN asset = ? THEN units ELSE 0 END), 0)
-              + coalesce(sum(CASE WHEN ? THEN gas * max_fee ELSE 0 END), 0)
-            FROM network_payouts WHERE network = ? AND wallet = ? AND state = 'sent'""";
+final class HotWallets implements Wallets {
+    /** A recipient that takes more gas than this many ordinary payments has the exchange pay for work of its own. */
+    private static final int MAX_GAS_FACTOR = 10;
 
+    private static final int MAX_FILLED = 16;
+
+    private final NetworkSession session;
     private final NetworkSettings settings;
     private final List<String> wallets;
-    private final Network network;
-    private final Payments payments;
-    private final VaultClient vault;
-    private final Database database;
-    private final long intervalMs;
-    private final Map<String, String> balances = new HashMap<>();
-    private long nextMs;
+    private final OpenPayments payments;
+    private final DueWithdrawals due;
+    private final List<EthereumPayments> nodes;
+    private final EthereumPayments node;
+    private final AddressSweeps sweeps;
+    private final Map<String, BigInteger> known = new HashMap<>();
+    private Head knownAt;
 
-    HotWallets(
-            final NetworkSettings settings,
-            final List<String> wallets,
-            final Network network,
-            final Payments payments,
-            final VaultClient vault,
-            final Database database,
-            final long intervalMs) {
-        this.settings = settings;
-        this.wallets = wallets;
-        this.network = network;
+    HotWallets(final NetworkSession session, final OpenPayments payments, final DueWithdrawals due) {
+        this.session = session;
+        settings = session.settings();
+        wallets = session.own().wallets();
         this.payments = payments;
-        this.vault = vault;
-        this.database = database;
-        this.intervalMs = intervalMs;
+        this.due = due;
+        nodes = settings.nodes().stream().map(EthereumPayments::new).toList();
+        node = nodes.get(0);
+        sweeps = new AddressSweeps(session, payments, node);
     }
 
-    List<String> addresses() {
-        return wallets;
-    }
-
-    String address(final int wallet) {
-        return wallets.get(wallet);
-    }
-
-    /** What the wallets have together, by asset, as of the last look. */
-    Map<String, String> balances() {
-        return Map.copyOf(balances);
-    }
-
-    Source source(final int wallet) throws NodeException {
-        return new Source(settings.name(), wallet, payments.nonce(wallets.get(wallet)));
-    }
-
-    /** The wallet with the most of an asset, less what is on its way out; -1 if that does not cover a payment. */
-    int richest(final NetworkAsset asset, final BigInteger units) throws NodeException, SQLException {
-        int richest = -1;
-        BigInteger most = units.add(asset.contract() == null ? settings.feeLimitUnits() : BigInteger.ZERO)
-                .subtract(BigInteger.ONE);
-        for (int wallet = 0; wallet < wallets.size(); wallet++) {
-            final BigInteger free = free(wallet, asset);
-            final boolean canPayFees =
-                    asset.contract() == null || free(wallet, settings.coin()).compareTo(settings.feeLimitUnits()) >= 0;
-            if (canPayFees && free.compareTo(most) > 0) {
-                richest = wallet;
-                most = free;
+    @Override
+    public void pay(final List<Due> withdrawals, final Head head, final long nowMs) throws SQLException, NodeException {
+        for (final Due withdrawal : withdrawals) {
+            final String obstacle = pay(withdrawal, head, nowMs);
+            if (obstacle != null) {
+                due.waits(withdrawal, obstacle, nowMs);
             }
         }
-        return richest;
     }
 
-    /** One round, now and then; returns how much there was to do. */
-    int doWork(final long height, final long nowMs) throws SQLException, NodeException {
-        if (nowMs < nextMs) {
-            return 0;
+    @Override
+    public boolean isOvertaken(final Payment payment, final Head head) throws NodeException {
+        return nonce(payment.wallet(), head) > payment.nonce();
+    }
+
+    @Override
+    public String raise(final Payment payment, final boolean isUrgent, final Head head)
+            throws SQLException, NodeException {
+        final Price now = node.price(payment.price().gas());
+        if (!isUrgent
+                && payment.nonce() > nonce(payment.wallet(), head)
+                && payment.price().maxFee().compareTo(now.maxFee()) >= 0) {
+            // It only waits for those before it.
+            return null;
         }
-        nextMs = nowMs + intervalMs;
-        repost();
-        final List<Unswept> unswept = database.transact(connection -> Sql.list(
-                connection,
-                UNSWEPT,
-                row -> new Unswept(row.getInt(1), settings.asset(row.getString(2))),
-                settings.name()));
-        int work = 0;
-        for (final Unswept each : unswept) {
-            if (each.asset() != null) {
-                work += sweep(each, height);
+        final PaymentRequest request = payments.request();
+        request.number = payment.number();
+        request.price = now.within(settings.feeLimitUnits()).orAbove(payment.price());
+        return payments.sign("raise", request);
+    }
+
+    @Override
+    public Map<String, String> tend(final Head head) throws SQLException, NodeException {
+        for (int wallet = 0; wallet < wallets.size(); wallet++) {
+            fillGaps(wallet, head);
+        }
+        sweeps.doWork(head, (account, units) -> {
+            final int wallet = choose(settings.coin(), units, head);
+            return wallet < 0
+                    ? "no wallet has enough of the coin that fees are paid in"
+                    : move(wallet, account, session.own().deposit(account), settings.coin(), units, head);
+        });
+        final Map<String, String> balances = new TreeMap<>();
+        for (final NetworkAsset asset : settings.assetsAndCoin()) {
+            BigInteger sum = BigInteger.ZERO;
+            for (int wallet = 0; wallet < wallets.size(); wallet++) {
+                sum = sum.add(free(wallet, asset, head));
+            }
+            balances.put(asset.asset(), asset.text(sum));
+            final int richest = richest(asset, -1, head);
+            final BigInteger units = Wallets.tooMuch(session, asset, sum).min(spare(richest, asset, head));
+            if (units.signum() > 0) {
+                final String obstacle = hasFees(richest, head)
+                        ? move(richest, 0, session.own().cold(), asset, units, head)
+                        : gather(asset, units, head);
+                if (obstacle != null) {
+                    session.waits("store " + asset.asset(), asset.asset() + " is not stored: " + obstacle);
+                }
             }
         }
-        balances.clear();
-        for (final NetworkAsset asset : settings.assets()) {
-            store(asset);
+        return balances;
+    }
+
+    /** Returns why it cannot be paid yet; null if it was, or never will be. */
+    private String pay(final Due withdrawal, final Head head, final long nowMs) throws SQLException, NodeException {
+        final NetworkAsset asset = withdrawal.asset();
+        final int wallet = choose(asset, withdrawal.units(), head);
+        if (wallet < 0) {
+            return gather(asset, withdrawal.units(), head);
         }
-        return work;
+        final String sender = wallets.get(wallet);
+        final PaymentRequest request = request(wallet, head);
+        request.withdrawals = List.of(withdrawal.id());
+        final long usualGas;
+        try {
+            // If this fails, the wallet or the token is frozen: that is not the customer's fault.
+            usualGas = node.price(sender, sender, asset, withdrawal.units()).gas();
+        } catch (final NodeException ex) {
+            return ex.getMessage();
+        }
+        try {
+            request.price = node.price(sender, withdrawal.address(), asset, withdrawal.units());
+        } catch (final NodeException ex) {
+            if (!ex.isRefusal()) {
+                return ex.getMessage();
+            }
+            due.fail(withdrawal.id(), withdrawal.account(), "the network refuses to pay this address", nowMs);
+            return null;
+        }
+        if (request.price.gas() > usualGas * MAX_GAS_FACTOR) {
+            due.fail(withdrawal.id(), withdrawal.account(), "paying this address takes too much gas", nowMs);
+            return null;
+        }
+        return payments.sign("pay", request);
     }
 
-    private BigInteger free(final int wallet, final NetworkAsset asset) throws NodeException, SQLException {
-        final BigDecimal committed = database.transact(connection -> committed(connection, wallet, asset));
-        return payments.balance(wallets.get(wallet), asset).subtract(committed.toBigInteger());
-    }
-
-    private BigDecimal committed(final Connection connection, final int wallet, final NetworkAsset asset)
-            throws SQLException {
-        return Sql.find(
-                connection,
-                COMMITTED,
-                row -> row.getBigDecimal(1),
-                asset.asset(),
-                asset.contract() == null,
-                settings.name(),
-                wallet);
-    }
-
-    /** Nodes forget what waits for long, and a crash can come between signing and sending. */
-    private void repost() throws NodeException, SQLException {
+    /** Of the wallets that can pay, the one with the fewest payments on their way; -1 if none can. */
+    private int choose(final NetworkAsset asset, final BigInteger units, final Head head) throws NodeException {
+        int chosen = -1;
         for (int wallet = 0; wallet < wallets.size(); wallet++) {
-            for (final Signed signed : vault.signed(source(wallet))) {
-                if (!hasFailed(signed)) {
-                    post(signed);
+            if (hasFees(wallet, head)
+                    && spare(wallet, asset, head).compareTo(units) >= 0
+                    && (chosen < 0 || unmined(wallet).size() < unmined(chosen).size())) {
+                chosen = wallet;
+            }
+        }
+        return chosen;
+    }
+
+    /** Brings the richest wallet what it lacks for a payment, one transfer at a time; returns what is going on. */
+    private String gather(final NetworkAsset asset, final BigInteger units, final Head head)
+            throws SQLException, NodeException {
+        final String gathering = "it is being brought together in one wallet";
+        if (payments.unmined().stream()
+                .anyMatch(payment -> wallets.contains(payment.outputs().get(0).address()))) {
+            return gathering;
+        }
+        BigInteger sum = BigInteger.ZERO;
+        for (int wallet = 0; wallet < wallets.size(); wallet++) {
+            sum = sum.add(spare(wallet, asset, head).max(BigInteger.ZERO));
+        }
+        final int richest = richest(asset, -1, head);
+        final BigInteger lacking = units.subtract(spare(richest, asset, head));
+        final int giver = lacking.signum() > 0 ? richest(asset, richest, head) : richest;
+        if (sum.compareTo(units) < 0) {
+            return "the wallets have too little of it";
+        }
+        final String obstacle;
+        if (hasFees(giver, head)) {
+            obstacle = move(giver, 0, wallets.get(richest), asset, lacking.min(spare(giver, asset, head)), head);
+        } else {
+            final BigInteger fees = settings.feeLimitUnits().shiftLeft(1);
+            final int payer = choose(settings.coin(), fees, head);
+            obstacle = payer < 0
+                    ? "the wallets have too little of the coin that fees are paid in"
+                    : move(payer, 0, wallets.get(giver), settings.coin(), fees, head);
+        }
+        return obstacle == null ? gathering : obstacle;
+    }
+
+    private String move(
+            final int wallet,
+            final int account,
+            final String recipient,
+            final NetworkAsset asset,
+            final BigInteger units,
+            final Head head)
+            throws SQLException, NodeException {
+        final PaymentRequest request = request(wallet, head);
+        request.account = account;
+        request.recipient = recipient;
+        request.asset = asset.asset();
+        request.units = units;
+        try {
+            request.price = node.price(wallets.get(wallet), recipient, asset, units);
+        } catch (final NodeException ex) {
+            return ex.getMessage();
+        }
+        return payments.sign("move", request);
+    }
+
+    /** Nothing behind a nonce that no transaction has gets into a block. */
+    private void fillGaps(final int wallet, final Head head) throws SQLException, NodeException {
+        final TreeSet<Long> taken =
+                unmined(wallet).stream().map(Payment::nonce).collect(Collectors.toCollection(TreeSet::new));
+        int filled = 0;
+        for (long nonce = taken.isEmpty() ? 0 : nonce(wallet, head);
+                taken.higher(nonce) != null && filled < MAX_FILLED;
+                nonce++) {
+            if (!taken.contains(nonce)) {
+                filled++;
+                final PaymentRequest request = request(wallet, head);
+                request.nonce = nonce;
+                request.price = node.price(wallets.get(wallet), wallets.get(wallet), settings.coin(), BigInteger.ZERO);
+                final String obstacle = payments.sign("fill", request);
+                if (obstacle != null) {
+                    session.waits(
+                            "gap " + wallet, wallets.get(wallet) + " has skipped nonce " + nonce + ": " + obstacle);
                 }
             }
         }
     }
 
-    /** A withdrawal that has ended without its payment: whoever follows payouts has it cancelled. */
-    private boolean hasFailed(final Signed signed) throws SQLException {
-        final String prefix = "withdrawal-";
-        return signed.purpose().startsWith(prefix)
-                && database.transact(connection -> Sql.number(
-                                connection,
-                                "SELECT count(*) FROM withdrawals WHERE withdrawal_id = ? AND state = 3",
-                                Long.parseLong(signed.purpose().substring(prefix.length()))))
-                        > 0;
+    private PaymentRequest request(final int wallet, final Head head) throws SQLException, NodeException {
+        final PaymentRequest request = payments.request();
+        request.wallet = wallet;
+        request.nonce = nonce(wallet, head);
+        return request;
     }
 
-    /** What the node does not take now is sent again in the next round. */
-    void post(final Signed signed) {
-        try {
-            payments.post(signed.raw());
-        } catch (final NodeException ex) {
-            LOGGER.debug(
-                    "event=not_posted network={} purpose={} message=\"{}\"",
-                    settings.name(),
-                    signed.purpose(),
-                    ex.getMessage());
-        }
-    }
-
-    private int sweep(final Unswept unswept, final long height) throws SQLException, NodeException {
-        final String address = network.depositAddress(unswept.account());
-        final NetworkAsset asset = unswept.asset();
-        final int wallet = unswept.account() % wallets.size();
-        final BigInteger balance = payments.balance(address, asset);
-        final Price price = balance.signum() == 0
-                ? null
-                : payments.price(
-                        address, wallets.get(wallet), asset, asset.contract() == null ? BigInteger.ONE : balance);
-        final BigInteger units = asset.contract() == null && price != null ? balance.subtract(price.total()) : balance;
-        if (units.signum() <= 0) {
-            // Nothing, or less than moving it costs: the next deposit brings it along.
-            return database.transact(connection ->
-                    Sql.change(connection, SWEPT, settings.name(), (long) unswept.account(), asset.asset(), height));
-        }
-        final long nonce = payments.nonce(address);
-        if (asset.contract() != null) {
-            final BigInteger missing = price.total().subtract(payments.balance(address, settings.coin()));
-            if (missing.signum() > 0) {
-                final Price fee = payments.price(wallets.get(wallet), address, settings.coin(), BigInteger.ONE);
-                post(vault.fund(
-                        source(wallet), unswept.account(), nonce, missing.multiply(BigInteger.valueOf(SPARE)), fee));
-                return 1;
+    private int richest(final NetworkAsset asset, final int except, final Head head) throws NodeException {
+        int richest = -1;
+        for (int wallet = 0; wallet < wallets.size(); wallet++) {
+            if (wallet != except
+                    && (richest < 0 || free(wallet, asset, head).compareTo(free(richest, asset, head)) > 0)) {
+                richest = wallet;
             }
         }
-        post(vault.sweep(new Source(settings.name(), wallet, nonce), unswept.account(), asset.asset(), units, price));
-        return 1;
+        return richest;
     }
 
-    private void store(final NetworkAsset asset) throws SQLException, NodeException {
-        BigInteger sum = BigInteger.ZERO;
-        int richest = 0;
-        BigInteger most = BigInteger.ZERO;
-        for (int wallet = 0; wallet < wallets.size(); wallet++) {
-            final BigInteger free = free(wallet, asset);
-            sum = sum.add(free);
-            richest = free.compareTo(most) > 0 ? wallet : richest;
-            most = most.max(free);
-        }
-        balances.put(
-                asset.asset(),
-                new BigDecimal(sum, asset.decimals()).stripTrailingZeros().toPlainString());
-        if (asset.hotMaximum() == null || settings.coldAddress() == null) {
-            return;
-        }
-        final BigInteger maximum =
-                asset.hotMaximum().movePointRight(asset.decimals()).toBigInteger();
-        if (sum.compareTo(maximum) <= 0) {
-            return;
-        }
-        // Down to half, so that not each deposit costs a transaction.
-        final BigInteger units = sum.subtract(maximum.shiftRight(1)).min(most.subtract(settings.feeLimitUnits()));
-        if (units.signum() > 0) {
-            final Price price = payments.price(wallets.get(richest), settings.coldAddress(), asset, units);
-            post(vault.store(source(richest), asset.asset(), units, price));
-            LOGGER.info("event=stored network={} asset={} units={}", settings.name(), asset.asset(), units);
-        }
+    private boolean hasFees(final int wallet, final Head head) throws NodeException {
+        return spare(wallet, settings.coin(), head).signum() >= 0;
     }
 
-    private record Unswept(int account, NetworkAsset asset) {}
+    /** What a wallet can give away. */
+    private BigInteger spare(final int wallet, final NetworkAsset asset, final Head head) throws NodeException {
+        return free(wallet, asset, head)
+                .subtract(asset.contract() == null ? settings.feeLimitUnits() : BigInteger.ZERO);
+    }
+
+    /** What a wallet has, less what is on its way out. */
+    private BigInteger free(final int wallet, final NetworkAsset asset, final Head head) throws NodeException {
+        final String key = wallet + " " + asset.asset();
+        if (!known(head).containsKey(key)) {
+            known.put(key, node.balance(wallets.get(wallet), asset, head.height()));
+        }
+        BigInteger free = known.get(key);
+        for (final Payment payment : unmined(wallet)) {
+            final Payment.Output output = payment.outputs().get(0);
+            free = free.subtract(output.asset().equals(asset.asset()) ? output.units() : BigInteger.ZERO)
+                    .subtract(asset.contract() == null ? payment.fee() : BigInteger.ZERO);
+        }
+        return free;
+    }
+
+    /** The lowest that any node tells: one that is too high would leave a gap. */
+    private long nonce(final int wallet, final Head head) throws NodeException {
+        final String key = wallet + " nonce";
+        if (!known(head).containsKey(key)) {
+            long lowest = Long.MAX_VALUE;
+            for (final EthereumPayments each : nodes) {
+                lowest = Math.min(lowest, each.nonce(wallets.get(wallet), head.height()));
+            }
+            known.put(key, BigInteger.valueOf(lowest));
+        }
+        return known.get(key).longValue();
+    }
+
+    private Map<String, BigInteger> known(final Head head) {
+        if (!head.equals(knownAt)) {
+            known.clear();
+            knownAt = head;
+        }
+        return known;
+    }
+
+    private List<Payment> unmined(final int wallet) {
+        return payments.unmined().stream()
+                .filter(payment -> payment.wallet() == wallet)
+                .toList();
+    }
 }

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.custody;
 
-import io.unidatum.exchange.network.Network;
+import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.network.address.Addresses;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
@@ -8,15 +9,16 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Whose an address is. The table {@code network_addresses} is only an index: before an address is shown or credited, it
  * is derived anew, so that nobody who can write to PostgreSQL redirects a deposit. Thread safe.
  */
 final class NetworkAddresses {
-    private static final Logger LOGGER = LoggerFactory.getLogger(NetworkAddresses.class);
+    /** Long enough for an alert: the row itself is corrected at once. */
+    private static final long ALARM_MS = TimeUnit.MINUTES.toMillis(15);
+
     private static final String RECORD = """
             INSERT INTO network_addresses (network, address, account_id) VALUES (?, ?, ?) ON CONFLICT DO NOTHING""";
     private static final String MISSING = """
@@ -25,16 +27,22 @@ final class NetworkAddresses {
             ORDER BY account_id LIMIT 1000""";
 
     private final String name;
-    private final Network network;
+    private final Addresses own;
+    private final Troubles troubles;
 
-    NetworkAddresses(final String name, final Network network) {
-        this.name = name;
-        this.network = network;
+    NetworkAddresses(final NetworkSettings settings, final Troubles troubles) {
+        name = settings.name();
+        own = new Addresses(settings);
+        this.troubles = troubles;
+    }
+
+    Addresses own() {
+        return own;
     }
 
     /** The address of an account that exists, recorded so that its deposits are found. */
     String handOut(final Connection connection, final int account) throws SQLException {
-        final String address = network.depositAddress(account);
+        final String address = own.deposit(account);
         if (Sql.change(connection, RECORD, name, address, (long) account) == 0) {
             repair(connection, address, account);
         }
@@ -66,12 +74,9 @@ final class NetworkAddresses {
         if (accounts.entrySet().stream().allMatch(entry -> belongs(entry.getKey(), entry.getValue()))) {
             return accounts;
         }
-        LOGGER.error(
-                "event=address_changed network={} message=\"somebody has changed whose a deposit address is in"
-                        + " PostgreSQL: it is corrected\"",
-                name);
         for (final Map.Entry<String, Long> entry : accounts.entrySet()) {
             if (!belongs(entry.getKey(), entry.getValue())) {
+                alarm(entry.getValue());
                 Sql.change(
                         connection,
                         "DELETE FROM network_addresses WHERE network = ? AND address = ?",
@@ -102,7 +107,7 @@ final class NetworkAddresses {
     boolean belongs(final String address, final long account) {
         return account == (int) account
                 && account > 0
-                && network.depositAddress((int) account).equals(address);
+                && own.deposit((int) account).equals(address);
     }
 
     /** The row that was in the way: the account's own, or one that somebody has changed. */
@@ -117,12 +122,16 @@ final class NetworkAddresses {
                 (long) account,
                 address);
         if (wrong > 0) {
-            LOGGER.error(
-                    "event=address_changed network={} account={} message=\"somebody has changed the row of its deposit"
-                            + " address in PostgreSQL: it is corrected\"",
-                    name,
-                    account);
+            alarm(account);
             Sql.change(connection, RECORD, name, address, (long) account);
         }
+    }
+
+    private void alarm(final long account) {
+        troubles.alarm(
+                "address",
+                "PostgreSQL had a wrong deposit address for account " + account + ", which is corrected: find out who"
+                        + " wrote it, or whether deposit_key was changed",
+                ALARM_MS);
     }
 }

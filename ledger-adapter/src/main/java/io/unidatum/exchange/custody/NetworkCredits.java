@@ -4,96 +4,89 @@ import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;
 import io.unidatum.exchange.ledger.cluster.RequestId;
-import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.network.Arrival;
-import io.unidatum.exchange.network.Block;
+import io.unidatum.exchange.network.Confirmations;
 import io.unidatum.exchange.network.Head;
-import io.unidatum.exchange.network.Network;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.runtime.OperatorChecks;
+import io.unidatum.exchange.runtime.OperatorChecks.Answer;
+import io.unidatum.exchange.runtime.OperatorChecks.Decision;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.order.RejectReason;
-import java.math.BigDecimal;
-import java.math.BigInteger;
-import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has a network's deposits credited once their blocks are certain. What is decided is committed before it is sent,
- * under an id that the cluster credits once, for ever; and every deposit is read from the chain again before that, from
- * each node, so that neither a row in PostgreSQL nor one wrong node creates money. Not thread safe.
+ * Has a network's deposits credited once their blocks are certain, each under an id of its own, which the cluster
+ * credits once, for ever. Every deposit is read from each node again before that, so that no row in PostgreSQL creates
+ * money. Not thread safe.
  */
 final class NetworkCredits {
     private static final Logger LOGGER = LoggerFactory.getLogger(NetworkCredits.class);
-    private static final String SEEN = """
-            SELECT deposit_id, account_id, asset, units, block_height, credit_id FROM network_deposits
-            WHERE network = ? AND state = 'seen' ORDER BY block_height, deposit_id""";
-    private static final String SMALL_UNITS = """
-            SELECT sum(units) FROM network_deposits
-            WHERE network = ? AND account_id = ? AND asset = ? AND state = 'small'""";
-    private static final String TOGETHER = """
-            UPDATE network_deposits SET state = 'due', credit_id = ?
-            WHERE network = ? AND account_id = ? AND asset = ? AND state = 'small'""";
+    private static final int MAX_ASKED = 16;
+    private static final String LOST = "lost";
+    private static final String ROWS = """
+            SELECT encode(deposit_id, 'hex'), account_id, block_height, transaction_id, address, asset, units, is_mined,
+              decision, (SELECT asset_id FROM assets WHERE name = asset)
+            FROM network_deposits WHERE network = ? AND state =\s""";
+    private static final String SEEN = ROWS + "'seen' ORDER BY block_height";
+    private static final String DUE =
+            ROWS + "'due' AND decision IS DISTINCT FROM 'waiting' ORDER BY block_height LIMIT 1000";
+    private static final String CERTAIN = """
+            UPDATE network_deposits SET state = CASE WHEN amount < ? THEN 'small' ELSE 'due' END
+            WHERE deposit_id = decode(?, 'hex')""";
+    private static final String ENOUGH = """
+            WITH own AS (SELECT * FROM network_deposits WHERE account_id = ? AND network = ? AND asset = ?
+              AND (state = 'small' OR deposit_id = decode(?, 'hex')))
+            UPDATE network_deposits SET state = 'due'
+            WHERE deposit_id IN (SELECT deposit_id FROM own) AND (SELECT sum(amount) FROM own) >= ?""";
     private static final String BOOKED = """
-            UPDATE network_deposits SET state = 'credited' WHERE network = ? AND state = 'due'
-              AND EXISTS (SELECT FROM deposits l WHERE l.deposit_id = credit_id)""";
-    private static final String DUE = """
-            SELECT transaction_id, address, account_id, asset, units, block_height, credit_id FROM network_deposits
-            WHERE network = ? AND state = 'due' AND credit_id IN (SELECT DISTINCT credit_id FROM network_deposits
-              WHERE network = ? AND state = 'due' LIMIT 64) ORDER BY credit_id""";
+            UPDATE network_deposits d SET state = 'credited', reason = NULL WHERE network = ? AND state = 'due'
+              AND EXISTS (SELECT FROM deposits l WHERE l.deposit_id = d.deposit_id)""";
+    private static final String OPEN = """
+            SELECT count(*) FILTER (WHERE state = 'due'), count(*) FILTER (WHERE state = 'lost')
+            FROM network_deposits WHERE network = ? AND state IN ('due', 'lost')""";
+    private static final String DECIDED = """
+            UPDATE network_deposits SET (decision, reason, decided_by) = (d.decision, nullif(d.reason, ''), 'checks')
+            FROM (SELECT ?::text AS name, ?::text AS decision, ?::text AS reason) d
+            WHERE network = d.name AND deposit_id = decode(?, 'hex')""";
+    private static final String UNCLAIMED = """
+            UPDATE network_deposits SET state = 'unclaimed', reason = coalesce(reason, u.why)
+            FROM (SELECT ?::text AS name, ?::text AS why) u
+            WHERE network = u.name AND deposit_id = decode(?, 'hex') AND state = 'due'""";
 
     /** What will not become otherwise by asking again. */
     private static final Set<RejectReason> FINAL =
             EnumSet.of(RejectReason.UNKNOWN_ACCOUNT, RejectReason.RESERVED_ACCOUNT, RejectReason.BALANCE_OVERFLOW);
 
+    private final NetworkSession session;
     private final NetworkSettings settings;
-    private final List<Network> nodes;
-    private final Database database;
-    private final NetworkAddresses addresses;
     private final ClusterCommands commands;
     private final Map<String, String> unclaimed = new HashMap<>();
+    private final Map<String, CompletableFuture<Answer>> asked = new HashMap<>();
+    private final Map<String, Long> doubtedUntilMs = new HashMap<>();
     private Head decided;
     private long due;
-    private long lost;
-    private String trouble;
 
-    NetworkCredits(
-            final NetworkSettings settings,
-            final List<Network> nodes,
-            final Database database,
-            final NetworkAddresses addresses,
-            final ClusterCommands commands) {
-        this.settings = settings;
-        this.nodes = nodes;
-        this.database = database;
-        this.addresses = addresses;
+    NetworkCredits(final NetworkSession session, final ClusterCommands commands) {
+        this.session = session;
+        settings = session.settings();
         this.commands = commands;
     }
 
     /** The number of deposits that are to be credited. */
     long due() {
         return due;
-    }
-
-    /** The number of deposits that were credited, and whose block was dropped. */
-    long lost() {
-        return lost;
-    }
-
-    /** What an operator should know; null if all is well. */
-    String trouble() {
-        return trouble == null ? commands.trouble() : trouble;
     }
 
     /**
@@ -103,175 +96,136 @@ final class NetworkCredits {
      */
     int doWork(final Head head, final boolean news, final long nowMs) throws SQLException, NodeException {
         int work = commands.collect(this::onOutcome);
-        if (!unclaimed.isEmpty()) {
-            database.transact(this::setAside);
-            unclaimed.clear();
+        for (final Map.Entry<String, String> each : unclaimed.entrySet()) {
+            session.change(UNCLAIMED, each.getValue(), each.getKey());
         }
-        final List<Due> all = database.transact(connection -> {
-            if (news || !head.equals(decided)) {
-                decide(connection, head);
-            }
-            due = 0;
-            lost = 0;
+        unclaimed.clear();
+        if (news || !head.equals(decided)) {
+            decide(head);
+            decided = head;
+        }
+        final long[] open = session.database().look(connection -> {
             Sql.change(connection, BOOKED, settings.name());
-            Sql.each(
-                    connection,
-                    "SELECT state, count(*) FROM network_deposits WHERE network = ? AND state IN ('due', 'lost')"
-                            + " GROUP BY state",
-                    row -> {
-                        due = "due".equals(row.getString(1)) ? row.getLong(2) : due;
-                        lost = "lost".equals(row.getString(1)) ? row.getLong(2) : lost;
-                    },
-                    settings.name());
-            return due == 0 ? List.<Due>of() : due(connection);
+            return Sql.find(connection, OPEN, row -> new long[] {row.getLong(1), row.getLong(2)}, settings.name());
         });
-        decided = head;
-        trouble = lost == 0
+        due = open[0];
+        if (open[1] > 0) {
+            session.alarm(
+                    LOST,
+                    open[1] + " deposits that were credited are no longer on the chain, which has replaced their"
+                            + " blocks: nothing is credited until they are there again. See docs/networks.md");
+            return work;
+        }
+        session.troubles().over(LOST);
+        if (due == 0) {
+            asked.clear();
+            return work;
+        }
+        doubtedUntilMs.values().removeIf(untilMs -> untilMs <= nowMs);
+        for (final Deposit deposit : session.list(DUE, Deposit::read)) {
+            if (commands.mayBeSent(deposit.id(), nowMs) && !doubtedUntilMs.containsKey(deposit.id())) {
+                work += credit(deposit, head, nowMs);
+            }
+        }
+        if (commands.trouble() != null) {
+            session.waits("credits", commands.trouble());
+        }
+        return work;
+    }
+
+    /** Small ones are due once a further deposit brings them to the minimum. */
+    private void decide(final Head head) throws SQLException {
+        for (final Deposit seen : session.list(SEEN, Deposit::read)) {
+            final NetworkAsset asset = settings.asset(seen.arrival().asset());
+            if (asset != null && isCertain(seen, asset, head)) {
+                final long minimum = asset.minimumAmount();
+                session.database()
+                        .look(connection -> Sql.change(connection, CERTAIN, minimum, seen.id())
+                                + Sql.change(
+                                        connection,
+                                        ENOUGH,
+                                        seen.account(),
+                                        settings.name(),
+                                        asset.asset(),
+                                        seen.id(),
+                                        minimum));
+            }
+        }
+    }
+
+    private boolean isCertain(final Deposit deposit, final NetworkAsset asset, final Head head) {
+        final long amount = asset.amount(deposit.arrival().units()).orElse(Long.MAX_VALUE);
+        return settings.confirmations(asset).areMet(head, deposit.height(), amount)
+                && (!deposit.arrival().mined() || Confirmations.isMature(head, deposit.height()));
+    }
+
+    private int credit(final Deposit deposit, final Head head, final long nowMs) throws SQLException, NodeException {
+        final Arrival arrival = deposit.arrival();
+        final NetworkAsset asset = settings.asset(arrival.asset());
+        if (asset == null || !isCertain(deposit, asset, head) || !isAccepted(deposit, asset)) {
+            return 0;
+        }
+        final String doubt = doubt(deposit, asset);
+        if (doubt != null) {
+            session.alarm(deposit.id(), "deposit " + deposit.id() + " is not credited: " + doubt);
+            doubtedUntilMs.put(deposit.id(), nowMs + session.context().roundMs);
+            return 0;
+        }
+        return commands.send(
+                deposit.id(),
+                AdapterCommands.deposit(
+                        deposit.account(),
+                        asset.assetId(),
+                        asset.amount(arrival.units()).orElse(0L),
+                        HexFormat.of().parseHex(deposit.id())),
+                RequestId.derived("deposit", deposit.id()),
+                nowMs);
+    }
+
+    /** Asks the operator's program without waiting for it. */
+    private boolean isAccepted(final Deposit deposit, final NetworkAsset asset) throws SQLException {
+        final OperatorChecks checks = session.context().checks;
+        if (Decision.REFUSED.text().equals(deposit.decision())) {
+            unclaimed.put(deposit.id(), "refused by the operator");
+            return false;
+        }
+        if (deposit.decision() != null || !checks.isOn()) {
+            return true;
+        }
+        if (!asked.containsKey(deposit.id()) && asked.size() < MAX_ASKED) {
+            asked.put(
+                    deposit.id(),
+                    checks.ask(Map.of(
+                            "check", "deposit",
+                            "deposit_id", deposit.id(),
+                            "account", Long.toString(deposit.account()),
+                            "asset", asset.asset(),
+                            "amount", asset.text(deposit.arrival().units()),
+                            "network", settings.name(),
+                            "transaction_id", deposit.arrival().transaction(),
+                            "address", deposit.arrival().address())));
+        }
+        if (asked.containsKey(deposit.id()) && asked.get(deposit.id()).isDone()) {
+            final Answer answer = asked.remove(deposit.id()).join();
+            session.change(DECIDED, answer.decision().text(), answer.reason(), deposit.id());
+        }
+        return false;
+    }
+
+    /** Why a deposit must not be credited; null if it may. */
+    private String doubt(final Deposit deposit, final NetworkAsset asset) throws NodeException {
+        final Arrival arrival = deposit.arrival();
+        if (asset.assetId() != deposit.assetId()) {
+            return "the books have no " + asset.asset() + " with the asset_id " + asset.assetId();
+        }
+        if (!session.addresses().belongs(arrival.address(), deposit.account())
+                || !deposit.id().equals(HexFormat.of().formatHex(DepositRecords.id(settings, arrival)))) {
+            return "its account or its id is wrong: somebody has changed PostgreSQL";
+        }
+        return session.nodes()
+                        .confirm(deposit.height(), block -> block.arrivals().contains(arrival))
                 ? null
-                : lost + " deposits that were credited are no longer on the chain, which has replaced their blocks:"
-                        + " nothing is credited until they are there again. See docs/networks.md";
-        if (lost == 0) {
-            work += send(all, head, nowMs);
-        }
-        return work;
-    }
-
-    private void decide(final Connection connection, final Head head) throws SQLException {
-        final List<Seen> all = Sql.list(
-                connection,
-                SEEN,
-                row -> new Seen(
-                        row.getBytes(1),
-                        row.getLong(2),
-                        row.getString(3),
-                        row.getBigDecimal(4).toBigInteger(),
-                        row.getLong(5)),
-                settings.name());
-        for (final Seen seen : all) {
-            final NetworkAsset asset = settings.asset(seen.asset());
-            if (asset == null) {
-                continue;
-            }
-            final long amount = asset.amount(seen.units()).orElse(Long.MAX_VALUE);
-            // Small ones have one rule, so that they become certain in their order and always form the same groups.
-            if (!settings.confirmations(asset).areMet(head, seen.height(), Math.max(amount, asset.minimumAmount()))) {
-                continue;
-            }
-            final boolean isEnough = amount >= asset.minimumAmount();
-            Sql.change(
-                    connection,
-                    "UPDATE network_deposits SET state = ?, credit_id = ? WHERE deposit_id = ?",
-                    isEnough ? "due" : "small",
-                    isEnough ? seen.id() : null,
-                    seen.id());
-            if (!isEnough) {
-                final BigDecimal units = Sql.find(
-                        connection,
-                        SMALL_UNITS,
-                        row -> row.getBigDecimal(1),
-                        settings.name(),
-                        seen.account(),
-                        seen.asset());
-                if (asset.amount(units.toBigInteger()).orElse(0L) >= asset.minimumAmount()) {
-                    Sql.change(connection, TOGETHER, seen.id(), settings.name(), seen.account(), seen.asset());
-                }
-            }
-        }
-    }
-
-    private List<Due> due(final Connection connection) throws SQLException {
-        final Map<String, Integer> assetIds = new HashMap<>();
-        Sql.each(connection, "SELECT name, asset_id FROM assets", row -> assetIds.put(row.getString(1), row.getInt(2)));
-        final Map<String, Due> all = new HashMap<>();
-        Sql.each(
-                connection,
-                DUE,
-                row -> {
-                    final String id = HexFormat.of().formatHex(row.getBytes(7));
-                    final String asset = row.getString(4);
-                    final Due one = all.computeIfAbsent(id, key -> new Due(key, asset, assetIds.get(asset)));
-                    one.parts()
-                            .add(new Part(
-                                    row.getLong(6),
-                                    row.getLong(3),
-                                    new Arrival(
-                                            row.getString(1),
-                                            row.getString(2),
-                                            asset,
-                                            row.getBigDecimal(5).toBigInteger())));
-                },
-                settings.name(),
-                settings.name());
-        return List.copyOf(all.values());
-    }
-
-    private int send(final List<Due> all, final Head head, final long nowMs) throws NodeException {
-        int work = 0;
-        final Map<Long, List<Block>> read = new HashMap<>();
-        for (final Due one : all) {
-            if (!commands.mayBeSent(one.id(), nowMs)) {
-                continue;
-            }
-            final NetworkAsset asset = settings.asset(one.asset());
-            final String doubt = doubt(one, asset, head, read);
-            if (doubt != null) {
-                trouble = "deposit " + one.id() + " is not credited: " + doubt;
-                continue;
-            }
-            final BigInteger units =
-                    one.parts().stream().map(part -> part.arrival().units()).reduce(BigInteger.ZERO, BigInteger::add);
-            work += commands.send(
-                    one.id(),
-                    AdapterCommands.deposit(
-                            one.parts().get(0).account(),
-                            one.assetId(),
-                            asset.amount(units).orElse(0L),
-                            HexFormat.of().parseHex(one.id())),
-                    RequestId.derived("deposit", one.id()),
-                    nowMs);
-        }
-        return work;
-    }
-
-    /** Why a deposit must not be credited, from what each node says now; null if it may. */
-    private String doubt(final Due one, final NetworkAsset asset, final Head head, final Map<Long, List<Block>> read)
-            throws NodeException {
-        if (asset == null || one.assetId() == null) {
-            return "the exchange has no asset " + one.asset() + " on this network";
-        }
-        if (asset.assetId() != null && !asset.assetId().equals(one.assetId())) {
-            return one.asset() + " has the number " + one.assetId() + " in PostgreSQL, not " + asset.assetId();
-        }
-        boolean isNamed = false;
-        for (final Part part : one.parts()) {
-            final long amount = asset.amount(part.arrival().units()).orElse(0L);
-            if (part.account() != one.parts().get(0).account()
-                    || !addresses.belongs(part.arrival().address(), part.account())) {
-                return "its address is not that of account " + part.account() + ": somebody has changed PostgreSQL";
-            }
-            if (!settings.confirmations(asset).areMet(head, part.height(), Math.max(amount, asset.minimumAmount()))) {
-                return "its block is not certain yet";
-            }
-            if (!read.containsKey(part.height())) {
-                read.put(part.height(), blocks(part.height()));
-            }
-            for (final Block block : read.get(part.height())) {
-                if (!block.arrivals().contains(part.arrival())) {
-                    return "block " + part.height() + " of one of the nodes does not have it";
-                }
-            }
-            isNamed |= one.id().equals(HexFormat.of().formatHex(DepositId.of(settings.name(), part.arrival())));
-        }
-        return isNamed ? null : "its id is not that of a part of it: somebody has changed PostgreSQL";
-    }
-
-    private List<Block> blocks(final long height) throws NodeException {
-        final List<Block> blocks = new ArrayList<>();
-        for (final Network node : nodes) {
-            final Optional<Block> block = node.block(height);
-            blocks.add(block.orElseThrow(() -> new NodeException("a node has no block " + height)));
-        }
-        return blocks;
+                : "block " + deposit.height() + " of one of the nodes does not have it";
     }
 
     private void onOutcome(final String id, final CommandResult result) {
@@ -299,25 +253,20 @@ final class NetworkCredits {
         }
     }
 
-    private Void setAside(final Connection connection) throws SQLException {
-        for (final Map.Entry<String, String> entry : unclaimed.entrySet()) {
-            Sql.change(
-                    connection,
-                    "UPDATE network_deposits SET state = 'unclaimed', reason = ? WHERE credit_id = ? AND state = 'due'",
-                    entry.getValue(),
-                    HexFormat.of().parseHex(entry.getKey()));
-        }
-        return null;
-    }
-
-    private record Seen(byte[] id, long account, String asset, BigInteger units, long height) {}
-
-    private record Part(long height, long account, Arrival arrival) {}
-
-    /** What is credited together, under the id of one of its parts. */
-    private record Due(String id, String asset, Integer assetId, List<Part> parts) {
-        Due(final String id, final String asset, final Integer assetId) {
-            this(id, asset, assetId, new ArrayList<>());
+    private record Deposit(String id, long account, long height, Arrival arrival, String decision, int assetId) {
+        static Deposit read(final ResultSet row) throws SQLException {
+            return new Deposit(
+                    row.getString(1),
+                    row.getLong(2),
+                    row.getLong(3),
+                    new Arrival(
+                            row.getString(4),
+                            row.getString(5),
+                            row.getString(6),
+                            row.getBigDecimal(7).toBigInteger(),
+                            row.getBoolean(8)),
+                    row.getString(9),
+                    row.getInt(10));
         }
     }
 }

@@ -3,6 +3,7 @@ package io.unidatum.exchange.custody;
 import io.unidatum.exchange.network.Confirmations;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.network.address.Destination;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -10,7 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Deposits of an asset on a network of {@code NETWORKS_FILE}. */
-record NetworkRoute(NetworkSettings settings, NetworkAsset listed, NetworkAddresses addresses) implements DepositRoute {
+record NetworkRoute(NetworkSettings settings, NetworkAsset listed, NetworkAddresses addresses, boolean isPaying)
+        implements DepositRoute {
     @Override
     public String network() {
         return settings.name();
@@ -28,7 +30,21 @@ record NetworkRoute(NetworkSettings settings, NetworkAsset listed, NetworkAddres
         terms.put("confirmations", confirmations(listed.minimumAmount()));
         terms.put("contract", listed.contract());
         terms.put("explorer", settings.explorer());
+        terms.put("chain", settings.id());
+        terms.put("decimals", listed.decimals());
+        terms.put("deposits", takesDeposits());
+        terms.put("withdrawals", isPaying && settings.withdrawals());
         return terms;
+    }
+
+    @Override
+    public boolean takesDeposits() {
+        return settings.deposits();
+    }
+
+    @Override
+    public boolean pays(final Destination destination) {
+        return isPaying && destination.on(settings).isPresent();
     }
 
     @Override

@@ -8,11 +8,12 @@ import io.unidatum.exchange.network.Network;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.network.ethereum.EthereumPayments;
 import io.unidatum.exchange.network.file.NetworkFile;
 import io.unidatum.exchange.runtime.Finding;
 import io.unidatum.exchange.runtime.Finding.Verdict;
 import java.math.BigInteger;
-import java.time.Duration;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +22,6 @@ import java.util.function.Consumer;
 
 /** Finds out whether the nodes of a network do what the exchange relies on. Only reads; blocks. */
 public final class NetworkTrial {
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int BLOCKS = 5;
     private static final long SLOW_MS = 2_000;
 
@@ -34,28 +34,51 @@ public final class NetworkTrial {
         this.findings = findings;
     }
 
+    /**
+     * Looks at a node that no file needs to name yet.
+     *
+     * @param networks of which the one on the node's chain says what is asked of it; without, what is usual is.
+     */
+    public static void run(final URI node, final List<NetworkSettings> networks, final Consumer<Finding> findings) {
+        try {
+            final NetworkSettings usual = NetworkFile.usual(node);
+            final NetworkSettings settings = networks.stream()
+                    .filter(network -> network.id().equals(usual.id()))
+                    .findFirst()
+                    .orElse(usual);
+            new NetworkTrial(settings, findings).run(node);
+        } catch (final NodeException ex) {
+            findings.accept(new Finding(Verdict.FAILED, "node", ex.getMessage()));
+        }
+    }
+
     /** Looks at each node. */
     public void run() {
-        final List<Network> nodes = NetworkFile.open(settings);
-        for (int i = 0; i < nodes.size(); i++) {
-            final JsonRpc rpc = new JsonRpc(settings.nodes().get(i), TIMEOUT);
-            final String what = settings.name() + " " + rpc.place();
-            try {
-                look(what, nodes.get(i));
-                for (final NetworkAsset asset : settings.assets()) {
-                    if (asset.contract() != null) {
-                        token(what, rpc, asset);
-                    }
-                }
-            } catch (final NodeException ex) {
-                tell(Verdict.FAILED, what, ex.getMessage());
-            }
-        }
-        if (nodes.size() == 1) {
+        settings.nodes().forEach(this::run);
+        if (settings.nodes().size() == 1) {
             tell(
                     Verdict.BEWARE,
                     settings.name(),
                     "has one node, which could invent deposits: add one of somebody else to nodes");
+        }
+    }
+
+    private void run(final URI node) {
+        final JsonRpc rpc = new JsonRpc(node);
+        final String what = settings.name() + " " + rpc.place();
+        try {
+            look(what, NetworkFile.open(settings, node));
+            for (final NetworkAsset asset : settings.assets()) {
+                if (asset.contract() != null) {
+                    token(what, rpc, asset);
+                }
+            }
+            if (!settings.isBitcoin()) {
+                new EthereumPayments(node).price(1);
+                tell(Verdict.OK, what, "tells what gas costs");
+            }
+        } catch (final NodeException ex) {
+            tell(Verdict.FAILED, what, ex.getMessage());
         }
     }
 
@@ -89,7 +112,7 @@ public final class NetworkTrial {
     /** Wrong decimals would credit a millionth, or a million times as much. */
     private void token(final String what, final JsonRpc rpc, final NetworkAsset asset) throws NodeException {
         final JsonNode answer = rpc.call("eth_call", Map.of("to", asset.contract(), "data", "0x313ce567"), "latest");
-        final String digits = answer.asText().substring(2);
+        final String digits = answer.asText().replaceFirst("^0x", "");
         if (digits.isEmpty()) {
             tell(Verdict.FAILED, what, "there is no contract of " + asset.asset() + " at " + asset.contract());
             return;

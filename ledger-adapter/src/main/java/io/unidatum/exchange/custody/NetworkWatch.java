@@ -1,6 +1,7 @@
 package io.unidatum.exchange.custody;
 
 import io.unidatum.exchange.client.CommandFailedException;
+import io.unidatum.exchange.custody.Troubles.Trouble;
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.ledger.cluster.CommandThreads;
@@ -8,18 +9,13 @@ import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.fence.Term;
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.network.Head;
-import io.unidatum.exchange.network.Network;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
-import io.unidatum.exchange.network.Payments;
-import io.unidatum.exchange.network.ethereum.Ethereum;
-import io.unidatum.exchange.network.ethereum.EthereumPayments;
-import io.unidatum.exchange.network.file.NetworkFile;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
@@ -28,46 +24,46 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows one network: reads its blocks and has deposits credited. All that it knows follows from PostgreSQL and the
- * chain, so that it begins anew after whatever fails, and under each term of the adapter. It may block, since it has a
- * thread of its own; {@link #health()} and {@link #routes()} are for any thread.
+ * Follows one network: reads its blocks, has deposits credited and withdrawals paid. All that it knows follows from
+ * PostgreSQL, the vault and the chain, so that it begins anew after whatever fails, and under each term of the adapter.
+ * It may block, since it has a thread of its own; {@link #health()} and {@link #routes()} are for any thread.
  */
 final class NetworkWatch implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(NetworkWatch.class);
+    private static final String STALE = "stale";
+    private static final String VAULT = "vault";
 
     private final NetworkSettings settings;
-    private final Set<String> paidOut;
     private final CustodyContext context;
     private final CommittedSequence committed;
-    private final List<Network> nodes;
+    private final Nodes nodes;
+    private final Troubles troubles;
+    private final NetworkAddresses addresses;
+    private final VaultClient vault;
     private final ExecutorService executor;
     private DataSource dataSource;
     private Terms terms;
     private CommandGateway gateway;
     private Term term;
+    private NetworkSession session;
     private BlockScanner scanner;
+    private WaitingDeposits waiting;
     private NetworkCredits credits;
     private Payouts payouts;
-    private long nextMs;
-    private long nextPayoutMs;
-    private String payoutTrouble;
+    private long nextMs = Long.MIN_VALUE;
+    private long nextPayoutMs = Long.MIN_VALUE;
+    private boolean hasNews;
     private volatile Map<String, Object> health = Map.of("status", "DOWN", "message", "PostgreSQL is not there yet");
 
-    /**
-     * Constructs it; nothing runs yet.
-     *
-     * @param paidOut assets whose withdrawals are paid on this network.
-     */
-    NetworkWatch(
-            final NetworkSettings settings,
-            final Set<String> paidOut,
-            final CustodyContext context,
-            final CommittedSequence committed) {
+    /** Constructs it; nothing runs yet. */
+    NetworkWatch(final NetworkSettings settings, final CustodyContext context, final CommittedSequence committed) {
         this.settings = settings;
-        this.paidOut = paidOut;
         this.context = context;
         this.committed = committed;
-        nodes = NetworkFile.open(settings);
+        nodes = new Nodes(settings);
+        troubles = new Troubles(settings.name());
+        addresses = new NetworkAddresses(settings, troubles);
+        vault = context.pays(settings) ? new VaultClient(context.vaultUrl, context.vaultSecret) : null;
         executor = CommandThreads.create(roleName());
     }
 
@@ -77,9 +73,8 @@ final class NetworkWatch implements Agent {
 
     /** The ways on which customers pay in. */
     List<DepositRoute> routes() {
-        final NetworkAddresses addresses = new NetworkAddresses(settings.name(), nodes.get(0));
         return settings.assets().stream()
-                .map(asset -> (DepositRoute) new NetworkRoute(settings, asset, addresses))
+                .map(asset -> (DepositRoute) new NetworkRoute(settings, asset, addresses, vault != null))
                 .toList();
     }
 
@@ -137,33 +132,18 @@ final class NetworkWatch implements Agent {
         if (gateway == null) {
             throw new IllegalStateException("the adapter has no key for the cluster: set ADAPTER_KEY_FILE");
         }
-        final Database database = new Database(dataSource, now);
-        final NetworkAddresses addresses = new NetworkAddresses(settings.name(), nodes.get(0));
-        // After a restore, the ledger learns from the journal whom the exchange has given an address since the backup.
+        // After a restore, the ledger first learns from the journal of the accounts and withdrawals since the backup.
         final long wanted = gateway.balances(0, TimeUnit.MILLISECONDS.toNanos(context.commandTimeoutMs))
                 .sequence();
         if (!committed.await(wanted, context.commandTimeoutMs)) {
             throw new IllegalStateException("the ledger has not caught up with the cluster yet");
         }
         term = now;
-        scanner = new BlockScanner(settings, nodes, database, addresses);
-        credits = new NetworkCredits(settings, nodes, database, addresses, commands());
-        payouts = null;
-        if (context.vaultUrl != null && !paidOut.isEmpty()) {
-            final VaultClient vault = new VaultClient(context.vaultUrl, context.vaultSecret);
-            final DueWithdrawals withdrawals =
-                    new DueWithdrawals(settings, paidOut, nodes.get(0), database, commands());
-            payouts = settings.isBitcoin()
-                    ? new CoinPayouts(settings, vault, database, withdrawals, context)
-                    : onAccounts(vault, withdrawals, database);
-        }
-    }
-
-    private Payouts onAccounts(final VaultClient vault, final DueWithdrawals withdrawals, final Database database) {
-        final Payments payments = new EthereumPayments(settings.nodes().get(0));
-        final HotWallets wallets = new HotWallets(
-                settings, Ethereum.wallets(settings), nodes.get(0), payments, vault, database, context.sweepMs);
-        return new NetworkPayouts(settings, nodes.get(0), payments, wallets, vault, database, withdrawals, context);
+        session = new NetworkSession(settings, nodes, addresses, new Database(dataSource, now), troubles, context);
+        scanner = new BlockScanner(session);
+        waiting = new WaitingDeposits(session);
+        credits = new NetworkCredits(session, commands());
+        payouts = vault == null ? null : new Payouts(session, vault, commands());
     }
 
     private ClusterCommands commands() {
@@ -171,64 +151,71 @@ final class NetworkWatch implements Agent {
     }
 
     private int work(final long nowMs) throws SQLException, NodeException {
-        final Head head = scanner.head();
-        final int read = scanner.doWork(head);
-        int work = read + (scanner.isUpToDate() ? credits.doWork(head, read > 0, nowMs) : 0);
-        if (payouts != null && scanner.isUpToDate()) {
+        final Head head = nodes.head();
+        int work = scanner.doWork(head);
+        hasNews |= work > 0;
+        if (isCurrent(head) && scanner.isUpToDate()) {
+            if (settings.deposits()) {
+                work += credits.doWork(head, hasNews, nowMs) + waiting.doWork(head, nowMs);
+                hasNews = false;
+            }
             work += pay(head, nowMs);
         }
-        final Map<String, Object> facts = new LinkedHashMap<>();
-        final String trouble = trouble(head);
-        facts.put("status", trouble == null ? "UP" : "DEGRADED");
-        if (trouble != null) {
-            facts.put("message", trouble);
-        }
+        final Map<String, Object> facts = facts("UP", null);
         facts.put("height", head.height());
         facts.put("scannedHeight", scanner.nextHeight() - 1);
         facts.put("due", credits.due());
-        facts.put("lost", credits.lost());
         if (payouts != null) {
-            facts.put("waitingWithdrawals", payouts.waiting());
-            facts.put("wallets", payouts.balances());
+            facts.putAll(payouts.facts());
         }
         health = facts;
         return work;
     }
 
+    /** A node that stands still may be cut off on a chain of its own. */
+    private boolean isCurrent(final Head head) {
+        final long ageS = TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis()) - head.timeS();
+        if (settings.staleAfterS() > 0 && ageS > settings.staleAfterS()) {
+            session.waits(STALE, "the newest block is " + ageS + " s old: is each node still connected to others?");
+            return false;
+        }
+        troubles.over(STALE);
+        return true;
+    }
+
     /** Deposits do not wait for the vault, nor for a node that takes no payments. */
     private int pay(final Head head, final long nowMs) throws SQLException {
-        if (nowMs < nextPayoutMs) {
+        if (payouts == null || nowMs < nextPayoutMs) {
             return 0;
         }
         try {
             final int work = payouts.doWork(head, nowMs);
-            payoutTrouble = payouts.trouble();
+            troubles.over(VAULT);
             return work;
         } catch (final NodeException ex) {
-            payoutTrouble = "withdrawals wait: " + ex.getMessage();
-            nextPayoutMs = nowMs + context.retryMs;
+            session.waits(VAULT, "withdrawals wait: " + ex.getMessage());
+            nextPayoutMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime()) + context.retryMs;
             return 0;
         }
     }
 
-    private String trouble(final Head head) {
-        if (credits.trouble() != null) {
-            return credits.trouble();
-        }
-        if (payouts != null && payoutTrouble != null) {
-            return payoutTrouble;
-        }
-        final long ageS = TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis()) - head.timeS();
-        return settings.staleAfterS() > 0 && ageS > settings.staleAfterS()
-                ? "the newest block is " + ageS + " s old: is the node still connected to others?"
-                : null;
+    private Map<String, Object> facts(final String status, final String message) {
+        final Optional<Trouble> trouble = troubles.worst();
+        final Map<String, Object> facts = new LinkedHashMap<>();
+        facts.put("status", message == null && trouble.isPresent() ? "DEGRADED" : status);
+        Optional.ofNullable(message)
+                .or(() -> trouble.map(Trouble::message))
+                .ifPresent(text -> facts.put("message", text));
+        facts.put("alarm", trouble.filter(Trouble::isAlarm).isPresent());
+        return facts;
     }
 
-    private void fail(final long nowMs, final String message) {
+    private void fail(final long nowMs, final String reason) {
+        final String message = "deposits and withdrawals wait, trading continues: " + reason;
         if (!message.equals(health.get("message"))) {
-            LOGGER.warn("event=network_waits network={} message=\"{}\"", settings.name(), message);
+            LOGGER.warn("event=network_waits network={} message=\"{}\"", settings.name(), reason);
         }
-        health = Map.of("status", "DOWN", "message", "deposits wait, trading continues: " + message);
+        health = facts("DOWN", message);
         scanner = null;
         nextMs = nowMs + context.retryMs;
     }

@@ -35,6 +35,8 @@ final class OtherChecks implements Agent {
                 context.checks,
                 commands,
                 context.routes.isEmpty() ? "true" : "a.name <> 'DEC'",
+                // Only the vault knows whether it has signed for one: the network's own thread asks it.
+                "a.name <> ALL ('{" + String.join(",", context.vaultAssets()) + "}')",
                 (id, address, nowMs) -> true,
                 context.pollMs);
         this.dataSource = dataSource;

@@ -1,21 +1,130 @@
 package io.unidatum.exchange.custody;
 
+import io.unidatum.exchange.ledger.cluster.ClusterCommands;
 import io.unidatum.exchange.network.Head;
+import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.network.Payment;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.sql.SQLException;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
-/** Pays a network's withdrawals out of its wallets. Not thread safe. */
-interface Payouts {
-    /** One step; returns how much there was to do. */
-    int doWork(Head head, long nowMs) throws SQLException, NodeException;
+/**
+ * Pays a network's withdrawals, and sees every payment into a block. The vault keeps one payment for each withdrawal,
+ * so that nothing here can pay one twice, whatever PostgreSQL says or has forgotten. Not thread safe.
+ */
+final class Payouts {
+    private static final String FORGOTTEN = "forgotten";
+    private static final String RESERVE = "reserve";
 
-    /** The number of withdrawals that could not be paid when they were last looked at. */
-    int waiting();
+    /** Adding up all flows takes a while. */
+    private static final int ROUNDS_FOR_RESERVE = 2;
 
-    /** Why one of them waits; null if none does. */
-    String trouble();
+    private final NetworkSession session;
+    private final OpenPayments payments;
+    private final PaymentEnds ends;
+    private final DueWithdrawals due;
+    private final Wallets wallets;
+    private final Map<String, Object> facts = new LinkedHashMap<>();
+    private long nextMs;
+    private long nextRoundMs;
+    private long rounds;
 
-    /** What can be paid with, by asset, as of the last look. */
-    Map<String, String> balances();
+    Payouts(final NetworkSession session, final VaultClient vault, final ClusterCommands commands) throws SQLException {
+        this.session = session;
+        payments = new OpenPayments(session, vault);
+        ends = new PaymentEnds(session, payments, commands);
+        due = new DueWithdrawals(session, payments, ends);
+        wallets = session.settings().isBitcoin()
+                ? new CoinWallet(session, payments, due)
+                : new HotWallets(session, payments, due);
+    }
+
+    /** For {@code /health}. */
+    Map<String, Object> facts() {
+        facts.put("waitingWithdrawals", due.waiting());
+        facts.put("walletAddresses", session.own().wallets());
+        return facts;
+    }
+
+    /** One step, once the chain was read to its end. */
+    int doWork(final Head head, final long nowMs) throws SQLException, NodeException {
+        if (nowMs < nextMs) {
+            return 0;
+        }
+        nextMs = nowMs + session.context().pollMs;
+        final boolean isRound = nowMs >= nextRoundMs;
+        payments.look(head, isRound);
+        final int work = ends.doWork(head, nowMs);
+        if (isRound) {
+            nextRoundMs = nowMs + session.context().roundMs;
+            for (final Payment payment : payments.unmined()) {
+                push(payment, head);
+            }
+        }
+        if (ends.lackPayments()) {
+            session.alarm(
+                    FORGOTTEN,
+                    "no withdrawal is paid, since the books lack some that were: run exchange settlement adopt");
+        } else if (session.settings().withdrawals()) {
+            session.troubles().over(FORGOTTEN);
+            wallets.pay(due.next(nowMs), head, nowMs);
+        }
+        if (isRound && session.settings().withdrawals()) {
+            facts.put("wallets", wallets.tend(head));
+        }
+        if (isRound && rounds++ % ROUNDS_FOR_RESERVE == 0) {
+            watchReserve();
+        }
+        return work;
+    }
+
+    /** Nodes forget what waits for long, fees rise, and a crash can come between signing and sending. */
+    private void push(final Payment payment, final Head head) throws SQLException, NodeException {
+        final String about = "payment " + payment.ids().get(0);
+        if (wallets.isOvertaken(payment, head)) {
+            if (payment.withdrawals().stream().noneMatch(ends::isOpen)) {
+                payments.close(payment);
+            }
+            session.alarm(
+                    about,
+                    about + " is in no block that was read, but its nonce or a coin of it is used: either somebody else"
+                            + " signs with the vault's keys, or earlier blocks have to be read");
+            return;
+        }
+        final boolean isUrgent = payment.outputs().stream()
+                .anyMatch(output ->
+                        output.withdrawal() != null && !output.leftOut() && !ends.isOpen(output.withdrawal()));
+        final boolean isOld = System.currentTimeMillis() - payment.signedMs()
+                >= TimeUnit.SECONDS.toMillis(session.settings().replaceAfterS());
+        if (!isUrgent) {
+            payments.post(payment);
+        }
+        final String obstacle = isUrgent || isOld ? wallets.raise(payment, isUrgent, head) : null;
+        if (obstacle != null || payments.notTaken(payment) != null) {
+            session.waits(about, about + " is stuck: " + (obstacle == null ? payments.notTaken(payment) : obstacle));
+        }
+    }
+
+    private void watchReserve() throws SQLException {
+        final NetworkAsset coin = session.settings().coin();
+        final BigInteger left = session.list(
+                        "SELECT coalesce(sum(reserve - coalesce(cost, 0)), 0) FROM network_flows"
+                                + " WHERE network = ? AND asset = ?",
+                        row -> row.getBigDecimal(1).toBigInteger(),
+                        coin.asset())
+                .get(0);
+        facts.put(RESERVE, new BigDecimal(coin.text(left)));
+        if (left.compareTo(coin.units(session.settings().reserveMinimum())) < 0) {
+            session.waits(
+                    RESERVE,
+                    "the reserve for fees is down to " + coin.text(left) + " " + coin.asset() + ": send some to "
+                            + session.own().wallets().get(0) + ", or fees come out of customers' money");
+        } else {
+            session.troubles().over(RESERVE);
+        }
+    }
 }

@@ -48,7 +48,6 @@ public final class WithdrawalChecks {
             FROM withdrawals w JOIN assets a USING (asset_id) CROSS JOIN LATERAL (SELECT * FROM withdrawal_checks s
               WHERE s.withdrawal_id = w.withdrawal_id OFFSET 0) c
             WHERE w.state = 1 AND c.state = 'refused' %s
-              AND NOT EXISTS (SELECT FROM network_payouts p WHERE p.withdrawal_id = w.withdrawal_id)
             ORDER BY w.withdrawal_id LIMIT\s""" + PAGE;
     private static final String DECIDE = """
             INSERT INTO withdrawal_checks (withdrawal_id, state, reason, decided_by) VALUES (?, ?, ?, ?)
@@ -57,6 +56,7 @@ public final class WithdrawalChecks {
     private final OperatorChecks checks;
     private final ClusterCommands commands;
     private final String which;
+    private final String ended;
     private final Unpaid unpaid;
     private final long pollMs;
     private final Map<Long, CompletableFuture<Answer>> asked = new HashMap<>();
@@ -72,17 +72,20 @@ public final class WithdrawalChecks {
      * Constructs it.
      *
      * @param which withdrawals {@code w} of assets {@code a} are decided, as a condition in SQL.
+     * @param ended which of those that are refused are ended here.
      * @param unpaid asked again and again before a withdrawal is ended.
      */
     public WithdrawalChecks(
             final OperatorChecks checks,
             final ClusterCommands commands,
             final String which,
+            final String ended,
             final Unpaid unpaid,
             final long pollMs) {
         this.checks = checks;
         this.commands = commands;
         this.which = "AND " + which;
+        this.ended = this.which + " AND " + ended;
         this.unpaid = unpaid;
         this.pollMs = pollMs;
     }
@@ -153,7 +156,7 @@ public final class WithdrawalChecks {
 
     private int refuse(final Database database, final long nowMs) throws SQLException {
         int work = 0;
-        final List<Refused> refused = database.look(connection -> refused(connection, which));
+        final List<Refused> refused = database.look(connection -> refused(connection, ended));
         if (refused.isEmpty()) {
             commands.trouble(null);
         }

@@ -1,159 +1,209 @@
 package io.unidatum.exchange.custody;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.network.Btcd;
 import io.unidatum.exchange.network.TestNetwork;
-import io.unidatum.exchange.network.bitcoin.Bitcoin;
-import io.unidatum.exchange.sbe.common.WithdrawalState;
-import io.unidatum.exchange.vault.TestVault;
-import java.nio.file.Path;
+import io.unidatum.exchange.network.address.Addresses;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /** Deposits and withdrawals on Bitcoin, from the node to the books and back. */
 class BitcoinTest extends NetworkHarness {
     private static final String OUTSIDE = TestNetwork.bitcoinAddress(2);
     private static final String COLD = TestNetwork.bitcoinAddress(3);
     private static final String TAPROOT = "bcrt1p0xlxvlhemja6c4dqv22uapctqupfhlxm9h8z3k2e72q4k9hcz7vqc8gma6";
-    private static final long ONE = 100_000_000L;
+    private static final String STATES = "SELECT string_agg(state::text, ' ' ORDER BY withdrawal_id) FROM withdrawals";
+    private static final String DEPOSITS = "SELECT string_agg(state, ' ' ORDER BY seen_at) FROM network_deposits";
+    private static final String SENT = "SELECT count(*) FROM network_payouts";
 
-    @TempDir
-    Path folder;
-
-    private String name;
+    private final String name;
     private Btcd btcd;
-    private TestVault vault;
-
-    /** Before the harness needs it. */
-    @Override
-    void prepare() throws Exception {
-        btcd = Btcd.launch(name);
-        settings = TestNetwork.bitcoin(btcd.url(), "\"cold_address\": \"" + COLD + "\",");
-        vault = new TestVault(TestNetwork.SEED, settings, folder.resolve("signed"));
-    }
 
     BitcoinTest(final TestInfo test) {
         name = test.getTestMethod().orElseThrow().getName();
     }
 
     @Override
-    void configure(final CustodyContext context) {
-        context.vaultUrl = vault.url();
-        context.vaultSecret = TestVault.SECRET;
-        context.batchMs = 0;
-        context.sweepMs = 200;
+    void prepare() throws Exception {
+        btcd = Btcd.launch(name);
+        settings = TestNetwork.bitcoin(btcd.url(), "\"cold_address\": \"" + COLD + "\",");
     }
 
     @BeforeEach
     void fund() throws Exception {
-        btcd.pay(Bitcoin.wallet(settings).orElseThrow(), 20 * ONE);
-        btcd.mine(1);
-        runUntil("SELECT count(*) FROM network_coins", "1");
+        btcd.pay(new Addresses(settings).wallets().get(0), 20 * ONE);
+        btcd.mine(6);
+        runUntil("SELECT next_height FROM network_scans", "117");
     }
 
     @AfterEach
     void stopNode() {
-        if (btcd != null) {
-            btcd.close();
-        }
-        if (vault != null) {
-            vault.close();
-        }
+        CloseHelper.close(btcd);
     }
 
     @Test
     void shouldCreditDepositsOnceThoughBlocksAreReplaced() throws Exception {
         btcd.pay(address(ALICE), 3 * ONE);
         btcd.mine(1);
-        runUntil("SELECT state FROM network_deposits", "seen");
+        runUntil(DEPOSITS, "seen");
         btcd.drop(1);
-        runFor(5);
         btcd.mine(2);
-        runUntil("SELECT state FROM network_deposits", "credited");
+        runUntil(DEPOSITS, "credited");
         assertThat(balance(ALICE, BTC)).isEqualTo(3 * ONE);
-        assertThat(text("SELECT sum(units) FROM network_coins WHERE account_id = " + ALICE))
-                .isEqualTo("" + 3 * ONE);
+        assertReconciled();
+    }
+
+    @Test
+    void shouldShowWhatWaitsUntilItIsReplaced() throws Exception {
+        btcd.pay(address(ALICE), 3 * ONE);
+        runUntil(DEPOSITS, "waiting");
+        btcd.replace(address(ALICE), ONE);
+        runUntil(DEPOSITS, "gone waiting");
+        btcd.mine(2);
+        runUntil(DEPOSITS, "gone credited");
+        assertThat(balance(ALICE, BTC)).isEqualTo(ONE);
+    }
+
+    @Test
+    void shouldCreditARewardAfterAHundredBlocks() throws Exception {
+        exchange.createAccount(Btcd.MINER_ACCOUNT);
+        address(Btcd.MINER_ACCOUNT);
+        btcd.mine(99);
+        runUntil("SELECT count(*) FROM network_deposits WHERE is_mined", "99");
+        runFor(3);
+        assertThat(exchange.deposits()).isZero();
+        btcd.mine(1);
+        runUntil(() -> balance(Btcd.MINER_ACCOUNT, BTC) / ONE, 50L);
     }
 
     @Test
     void shouldPayWithdrawalsTogether() throws Exception {
-        final long first = withdraw(ONE, OUTSIDE);
-        final long second = withdraw(2 * ONE, TAPROOT);
-        final long small = withdraw(500, OUTSIDE);
-        final long mistyped = withdraw(ONE, OUTSIDE.replace('q', 'p'));
-        runUntil("SELECT count(*) FROM network_payouts", "2");
+        withdraw(BTC, ONE, OUTSIDE.toUpperCase(Locale.ROOT));
+        final long second = withdraw(BTC, 2 * ONE, TAPROOT);
+        withdraw(BTC, 500, OUTSIDE);
+        withdraw(BTC, ONE, OUTSIDE.replace('q', 'p'));
+        runUntil(SENT, "2");
         assertThat(text("SELECT count(DISTINCT transaction_ids) FROM network_payouts"))
                 .isEqualTo("1");
         btcd.mine(1);
-        runFor(5);
-        assertThat(text("SELECT state FROM withdrawals WHERE withdrawal_id = " + first))
-                .isEqualTo("1");
+        assertReconciled();
+        runUntil(STATES, "1 1 3 3");
         btcd.mine(1);
-        runUntil("SELECT string_agg(state::text, ' ' ORDER BY withdrawal_id) FROM withdrawals", "2 2 3 3");
-        assertThat(btcd.received(OUTSIDE, 2)).isEqualTo(ONE);
-        assertThat(btcd.received(TAPROOT, 2)).isEqualTo(2 * ONE);
+        runUntil(STATES, "2 2 3 3");
+        assertThat(btcd.received(2)).containsEntry(OUTSIDE, ONE).containsEntry(TAPROOT, 2 * ONE);
         assertThat(text("SELECT encode(transaction_id, 'hex') FROM withdrawals WHERE withdrawal_id = " + second))
                 .isEqualTo(text("SELECT transaction_ids[1] FROM network_payouts WHERE withdrawal_id = " + second));
         assertThat(text("SELECT string_agg(reason, '; ' ORDER BY withdrawal_id) FROM withdrawals WHERE state = 3"))
                 .isEqualTo("too little for bitcoin; not an address of bitcoin");
-        assertThat(mistyped).isEqualTo(small + 1);
         // The change is there for the next ones, in several coins.
-        assertThat(text("SELECT count(*) FROM network_coins WHERE spent_by IS NULL"))
+        assertThat(text("SELECT count(*) FROM network_coins WHERE spent_height IS NULL"))
                 .isEqualTo("4");
+        assertReconciled();
     }
 
-    /** Everything is lost but the chain and the vault's file. */
     @Test
     void shouldPayOnceThoughTheRecordsAreLost() throws Exception {
-        withdraw(ONE, OUTSIDE);
-        runUntil("SELECT count(*) FROM network_payouts", "1");
-        watch.onClose();
-        execute("TRUNCATE network_payouts");
-        execute("UPDATE network_coins SET batch = NULL");
-        watch = launch();
-        runUntil("SELECT count(*) FROM network_payouts", "1");
+        backUp();
+        withdraw(BTC, ONE, OUTSIDE);
+        runUntil(SENT, "1");
+        restore();
+        runUntil(SENT, "1");
         btcd.mine(2);
-        runUntil("SELECT state FROM withdrawals", "2");
-        assertThat(btcd.received(OUTSIDE, 2)).isEqualTo(ONE);
-        assertThat(text("SELECT count(*) FROM network_coins WHERE spent_by IS NOT NULL"))
-                .isEqualTo("1");
+        runUntil(STATES, "2");
+        assertThat(btcd.received(2)).containsEntry(OUTSIDE, ONE);
+        assertReconciled();
     }
 
     @Test
     void shouldOfferMoreForWhatIsStuckAndLeaveOutWhatHasEndedByHand() throws Exception {
-        withdraw(ONE, OUTSIDE);
-        final long ended = withdraw(2 * ONE, TAPROOT);
-        runUntil("SELECT count(*) FROM network_payouts", "2");
-        exchange.end(ALICE, ended, WithdrawalState.FAILED, 0, new byte[32], "paid by hand");
-        vault.end(ended);
-        runUntil("SELECT state FROM network_payouts WHERE withdrawal_id = " + ended, "ended");
-        assertThat(text("SELECT max(cardinality(transaction_ids)) FROM network_payouts"))
-                .isEqualTo("2");
+        withdraw(BTC, ONE, OUTSIDE);
+        final long ended = withdraw(BTC, 2 * ONE, TAPROOT);
+        runUntil(SENT, "2");
+        endByHand(ended);
+        runUntil("SELECT max(cardinality(transaction_ids)) FROM network_payouts", "2");
         btcd.mine(2);
-        runUntil("SELECT string_agg(state::text, ' ' ORDER BY withdrawal_id) FROM withdrawals", "2 3");
-        assertThat(btcd.received(OUTSIDE, 2)).isEqualTo(ONE);
-        assertThat(btcd.received(TAPROOT, 2)).isZero();
+        runUntil(STATES, "2 3");
+        assertThat(btcd.received(2)).containsEntry(OUTSIDE, ONE).doesNotContainKey(TAPROOT);
+        assertReconciled();
     }
 
     @Test
-    void shouldStoreWhatIsTooMuch() throws Exception {
+    void shouldNotPayWithACoinThatOnlyPostgresHas() throws Exception {
+        execute("UPDATE network_coins SET units = units + 1");
+        withdraw(BTC, ONE, OUTSIDE);
+        runUntilItSays("the node does not have coin");
+        assertThat(text(SENT)).isEqualTo("0");
+    }
+
+    @Test
+    void shouldStoreWhatIsTooMuchAndOfferItBackAsAPsbt() throws Exception {
         btcd.pay(address(ALICE), 40 * ONE);
         btcd.mine(6);
-        runUntil("SELECT count(*) FROM network_coins WHERE batch IS NOT NULL", "1");
+        runUntil(() -> Files.readAllLines(folder.resolve("signed")).size(), 2);
         btcd.mine(1);
         // 60 are more than the 50 that may stay, so that half of these do.
         runUntil("SELECT sum(units) FROM network_coins WHERE account_id = -1", "" + 35 * ONE);
+        assertReconciled();
+        final ColdReturn back = new ColdReturn(settings);
+        final String psbt = back.unsigned(settings.coin(), BigInteger.valueOf(ONE), dataSource);
+        assertThat(psbt).startsWith("cHNidP8");
+        assertThatThrownBy(() -> back.send(psbt)).hasMessageContaining("finalize");
+        assertThatThrownBy(() -> back.unsigned(settings.coin(), BigInteger.valueOf(35 * ONE), dataSource))
+                .hasMessageContaining("has only 35");
     }
 
-    private long withdraw(final long amount, final String address) throws Exception {
-        final long id = exchange.requestWithdrawal(ALICE, BTC, amount, 0, address);
-        vault.request(id, "BTC", amount, address);
-        execute("INSERT INTO withdrawal_checks (withdrawal_id, state, decided_by) VALUES (" + id
-                + ", 'accepted', 'exchange')");
-        return id;
+    /** What happens depends on the moment, so it cannot be recorded. */
+    @Test
+    @EnabledIfEnvironmentVariable(named = "BTCD", matches = ".+")
+    void shouldCreditAndPayOnceWhateverHappens() throws Exception {
+        settings = TestNetwork.bitcoin(btcd.url(), "\"confirmations\": 5, \"replace_after_s\": 1,");
+        backUp();
+        restart();
+        final Random random = new Random(37);
+        final Map<String, Long> owed = new HashMap<>();
+        long deposited = 0;
+        btcd.mine(200);
+        for (int i = 1; i <= 150; i++) {
+            deposited += ONE / 10 + i;
+            btcd.pay(address(BOB), ONE / 10 + i);
+            owed.put(TestNetwork.bitcoinAddress(100 + i), ONE / 100 + i);
+            withdraw(BTC, ONE / 100 + i, TestNetwork.bitcoinAddress(100 + i));
+            runFor(2);
+            switch (random.nextInt(12)) {
+                case 0 -> restart();
+                case 1 -> {
+                    final int blocks = 1 + random.nextInt(3);
+                    btcd.drop(blocks);
+                    runFor(1);
+                    btcd.mine(blocks + 1);
+                }
+                case 2, 3, 4, 5 -> btcd.mine(1);
+                default -> runFor(1);
+            }
+            if (i == 75) {
+                restore();
+            }
+        }
+        runUntil(
+                () -> {
+                    btcd.mine(1);
+                    return text("SELECT count(*) FROM withdrawals WHERE state = 2") + " " + exchange.deposits();
+                },
+                "150 150");
+        assertThat(balance(BOB, BTC)).isEqualTo(deposited);
+        assertThat(btcd.received(Integer.MAX_VALUE)).containsAllEntriesOf(owed);
+        assertReconciled();
     }
 }

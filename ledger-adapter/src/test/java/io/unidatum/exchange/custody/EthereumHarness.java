@@ -2,25 +2,47 @@ package io.unidatum.exchange.custody;
 
 import io.unidatum.exchange.devnet.ethereum.EthereumDevnet;
 import io.unidatum.exchange.network.Anvil;
+import io.unidatum.exchange.network.TestNetwork;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.util.List;
+import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 
 /** With a real Ethereum node. */
 abstract class EthereumHarness extends NetworkHarness {
+    static final BigInteger FINNEY = BigInteger.TEN.pow(15);
+    static final BigInteger ETHER = BigInteger.TEN.pow(18);
+    static final String OUTSIDE = "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed";
+
     EthereumDevnet anvil;
 
+    /** Settings in JSON that all of a class's tests have, each with a comma behind it. */
+    abstract String usual();
+
     @Override
-    final void prepare() throws Exception {
+    void prepare() throws Exception {
         anvil = Anvil.launch();
-        describe();
+        settings = TestNetwork.settings(List.of(anvil.url()), usual());
     }
 
-    /** Sets {@link #settings} and whatever else there has to be. */
-    abstract void describe() throws Exception;
+    /** Starts the adapter again with further settings. */
+    final void restart(final String more, final URI... nodes) {
+        settings = TestNetwork.settings(nodes.length == 0 ? List.of(anvil.url()) : List.of(nodes), usual() + more);
+        restart();
+    }
+
+    /** As the issuer of a token can. */
+    final void freeze(final String address) throws IOException {
+        anvil.send(
+                EthereumDevnet.TOKEN,
+                BigInteger.ZERO,
+                "000af2a1" + "0".repeat(24) + address.substring(2) + "%064x".formatted(1));
+    }
 
     @AfterEach
     void stopNode() {
-        if (anvil != null) {
-            anvil.close();
-        }
+        CloseHelper.close(anvil);
     }
 }

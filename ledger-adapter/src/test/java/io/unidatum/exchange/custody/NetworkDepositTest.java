@@ -2,192 +2,254 @@ package io.unidatum.exchange.custody;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.devnet.ethereum.EthereumDevnet;
-import io.unidatum.exchange.network.Anvil;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpServer;
+import io.unidatum.exchange.network.Arrival;
+import io.unidatum.exchange.network.LyingNode;
 import io.unidatum.exchange.network.TestNetwork;
 import io.unidatum.exchange.network.file.NetworkFile;
+import io.unidatum.exchange.runtime.OperatorChecks;
 import java.math.BigInteger;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Ether from a real node into the books, whatever the chain, the node, PostgreSQL and the cluster do. */
 class NetworkDepositTest extends EthereumHarness {
+    private static final String STATES =
+            "SELECT string_agg(state, ' ' ORDER BY account_id, block_height) FROM network_deposits";
+
     @Override
-    void describe() {
-        settings = TestNetwork.settings(List.of(anvil.url()), "\"confirmations\": 3,");
+    String usual() {
+        return "\"confirmations\": {\"0\": 3, \"100\": \"final\"},";
     }
 
     @Test
     void shouldShowADepositAtOnceAndCreditItOnceWhenItIsCertain() throws Exception {
-        anvil.pay(address(ALICE), FINNEY.multiply(BigInteger.valueOf(25)));
-        runUntil("SELECT state FROM network_deposits", "seen");
-        assertThat(exchange.deposits()).isZero();
+        // What is finer than the exchange counts stays the exchange's.
+        anvil.pay(address(ALICE), ETHER.add(BigInteger.TEN.pow(10)).subtract(BigInteger.ONE));
+        runUntil(STATES, "seen");
         anvil.mine(1);
-        runFor(20);
-        assertThat(exchange.deposits()).isZero();
+        runFor(5);
+        assertThat(text(STATES)).isEqualTo("seen");
         anvil.mine(1);
-        runUntil("SELECT state FROM network_deposits", "credited");
-        assertThat(balance(ALICE)).isEqualTo(2_500_000);
+        runUntil(STATES, "credited");
+        assertThat(balance(ALICE, ETH)).isEqualTo(ONE);
         assertThat(exchange.deposits()).isEqualTo(1);
         assertThat(watch.health()).containsEntry("status", "UP").containsEntry("due", 0L);
+        assertReconciled();
     }
 
     @Test
-    void shouldCreditSmallOnesTogether() throws Exception {
+    void shouldLetALargeOneWaitUntilTheNetworkCallsItFinal() throws Exception {
+        anvil.pay(address(ALICE), ETHER.multiply(BigInteger.valueOf(100)));
+        runUntil(STATES, "seen");
+        anvil.mine(2);
+        runFor(5);
+        assertThat(text(STATES)).isEqualTo("seen");
+        anvil.mine(4);
+        runUntil(STATES, "credited");
+    }
+
+    @Test
+    void shouldLetSmallOnesWaitUntilThereIsEnough() throws Exception {
         for (int i = 0; i < 4; i++) {
-            anvil.pay(address(ALICE), FINNEY.multiply(BigInteger.valueOf(4)));
+            anvil.pay(address(ALICE), FINNEY.shiftLeft(2));
         }
         // Less than a hundredth of the smallest deposit is not worth a row.
         anvil.pay(address(ALICE), BigInteger.TEN.pow(12));
-        anvil.pay(address(BOB), FINNEY.multiply(BigInteger.valueOf(4)));
-        anvil.mine(2);
-        runUntil(
-                "SELECT string_agg(state, ' ' ORDER BY account_id, block_height) FROM network_deposits",
-                "credited credited credited small small");
-        assertThat(balance(ALICE)).isEqualTo(1_200_000);
-        assertThat(balance(BOB)).isZero();
-        assertThat(exchange.deposits()).isEqualTo(1);
+        anvil.pay(address(BOB), FINNEY.shiftLeft(2));
+        anvil.mine(3);
+        runUntil(STATES, "credited credited credited small small");
+        assertThat(balance(ALICE, ETH)).isEqualTo(1_200_000);
+        assertThat(balance(BOB, ETH)).isZero();
+
+        anvil.pay(address(BOB), ETHER);
+        anvil.mine(3);
+        runUntil(() -> balance(BOB, ETH), ONE + 400_000);
     }
 
     @Test
     void shouldFollowReplacedBlocks() throws Exception {
         anvil.mine(3);
-        runFor(3);
-        final String id = anvil.pay(address(ALICE), FINNEY.multiply(BigInteger.TEN));
-        runUntil("SELECT state FROM network_deposits", "seen");
+        anvil.pay(address(ALICE), ETHER);
+        runUntil(STATES, "seen");
         // The newest block goes, and with it the payment; the new one is empty.
         anvil.call("anvil_reorg", 1, List.of());
-        runUntil("SELECT state FROM network_deposits", "gone");
+        runUntil(STATES, "gone");
         anvil.mine(5);
-        runFor(5);
+        assertReconciled();
         assertThat(exchange.deposits()).isZero();
-        // It comes again, in another block.
-        final String again = anvil.pay(address(ALICE), FINNEY.multiply(BigInteger.TEN));
-        assertThat(again)
-                .as("the same transaction: sender and number are the same")
-                .isNotNull();
-        anvil.mine(2);
-        runUntil("SELECT count(*) FROM network_deposits WHERE state = 'credited'", "1");
-        assertThat(balance(ALICE)).isEqualTo(1_000_000);
-        assertThat(id).isNotEmpty();
+
+        anvil.pay(address(ALICE), ETHER);
+        anvil.mine(3);
+        runUntil(() -> balance(ALICE, ETH), ONE);
+        assertReconciled();
     }
 
     @Test
     void shouldStopCreditingWhenACreditedDepositIsGone() throws Exception {
         anvil.mine(3);
-        runFor(3);
-        anvil.pay(address(ALICE), FINNEY.multiply(BigInteger.TEN));
-        anvil.mine(2);
-        runUntil("SELECT state FROM network_deposits", "credited");
-        anvil.call("anvil_reorg", 4, List.of());
-        runUntil("SELECT state FROM network_deposits", "lost");
-        anvil.pay(address(BOB), FINNEY.multiply(BigInteger.TEN));
+        anvil.pay(address(ALICE), ETHER);
+        anvil.mine(3);
+        runUntil(STATES, "credited");
+        anvil.call("anvil_reorg", 5, List.of());
+        anvil.pay(address(BOB), ETHER);
         anvil.mine(4);
-        runUntil("SELECT count(*) FROM network_deposits WHERE state = 'due'", "1");
-        runFor(5);
+        runUntil(STATES, "lost due");
+        runUntilItSays("1 deposits that were credited");
+        assertThat(watch.health()).containsEntry("alarm", true);
         assertThat(exchange.deposits()).isEqualTo(1);
-        assertThat(String.valueOf(watch.health().get("message"))).contains("1 deposits that were credited");
-        // The operator has looked into it.
-        execute("UPDATE network_deposits SET state = 'credited' WHERE state = 'lost'");
-        runUntil("SELECT count(*) FROM network_deposits WHERE state = 'due'", "0");
-        assertThat(balance(BOB)).isEqualTo(1_000_000);
+
+        execute("UPDATE network_deposits SET state = 'written_off' WHERE state = 'lost'");
+        runUntil(STATES, "written_off credited");
         assertThat(watch.health()).containsEntry("status", "UP");
+        assertThat(reconcile(false).text()).contains("all networks together have less than customers own");
     }
 
-    /** Neither a changed address nor an invented deposit nor a changed amount pays anybody. */
+    @Test
+    void shouldCreditTheOwnerOfAnAddressWhoseRowWasChanged() throws Exception {
+        final String address = address(ALICE);
+        execute("DELETE FROM network_addresses WHERE account_id = " + BOB);
+        execute("UPDATE network_addresses SET account_id = " + BOB + " WHERE account_id = " + ALICE);
+        anvil.pay(address, ETHER);
+        anvil.mine(3);
+        runUntil(() -> balance(ALICE, ETH), ONE);
+        runUntilItSays("a wrong deposit address for account 1002");
+        assertThat(watch.health()).containsEntry("alarm", true);
+    }
+
+    /** A deposit that was credited is copied with one thing changed, or gets another asset's number. */
     @Test
     void shouldNotBelievePostgres() throws Exception {
-        final String address = address(ALICE);
-        execute("UPDATE network_addresses SET address = 'x' WHERE account_id = " + BOB);
-        execute("UPDATE network_addresses SET account_id = " + (BOB + 1) + " WHERE account_id = " + ALICE);
-        anvil.pay(address, FINNEY.multiply(BigInteger.TEN));
-        runUntil("SELECT account_id FROM network_deposits", String.valueOf(ALICE));
-        execute("UPDATE network_deposits SET account_id = " + BOB);
-        execute("INSERT INTO network_deposits (deposit_id, network, transaction_id, address, account_id, asset, units,"
-                + " amount, block_height, state, credit_id) SELECT sha256('x'), 'ethereum', '0x12', '" + address(BOB)
-                + "', " + BOB + ", 'ETH', 1e18, 1e8, 1, 'due', sha256('x')");
-        anvil.mine(4);
-        runUntil("SELECT count(*) FROM network_deposits WHERE state = 'due'", "2");
-        runFor(10);
-        assertThat(exchange.deposits()).isZero();
-        assertThat(watch.health()).containsEntry("status", "DEGRADED");
-        assertThat(String.valueOf(watch.health().get("message"))).contains("is not credited");
+        anvil.pay(address(ALICE), ETHER);
+        anvil.mine(3);
+        runUntil(STATES, "credited");
+        final String copy = "INSERT INTO network_deposits (deposit_id, network, transaction_id, address, account_id,"
+                + " asset, units, amount, block_height, state) SELECT %s, network, %s, address, account_id, asset, units,"
+                + " amount, block_height, 'due' FROM network_deposits WHERE state = 'credited'";
+        execute(copy.formatted("sha256('x')", "transaction_id"));
+        runUntilItSays("its account or its id is wrong");
+
+        execute("DELETE FROM network_deposits WHERE state = 'due'");
+        final byte[] id = DepositRecords.id(settings, new Arrival("0x12", address(ALICE), "ETH", ETHER));
+        execute(copy.formatted("'\\x" + HexFormat.of().formatHex(id) + "'", "'0x12'"));
+        restart();
+        runUntilItSays("one of the nodes does not have it");
+
+        execute("DELETE FROM network_deposits WHERE state = 'due'");
+        execute("UPDATE assets SET name = 'X' WHERE name = 'ETH'; UPDATE assets SET name = 'ETH' WHERE name = 'BTC'");
+        anvil.pay(address(ALICE), ETHER);
+        anvil.mine(3);
+        restart();
+        runUntilItSays("the books have no ETH with the asset_id 3");
+        assertThat(exchange.deposits()).isEqualTo(1);
     }
 
     @Test
     void shouldCreditOnceThoughTheAdapterDiesAndTheClusterIsAway() throws Exception {
-        anvil.pay(address(ALICE), FINNEY.multiply(BigInteger.TEN));
-        runUntil("SELECT state FROM network_deposits", "seen");
-        watch.onClose();
-        anvil.pay(address(BOB), FINNEY.multiply(BigInteger.TEN));
+        anvil.pay(address(ALICE), ETHER);
+        runUntil(STATES, "seen");
+        anvil.pay(address(BOB), ETHER);
         anvil.mine(3);
         exchange.lagging(true);
-        watch = launch();
-        for (int i = 0; i < 100 && exchange.deposits() < 2; i++) {
-            runFor(1);
-        }
-        assertThat(exchange.deposits()).isEqualTo(2);
-        watch.onClose();
+        restart();
+        runUntil(exchange::deposits, 2L);
         exchange.away(true);
-        watch = launch();
-        runFor(5);
-        assertThat(watch.health()).containsEntry("status", "DOWN");
+        restart();
+        runUntil(() -> watch.health().get("status"), "DOWN");
         exchange.away(false);
-        runFor(5);
+        runFor(10);
         exchange.lagging(false);
-        runUntil("SELECT count(*) FROM network_deposits WHERE state = 'credited'", "2");
+        runUntil(STATES, "credited credited");
         assertThat(exchange.deposits()).isEqualTo(2);
-        assertThat(balance(ALICE) + balance(BOB)).isEqualTo(2_000_000);
     }
 
-    /** The tables are those of last night; the books follow the journal. */
     @Test
-    void shouldFindWhatArrivedSinceABackupAndCreditNothingTwice() throws Exception {
-        anvil.pay(address(ALICE), FINNEY.multiply(BigInteger.TEN));
-        execute("CREATE SCHEMA night");
-        final List<String> tables = List.of("network_scans", "network_blocks", "network_addresses", "network_deposits");
-        for (final String table : tables) {
-            execute("CREATE TABLE night." + table + " AS TABLE " + table);
-        }
-        final long carol = 1_003;
-        exchange.createAccount(carol);
-        final String address = address(carol);
-        anvil.pay(address, FINNEY.multiply(BigInteger.TEN));
+    void shouldCreditNothingTwiceWhenBlocksAreReadAgain() throws Exception {
+        anvil.pay(address(ALICE), ETHER);
         anvil.mine(3);
-        runUntil("SELECT count(*) FROM network_deposits WHERE state = 'credited'", "2");
-        watch.onClose();
-        for (final String table : tables) {
-            execute("TRUNCATE " + table);
-            execute("INSERT INTO " + table + " SELECT * FROM night." + table);
-        }
-        anvil.pay(address, FINNEY.multiply(BigInteger.TEN));
+        runUntil(STATES, "credited");
+        execute("UPDATE network_scans SET next_height = 0");
+        anvil.pay(address(BOB), ETHER);
         anvil.mine(3);
-        watch = launch();
-        runUntil("SELECT count(*) FROM network_deposits WHERE state = 'credited'", "3");
-        assertThat(exchange.deposits()).isEqualTo(3);
-        assertThat(balance(carol)).isEqualTo(2_000_000);
+        runUntil(STATES, "credited credited");
+        assertThat(exchange.deposits()).isEqualTo(2);
+        assertReconciled();
     }
 
-    /** One node that invents blocks, or lags behind, credits nothing. */
+    @ParameterizedTest
+    @CsvSource({"'(\"value\":\"0x\\w+)', $10", "'\"value\":\"0x\\w+', \"value\":\"0x0"})
+    void shouldWaitWhileANodeInventsOrHidesADeposit(final String truth, final String lie) throws Exception {
+        try (LyingNode liar = new LyingNode(anvil)) {
+            liar.lie("debug_traceBlockByHash", truth, lie);
+            restart("", liar.url(), anvil.url());
+            anvil.pay(address(ALICE), ETHER);
+            anvil.mine(3);
+            runUntilItSays("the nodes disagree about block 1");
+            assertThat(text(STATES)).isNull();
+            liar.beHonest();
+            runUntil(() -> balance(ALICE, ETH), ONE);
+        }
+    }
+
     @Test
-    void shouldCreditOnlyWhatAllNodesHave() throws Exception {
-        try (EthereumDevnet second = Anvil.launch("--timestamp", "1700000000");
-                EthereumDevnet third = Anvil.launch("--timestamp", "1700000000")) {
-            settings = NetworkFile.parse(TestNetwork.text(
-                                    List.of(second.url(), third.url()), "\"confirmations\": 3, \"first_block\": 0,")
-                            .replace("\"name\": \"ethereum\"", "\"name\": \"pair\""))
+    void shouldCreditNothingByANodeThatStandsStillOrIsStillReading() throws Exception {
+        try (LyingNode liar = new LyingNode(anvil)) {
+            anvil.pay(address(ALICE), ETHER);
+            anvil.mine(3);
+            settings = NetworkFile.parse(TestNetwork.text(List.of(anvil.url(), liar.url()), usual())
+                            .replace("\"stale_after_s\": 0", "\"stale_after_s\": 600"))
                     .get(0);
-            watch.onClose();
-            watch = launch();
-            second.pay(address(ALICE), FINNEY.multiply(BigInteger.TEN));
-            second.mine(5);
-            runFor(10);
-            assertThat(exchange.deposits()).isZero();
-            third.mine(6);
-            runUntil("SELECT state FROM network_deposits", "due");
-            runFor(10);
-            assertThat(exchange.deposits()).isZero();
-            assertThat(String.valueOf(watch.health().get("message"))).contains("one of the nodes does not have it");
+            restart();
+            liar.lie("eth_syncing", "false", "{}");
+            runUntilItSays("is still reading old blocks");
+            liar.lie("eth_getBlockByNumber", "\"timestamp\":\"\\w+", "\"timestamp\":\"0x1");
+            runUntilItSays("the newest block is");
+            assertThat(text(STATES)).isEqualTo("seen");
+            liar.beHonest();
+            runUntil(STATES, "credited");
+        }
+    }
+
+    @Test
+    void shouldAskTheOperatorsProgram() throws Exception {
+        final HttpServer program = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        program.createContext("/", request -> {
+            try (request) {
+                final JsonNode facts = new ObjectMapper().readTree(request.getRequestBody());
+                final String decision = Map.of("deposit 1", "accept", "deposit 2", "wait", "deposit 3", "refuse")
+                        .get(facts.path("check").asText() + " "
+                                + facts.path("amount").asText());
+                request.sendResponseHeaders(200, 0);
+                request.getResponseBody()
+                        .write(("{\"decision\":\"" + decision + "\"}").getBytes(StandardCharsets.UTF_8));
+            }
+        });
+        program.start();
+        try {
+            checks = new OperatorChecks(
+                    URI.create("http://127.0.0.1:" + program.getAddress().getPort()), "secret");
+            restart();
+            for (int i = 1; i <= 3; i++) {
+                anvil.pay(address(ALICE), ETHER.multiply(BigInteger.valueOf(i)));
+            }
+            anvil.mine(3);
+            runUntil(STATES, "credited due unclaimed");
+            runUntil("SELECT decision FROM network_deposits WHERE state = 'due'", "waiting");
+            execute("UPDATE network_deposits SET decision = 'accepted' WHERE decision = 'waiting'");
+            runUntil(STATES, "credited credited unclaimed");
+            assertThat(balance(ALICE, ETH)).isEqualTo(3 * ONE);
+        } finally {
+            program.stop(0);
         }
     }
 }

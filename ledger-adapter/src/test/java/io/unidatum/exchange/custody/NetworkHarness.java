@@ -6,34 +6,50 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.unidatum.exchange.ledger.TestPostgres;
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.network.Payment;
+import io.unidatum.exchange.network.TestNetwork;
 import io.unidatum.exchange.network.file.NetworkFile;
+import io.unidatum.exchange.runtime.OperatorChecks;
+import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.sbe.common.WithdrawalState;
 import io.unidatum.exchange.settlement.funds.ScriptedExchange;
-import java.math.BigInteger;
+import io.unidatum.exchange.settlement.reconciliation.NetworkReports;
+import io.unidatum.exchange.settlement.reconciliation.Report;
+import io.unidatum.exchange.vault.TestVault;
+import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.Set;
+import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
 
-/** A network's node, a real PostgreSQL and a scripted exchange, with a network's thread that is stepped by hand. */
+/** A network's node, a real PostgreSQL, a vault and a scripted exchange; the network's thread is stepped by hand. */
 abstract class NetworkHarness {
     static final long ALICE = 1_001;
     static final long BOB = 1_002;
-    static final BigInteger FINNEY = BigInteger.TEN.pow(15);
+    static final long ONE = 100_000_000L;
     static final int ETH = 3;
     static final int USD = 4;
     static final int BTC = 5;
 
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(30);
 
-    private final CommittedSequence committed = new CommittedSequence();
+    @TempDir
+    Path folder;
+
     HikariDataSource dataSource;
     ScriptedExchange exchange;
     NetworkSettings settings;
+    TestVault vault;
     NetworkWatch watch;
+    OperatorChecks checks = OperatorChecks.none();
+    private final CommittedSequence committed = new CommittedSequence();
 
     @BeforeEach
     void start() throws Exception {
@@ -47,7 +63,8 @@ abstract class NetworkHarness {
         exchange.createAccount(ALICE);
         exchange.createAccount(BOB);
         prepare();
-        watch = launch();
+        vault = new TestVault(TestNetwork.SEED, settings, folder.resolve("signed"));
+        restart();
         // Reading begins behind the newest block.
         runUntil("SELECT count(*) FROM network_scans", "1");
     }
@@ -55,56 +72,122 @@ abstract class NetworkHarness {
     /** Starts a node, and sets {@link #settings}. */
     abstract void prepare() throws Exception;
 
-    /** What the network's thread needs to know besides. */
-    void configure(final CustodyContext context) {}
-
     @AfterEach
     void stop() {
         if (watch != null) {
             watch.onClose();
-            dataSource.close();
         }
+        CloseHelper.closeAll(vault, dataSource);
     }
 
-    final NetworkWatch launch() {
+    /** As after a crash of the adapter, with the settings as they are now. */
+    final void restart() {
+        if (watch != null) {
+            watch.onClose();
+        }
         final CustodyContext context = new CustodyContext();
-        context.pollMs = 10;
+        context.networks = List.of(settings);
+        context.checks = checks;
+        context.vaultUrl = vault.url();
+        context.vaultSecret = TestVault.SECRET;
+        context.pollMs = 0;
+        context.batchMs = 0;
         context.retryMs = 50;
+        context.roundMs = 150;
+        context.troubleMs = TimeUnit.MINUTES.toMillis(1);
         context.commandTimeoutMs = 500;
-        configure(context);
-        final NetworkWatch next = new NetworkWatch(settings, Set.of("ETH", "USD", "BTC"), context, committed);
-        next.start(dataSource, Terms.always(), exchange);
-        return next;
+        watch = new NetworkWatch(settings, context, committed);
+        watch.start(dataSource, Terms.always(), exchange);
     }
 
     final String address(final long account) throws SQLException {
-        final NetworkAddresses addresses =
-                new NetworkAddresses(settings.name(), NetworkFile.open(settings).get(0));
         try (Connection connection = dataSource.getConnection()) {
-            return addresses.handOut(connection, Math.toIntExact(account));
+            return new NetworkAddresses(settings, new Troubles("test")).handOut(connection, Math.toIntExact(account));
         }
     }
 
-    final void runFor(final int steps) throws InterruptedException {
+    /** Alice asks for a withdrawal, which is accepted. */
+    final long withdraw(final int asset, final long amount, final String address) throws SQLException {
+        final long id = exchange.requestWithdrawal(ALICE, asset, amount, 0, address);
+        tellVault(id, amount, address);
+        decide(id, "accepted");
+        return id;
+    }
+
+    final void tellVault(final long id, final long amount, final String address) throws SQLException {
+        final String[] row = text("SELECT name || ' ' || (extract(epoch FROM requested_at) * 1e9)::bigint"
+                        + " FROM withdrawals JOIN assets USING (asset_id) WHERE withdrawal_id = " + id)
+                .split(" ");
+        vault.request(new Payment.Withdrawal(id, ALICE, amount, Long.parseLong(row[1])), row[0], address);
+    }
+
+    final void decide(final long id, final String state) throws SQLException {
+        execute("INSERT INTO withdrawal_checks (withdrawal_id, state, reason, decided_by) VALUES (" + id + ", '" + state
+                + "', 'as decided', 'exchange') ON CONFLICT (withdrawal_id) DO UPDATE SET state = excluded.state");
+    }
+
+    final void endByHand(final long id) {
+        exchange.end(ALICE, id, WithdrawalState.FAILED, 0, new byte[32], "paid by hand");
+        vault.end(id);
+    }
+
+    /** Keeps the networks' tables as they are now. */
+    final void backUp() throws SQLException {
+        execute("CREATE SCHEMA night");
+        for (final String table : tables()) {
+            execute("CREATE TABLE night." + table + " AS TABLE " + table);
+        }
+    }
+
+    /** Brings them back; the books follow the journal. */
+    final void restore() throws SQLException {
+        for (final String table : tables()) {
+            execute("TRUNCATE " + table + "; INSERT INTO " + table + " SELECT * FROM night." + table);
+        }
+        restart();
+    }
+
+    /** Enough of them to do whatever would be done at once. */
+    final void runFor(final int steps) {
         for (int i = 0; i < steps; i++) {
             committed.onCommitted(exchange.sequence());
             watch.doWork();
-            TimeUnit.MILLISECONDS.sleep(10);
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
         }
     }
 
     final void runUntil(final String query, final String expected) throws Exception {
+        runUntil(() -> text(query), expected);
+    }
+
+    final void runUntil(final Callable<?> value, final Object expected) throws Exception {
         final long deadlineNs = System.nanoTime() + DEADLINE_NS;
-        while (!expected.equals(text(query))) {
-            assertThat(System.nanoTime())
-                    .as(query + " gives " + text(query) + ", not " + expected + "; " + watch.health())
-                    .isLessThan(deadlineNs);
+        while (!expected.equals(value.call())) {
+            if (System.nanoTime() - deadlineNs > 0) {
+                assertThat((Object) value.call()).as("%s", watch.health()).isEqualTo(expected);
+            }
             runFor(1);
         }
     }
 
-    final long balance(final long account) throws SQLException {
-        return balance(account, ETH);
+    final void runUntilItSays(final String words) throws Exception {
+        runUntil(() -> String.valueOf(watch.health().get("message")).contains(words), true);
+    }
+
+    /** What reconciliation says, once the chain was read to its end. */
+    final Report reconcile(final boolean isComplete) throws Exception {
+        final long height = NetworkFile.open(settings).get(0).head().height();
+        runUntil(() -> Long.parseLong(text("SELECT next_height FROM network_scans")) > height, true);
+        return NetworkReports.of(settings, dataSource, isComplete);
+    }
+
+    /** To the last unit, whether the node is asked for each address or not. */
+    final void assertReconciled() throws Exception {
+        for (final boolean isComplete : List.of(true, false)) {
+            assertThat(reconcile(isComplete).text())
+                    .contains("CLEAN", "= ledger")
+                    .doesNotContain("surplus");
+        }
     }
 
     final long balance(final long account, final int asset) throws SQLException {
@@ -114,10 +197,8 @@ abstract class NetworkHarness {
     }
 
     final String text(final String query) throws SQLException {
-        try (Connection connection = dataSource.getConnection();
-                Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(query)) {
-            return row.next() ? row.getString(1) : null;
+        try (Connection connection = dataSource.getConnection()) {
+            return Sql.find(connection, query, row -> row.getString(1));
         }
     }
 
@@ -126,5 +207,11 @@ abstract class NetworkHarness {
                 Statement statement = connection.createStatement()) {
             statement.execute(sql);
         }
+    }
+
+    private String[] tables() throws SQLException {
+        return text("SELECT string_agg(tablename, ' ') FROM pg_tables"
+                        + " WHERE tablename LIKE 'network%' AND schemaname <> 'night'")
+                .split(" ");
     }
 }

@@ -3,135 +3,171 @@ package io.unidatum.exchange.custody;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.devnet.ethereum.EthereumDevnet;
-import io.unidatum.exchange.network.NetworkAsset;
-import io.unidatum.exchange.network.NetworkSettings;
-import io.unidatum.exchange.network.Payments;
-import io.unidatum.exchange.network.TestNetwork;
-import io.unidatum.exchange.network.ethereum.Ethereum;
-import io.unidatum.exchange.network.ethereum.EthereumPayments;
-import io.unidatum.exchange.sbe.common.WithdrawalState;
-import io.unidatum.exchange.vault.TestVault;
-import java.io.IOException;
+import io.unidatum.exchange.network.LyingNode;
 import java.math.BigInteger;
-import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Withdrawals out of the books onto a real node, signed by the vault, whatever happens on the way. */
-class NetworkPayoutTest extends EthereumHarness {
-    private static final String OUTSIDE = "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed";
-    private static final String COLD = "0xde709f2102306220921060314715629080e2fb77";
-    private static final BigInteger ETHER = BigInteger.TEN.pow(18);
-    private static final long ONE = 100_000_000L;
-
-    @TempDir
-    Path folder;
-
-    private TestVault vault;
-    private Payments payments;
-    private List<String> wallets;
-
-    @Override
-    void describe() throws IOException {
-        settings = network(60);
-        vault = new TestVault(TestNetwork.SEED, settings, folder.resolve("signed"));
-        payments = new EthereumPayments(anvil.url());
-        wallets = Ethereum.wallets(settings);
-        for (final String wallet : wallets) {
-            anvil.pay(wallet, ETHER.multiply(BigInteger.valueOf(20)));
-            anvil.mint(wallet, BigInteger.valueOf(20_000_000_000L));
-        }
-    }
-
-    private NetworkSettings network(final int replaceAfterS) {
-        return TestNetwork.settings(
-                List.of(anvil.url()),
-                "\"confirmations\": 2, \"cold_address\": \"%s\", \"payout_key\": \"%s\", \"replace_after_s\": %d,"
-                        .formatted(COLD, TestNetwork.key(1), replaceAfterS));
-    }
-
-    @Override
-    void configure(final CustodyContext context) {
-        context.vaultUrl = vault.url();
-        context.vaultSecret = TestVault.SECRET;
-        context.sweepMs = 200;
-    }
-
-    @AfterEach
-    void closeVault() {
-        if (vault != null) {
-            vault.close();
-        }
-    }
-
+class NetworkPayoutTest extends PayingHarness {
     @Test
     void shouldPayWithinAMomentAndEndItWhenThatIsCertain() throws Exception {
-        final long ether = withdraw(ETH, 3 * ONE / 2, OUTSIDE.toLowerCase(java.util.Locale.ROOT));
-        final long dollars = withdraw(USD, 1_234_560_000L, OUTSIDE);
-        runUntil("SELECT count(*) FROM network_payouts", "2");
-        assertThat(received("ETH"))
-                .isEqualTo(ETHER.multiply(BigInteger.valueOf(3)).shiftRight(1));
-        assertThat(received("USD")).isEqualTo(BigInteger.valueOf(12_345_600));
-        anvil.mine(2);
-        runUntil("SELECT string_agg(state::text, ' ') FROM withdrawals", "2 2");
+        final long ether = withdraw(ETH, 3 * ONE, OUTSIDE.toLowerCase(Locale.ROOT));
+        withdraw(USD, 1_234_560_000L, OUTSIDE + "on31337");
+        runUntil(() -> anvil.balance(OUTSIDE, true), BigInteger.valueOf(12_345_600));
+        assertThat(anvil.balance(OUTSIDE, false)).isEqualTo(ether(3));
+        assertReconciled();
+        mineUntil(STATES, "2 2");
         assertThat(text("SELECT '0x' || encode(transaction_id, 'hex') FROM withdrawals WHERE withdrawal_id = " + ether))
                 .isEqualTo(text("SELECT transaction_ids[1] FROM network_payouts WHERE withdrawal_id = " + ether));
-        runUntil("SELECT string_agg(state, ' ') FROM network_payouts", "ended ended");
-        assertThat(dollars).isEqualTo(ether + 1);
+        assertReconciled();
     }
 
     @Test
     void shouldGiveBackWhatCanNeverBePaid() throws Exception {
-        anvil.send(
-                EthereumDevnet.TOKEN,
-                BigInteger.ZERO,
-                "000af2a1" + "0".repeat(24) + OUTSIDE.substring(2) + "0".repeat(63) + "1");
+        final String greedy = "0x7777777777777777777777777777777777777777";
+        // Stores twenty words, at the cost of whoever pays it.
+        anvil.call(
+                "anvil_setCode",
+                greedy,
+                "0x" + IntStream.range(1, 21).mapToObj("60%02x8055"::formatted).collect(Collectors.joining()));
+        freeze(OUTSIDE);
         withdraw(ETH, ONE, "DE89370400440532013000");
+        withdraw(ETH, ONE, OUTSIDE + "on10");
         withdraw(ETH, ONE, address(BOB));
         withdraw(ETH, ONE, wallets.get(0));
         withdraw(USD, ONE + 1, OUTSIDE);
         withdraw(USD, ONE, OUTSIDE);
-        runUntil("SELECT count(*) FROM withdrawals WHERE state = 3", "5");
-        assertThat(text("SELECT string_agg(reason, '; ' ORDER BY withdrawal_id) FROM withdrawals"))
-                .isEqualTo(String.join(
-                        "; ",
+        withdraw(ETH, ONE, greedy);
+        decide(withdraw(ETH, ONE, OUTSIDE), "refused");
+        runUntil("SELECT count(*) FROM withdrawals WHERE state = 3", "8");
+        assertThat(text("SELECT string_agg(reason, '; ' ORDER BY withdrawal_id) FROM withdrawals")
+                        .split("; "))
+                .containsExactly(
+                        "not an address of ethereum",
                         "not an address of ethereum",
                         "the address is a wallet of the exchange itself",
                         "the address is a wallet of the exchange itself",
                         "USD has only 6 decimals there",
-                        "the network refuses to pay this address"));
-        assertThat(text("SELECT count(*) FROM network_payouts")).isEqualTo("0");
+                        "the network refuses to pay this address",
+                        "paying this address takes too much gas",
+                        "as decided");
+        assertThat(text(SENT)).isEqualTo("0");
+    }
+
+    /** One recipient begins to refuse once the payment is on its way; the token says false, as some do, and succeeds. */
+    @Test
+    void shouldGiveBackWhatFailsOnTheChain() throws Exception {
+        anvil.call("evm_setAutomine", false);
+        withdraw(ETH, ONE, OUTSIDE);
+        withdraw(USD, ONE, OUTSIDE);
+        runUntil(SENT, "2");
+        anvil.call("anvil_setCode", OUTSIDE, "0x5f5ffd");
+        anvil.call("anvil_setCode", EthereumDevnet.TOKEN, "0x60205ff3");
+        mineUntil(STATES, "3 3");
+        assertThat(text("SELECT DISTINCT reason FROM withdrawals")).isEqualTo("the payment has failed on the network");
+        assertThat(balance(ALICE, ETH)).isZero();
     }
 
     /** Whoever writes to PostgreSQL changes neither the address nor the amount, and invents no withdrawal. */
     @Test
     void shouldPayWhatTheJournalSaysAndNotWhatPostgresSays() throws Exception {
-        final long id = exchange.requestWithdrawal(ALICE, ETH, ONE, 0, COLD);
-        vault.request(id, "ETH", ONE / 2, OUTSIDE);
-        final long forged = exchange.requestWithdrawal(ALICE, ETH, ONE, 0, COLD);
-        accept(id);
-        accept(forged);
-        runUntil("SELECT count(*) FROM network_payouts", "1");
-        runFor(5);
-        assertThat(received("ETH")).isEqualTo(ETHER.shiftRight(1));
-        assertThat(payments.balance(COLD, settings.coin())).isZero();
-        assertThat(String.valueOf(watch.health().get("message"))).contains("the journal has no open withdrawal");
+        final String thief = "0x27b1fdb04752bbc536007a920d24acb045561c26";
+        final long id = exchange.requestWithdrawal(ALICE, ETH, ONE, 0, thief);
+        tellVault(id, ONE / 2, OUTSIDE);
+        decide(id, "accepted");
+        decide(exchange.requestWithdrawal(ALICE, ETH, ONE, 0, thief), "accepted");
+        runUntilItSays("the journal has no open withdrawal");
+        mineUntil(STATES, "2 1");
+        assertThat(anvil.balance(OUTSIDE, false)).isEqualTo(ETHER.shiftRight(1));
+        assertThat(anvil.balance(thief, false)).isZero();
     }
 
-    /** Everything is lost but the chain and the vault's file. */
     @Test
-    void shouldPayOnceThoughTheRecordsAreLost() throws Exception {
+    void shouldNotGiveBackWhatOneNodeCallsFailed() throws Exception {
+        try (LyingNode liar = new LyingNode(anvil)) {
+            restart("", liar.url(), anvil.url());
+            withdraw(USD, ONE, OUTSIDE);
+            runUntil("SELECT count(*) FROM network_flows WHERE paid > 0", "1");
+            liar.lie("eth_getBlockReceipts", "\"status\":\"0x1\"", "\"status\":\"0x0\"");
+            anvil.mine(2);
+            runUntilItSays("the nodes do not confirm");
+            liar.beHonest();
+            runUntil(STATES, "2");
+        }
+    }
+
+    @Test
+    void shouldSendAgainWhatAReorganisationHasDropped() throws Exception {
+        anvil.mine(3);
         withdraw(ETH, ONE, OUTSIDE);
-        runUntil("SELECT count(*) FROM network_payouts", "1");
-        watch.onClose();
-        execute("TRUNCATE network_payouts");
-        watch = launch();
-        runUntil("SELECT count(*) FROM network_payouts", "1");
-        anvil.mine(2);
-        runUntil("SELECT state FROM withdrawals", "2");
-        assertThat(received("ETH")).isEqualTo(ETHER);
+        runUntil("SELECT count(*) FROM network_flows WHERE paid > 0", "1");
+        anvil.call("anvil_reorg", 2, List.of());
+        assertThat(anvil.balance(OUTSIDE, false)).isZero();
+        mineUntil(STATES, "2");
+        assertThat(anvil.balance(OUTSIDE, false)).isEqualTo(ETHER);
+        assertReconciled();
+    }
+
+    @Test
+    void shouldOfferMoreForWhatIsStuckUpToTheLimit() throws Exception {
+        restart("\"replace_after_s\": 0,");
+        anvil.call("evm_setAutomine", false);
+        withdraw(ETH, ONE, OUTSIDE);
+        runUntil(SENT, "1");
+        anvil.call(
+                "anvil_setNextBlockBaseFeePerGas", "0x" + BigInteger.TEN.pow(13).toString(16));
+        anvil.mine(1);
+        runUntilItSays("would cost more than fee_limit");
+        assertThat(anvil.balance(OUTSIDE, false)).isZero();
+        anvil.call(
+                "anvil_setNextBlockBaseFeePerGas", "0x" + BigInteger.TEN.pow(12).toString(16));
+        mineUntil(STATES, "2");
+        assertThat(anvil.balance(OUTSIDE, false)).isEqualTo(ETHER);
+        assertReconciled();
+    }
+
+    /** The operator has paid it by hand: the nonce is given to nothing, so that those behind it go on. */
+    @Test
+    void shouldFreeTheNonceOfAWithdrawalThatWasEndedByHand() throws Exception {
+        anvil.call("evm_setAutomine", false);
+        final long id = withdraw(ETH, ONE, OUTSIDE);
+        runUntil(SENT, "1");
+        endByHand(id);
+        runUntil(() -> anvil.call("txpool_content").toString().contains(OUTSIDE.toLowerCase(Locale.ROOT)), false);
+        withdraw(ETH, 15 * ONE, OUTSIDE);
+        withdraw(ETH, 15 * ONE, OUTSIDE);
+        mineUntil(STATES, "3 2 2");
+        assertThat(anvil.balance(OUTSIDE, false)).isEqualTo(ether(30));
+    }
+
+    @Test
+    void shouldFillNoncesThatANodeHasMadeItSkip() throws Exception {
+        try (LyingNode liar = new LyingNode(anvil)) {
+            restart("", liar.url());
+            liar.lie("eth_getTransactionCount", "0x0", "0x3");
+            withdraw(ETH, ONE, OUTSIDE);
+            runUntil(SENT, "1");
+            liar.beHonest();
+            mineUntil(STATES, "2");
+            assertThat(anvil.call("eth_getTransactionCount", wallets.get(0), "latest")
+                            .asText())
+                    .isEqualTo("0x4");
+        }
+    }
+
+    @Test
+    void shouldPayOthersWhileManyWait() throws Exception {
+        for (int i = 0; i < 210; i++) {
+            withdraw(ETH, 100 * ONE, OUTSIDE);
+        }
+        final long small = withdraw(ETH, ONE, OUTSIDE);
+        mineUntil("SELECT state FROM withdrawals WHERE withdrawal_id = " + small, "2");
+        assertThat(watch.health()).containsEntry("waitingWithdrawals", 210);
+        runUntilItSays("withdrawal 1 of 100 ETH waits: the wallets have too little of it");
     }
 
     @Test
@@ -139,82 +175,20 @@ class NetworkPayoutTest extends EthereumHarness {
         vault.close();
         withdraw(ETH, ONE, OUTSIDE);
         anvil.pay(address(BOB), ETHER);
-        anvil.mine(2);
-        runUntil("SELECT state FROM network_deposits", "credited");
-        assertThat(String.valueOf(watch.health().get("message")))
-                .contains("withdrawal")
-                .contains("the vault at");
+        mineUntil("SELECT state FROM network_deposits", "credited");
+        runUntilItSays("withdrawals wait: the vault at");
     }
 
     @Test
-    void shouldOfferMoreForWhatIsStuck() throws Exception {
-        anvil.call("evm_setAutomine", false);
-        settings = network(0);
-        watch.onClose();
-        watch = launch();
+    void shouldStopWithdrawalsAndDepositsApart() throws Exception {
+        restart("\"withdrawals\": false,");
         withdraw(ETH, ONE, OUTSIDE);
-        runUntil("SELECT cardinality(transaction_ids) > 2 FROM network_payouts", "t");
-        anvil.mine(1);
-        anvil.mine(1);
-        runUntil("SELECT state FROM withdrawals", "2");
-        assertThat(received("ETH")).isEqualTo(ETHER);
-    }
-
-    /** The operator has paid it by hand: the nonce is given to nothing, so that those behind it go on. */
-    @Test
-    void shouldFreeTheNonceOfAWithdrawalThatWasEndedByHand() throws Exception {
-        anvil.call("evm_setAutomine", false);
-        settings = network(0);
-        watch.onClose();
-        final long id = withdraw(ETH, ONE, OUTSIDE);
-        watch = launch();
-        runUntil("SELECT count(*) FROM network_payouts", "1");
-        exchange.end(ALICE, id, WithdrawalState.FAILED, 0, new byte[32], "paid by hand");
-        vault.end(id);
-        runFor(20);
-        anvil.mine(1);
-        runUntil("SELECT state FROM network_payouts", "ended");
-        assertThat(received("ETH")).isZero();
-        anvil.call("evm_setAutomine", true);
-        withdraw(ETH, ONE, OUTSIDE);
-        runUntil("SELECT count(*) FROM network_payouts", "2");
-        assertThat(received("ETH")).isEqualTo(ETHER);
-    }
-
-    @Test
-    void shouldBringDepositsToTheWalletsAndStoreWhatIsTooMuch() throws Exception {
-        anvil.pay(address(ALICE), ETHER.multiply(BigInteger.valueOf(30)));
-        anvil.mint(address(BOB), BigInteger.valueOf(5_000_000));
-        anvil.mine(2);
-        runUntil("SELECT count(*) FROM network_deposits WHERE is_swept", "2");
-        assertThat(payments.balance(address(BOB), settings.asset("USD"))).isZero();
-        assertThat(payments.balance(address(ALICE), settings.coin())).isLessThan(FINNEY);
-        // 70 ether are more than the 50 that may stay, so that half of these do.
-        for (int i = 0; i < 500 && payments.balance(COLD, settings.coin()).signum() == 0; i++) {
-            runFor(1);
-        }
-        assertThat(payments.balance(COLD, settings.coin()).divide(ETHER))
-                .isBetween(BigInteger.valueOf(44), BigInteger.valueOf(45));
-        // What pays for a token's way is no deposit.
-        anvil.mine(3);
-        runFor(5);
-        assertThat(exchange.deposits()).isEqualTo(2);
-    }
-
-    private long withdraw(final int asset, final long amount, final String address) throws Exception {
-        final long id = exchange.requestWithdrawal(ALICE, asset, amount, 0, address);
-        vault.request(id, asset == ETH ? "ETH" : "USD", amount, address);
-        accept(id);
-        return id;
-    }
-
-    private void accept(final long id) throws Exception {
-        execute("INSERT INTO withdrawal_checks (withdrawal_id, state, decided_by) VALUES (" + id
-                + ", 'accepted', 'exchange')");
-    }
-
-    private BigInteger received(final String asset) throws IOException {
-        final NetworkAsset known = settings.asset(asset);
-        return payments.balance(OUTSIDE, known);
+        anvil.pay(address(BOB), ETHER);
+        mineUntil("SELECT state FROM network_deposits", "credited");
+        assertThat(text(SENT)).isEqualTo("0");
+        restart("\"deposits\": false,");
+        anvil.pay(address(ALICE), ETHER);
+        mineUntil(STATES, "2");
+        assertThat(exchange.deposits()).isEqualTo(1);
     }
 }

@@ -4,17 +4,33 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A block, as far as it matters here.
+ * A block, as far as it matters here. All of it is told, whoever it concerns.
  *
  * @param parent hash of the block before.
- * @param arrivals at most one for each transaction, address and asset.
- * @param coins that were made, whoever they belong to; none on networks without coins.
+ * @param arrivals that can be deposits: at most one for each transaction, address and asset.
+ * @param changes of what addresses have. Where there are coins, only those that are made: a block does not say what the
+ *     spent ones were worth.
+ * @param coins that were made; none on networks without coins.
  * @param spent ids of the transactions that have spent coins, by coin.
  */
 public record Block(
-        long height, String hash, String parent, List<Arrival> arrivals, List<Coin> coins, Map<String, String> spent) {
-    /** A block of a network without coins. */
-    public Block(final long height, final String hash, final String parent, final List<Arrival> arrivals) {
-        this(height, hash, parent, arrivals, List.of(), Map.of());
+        long height,
+        String hash,
+        String parent,
+        List<Arrival> arrivals,
+        List<Change> changes,
+        List<Coin> coins,
+        Map<String, String> spent) {
+    public boolean has(final String transaction) {
+        return changes.stream().anyMatch(change -> change.transaction().equals(transaction));
+    }
+
+    /** Whether a transaction has brought an address some of an asset. Its success alone does not say so. */
+    public boolean pays(final String transaction, final String address, final String asset) {
+        return changes.stream()
+                .anyMatch(change -> change.transaction().equals(transaction)
+                        && change.address().equals(address)
+                        && change.asset().equals(asset)
+                        && change.units().signum() > 0);
     }
 }

@@ -16,6 +16,8 @@ public final class Confirmations {
     /** For what the network itself calls final. */
     public static final int FINAL = 0;
 
+    public static final int BLOCKS_OF_REWARDS = 100;
+
     private static final String FINAL_TEXT = "final";
     private static final int MAX_BLOCKS = 100_000;
     private static final int BITCOIN_BLOCKS = 2;
@@ -66,6 +68,11 @@ public final class Confirmations {
     public boolean areMet(final Head head, final long height, final long amount) {
         final int required = required(amount);
         return required == FINAL ? height <= head.finalHeight() : head.height() - height + 1 >= required;
+    }
+
+    /** Whether a block's reward can be spent. */
+    public static boolean isMature(final Head head, final long height) {
+        return head.height() - height + 1 >= BLOCKS_OF_REWARDS;
     }
 
     boolean askForFinal() {

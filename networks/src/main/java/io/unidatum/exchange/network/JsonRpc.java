@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -16,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -27,18 +29,18 @@ public final class JsonRpc {
     private static final int MAX_QUOTED = 200;
     private static final int OK = 200;
 
-    /** A contract would take back what it was called for. */
-    private static final int REVERTED = 3;
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     /** Contracts call each other up to 1,024 deep, and each call is an array in an object. */
     private static final int MAX_DEPTH = 4_096;
 
     private static final ObjectMapper MAPPER = new ObjectMapper(JsonFactory.builder()
-            .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxNestingDepth(MAX_DEPTH)
-                    .maxStringLength(JsonRpc.MAX_ANSWER)
+                    .streamReadConstraints(StreamReadConstraints.builder()
+                            .maxNestingDepth(MAX_DEPTH)
+                            .maxStringLength(JsonRpc.MAX_ANSWER)
+                            .build())
                     .build())
-            .build());
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
     private final HttpClient http;
     private final URI url;
@@ -50,7 +52,11 @@ public final class JsonRpc {
      *
      * @param url with the credentials that it needs, if any: {@code http://user:password@host:port}.
      */
-    public JsonRpc(final URI url, final Duration timeout) {
+    public JsonRpc(final URI url) {
+        this(url, TIMEOUT);
+    }
+
+    JsonRpc(final URI url, final Duration timeout) {
         this.url = url;
         this.timeout = timeout;
         credentials = url.getUserInfo();
@@ -99,10 +105,8 @@ public final class JsonRpc {
                     result = reader.read(parser);
                 } else if ("error".equals(field) && parser.currentToken() != JsonToken.VALUE_NULL) {
                     final JsonNode error = MAPPER.readTree(parser);
-                    throw new NodeException(
-                            "the node at " + place() + " refuses " + method + ": "
-                                    + shortened(error.path("message").asText()),
-                            error.path("code").asInt() == REVERTED);
+                    throw new NodeException("the node at " + place() + " refuses " + method + ": "
+                            + shortened(error.path("message").asText()));
                 } else {
                     parser.skipChildren();
                 }
@@ -117,6 +121,21 @@ public final class JsonRpc {
             throw new NodeException("the node at " + place() + " answers " + method + " with HTTP " + status);
         }
         return result;
+    }
+
+    /**
+     * Hands over a signed transaction.
+     *
+     * @param known words by which the node says that it has it already, which is no error.
+     */
+    public void send(final String method, final String transaction, final List<String> known) throws NodeException {
+        try {
+            call(method, transaction);
+        } catch (final NodeException ex) {
+            if (known.stream().noneMatch(words -> ex.getMessage().contains(words))) {
+                throw ex;
+            }
+        }
     }
 
     private int send(final ObjectNode request, final ByteArrayOutputStream body) throws NodeException {

@@ -1,27 +1,18 @@
 package io.unidatum.exchange.network;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * A network on which assets arrive, as one of its nodes tells it. What asks the node blocks until it has answered, for
- * a bounded time. Thread safe.
+ * A network on which assets come and go, as one of its nodes tells it. Each call blocks until the node has answered,
+ * for a bounded time. Thread safe.
  */
 public interface Network {
     /**
-     * Brings an address into the one form in which it is stored and compared.
-     *
-     * @param text as people type or paste it.
-     * @return empty if it is mistyped, or of another network.
-     */
-    Optional<String> canonical(String text);
-
-    /** The address at which an account's owner pays in: follows from a public key and the account alone. */
-    String depositAddress(int account);
-
-    /**
      * Makes sure that the node is on the right chain, and has read it.
      *
-     * @return the chain's first block's hash.
+     * @return the hash of the chain's first block.
      */
     String chain() throws NodeException;
 
@@ -31,10 +22,19 @@ public interface Network {
     /** The hash of a block; empty if the chain is not that long. */
     Optional<String> hash(long height) throws NodeException;
 
-    /**
-     * A block with all that arrived in it, whoever it is for.
-     *
-     * @return empty if the chain is not that long.
-     */
+    /** A block; empty if the chain is not that long. */
     Optional<Block> block(long height) throws NodeException;
+
+    /** The ids of transactions that wait for a block; none where blocks come so quickly that nobody misses them. */
+    default Set<String> waiting() throws NodeException {
+        return Set.of();
+    }
+
+    /** What would arrive by a transaction that waits. */
+    default List<Arrival> arrivals(final String waiting) throws NodeException {
+        return List.of();
+    }
+
+    /** Sends what was signed. That the node knows it already, or has it in a block, is no error. */
+    void post(String transaction) throws NodeException;
 }

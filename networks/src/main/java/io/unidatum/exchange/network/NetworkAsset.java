@@ -3,12 +3,13 @@ package io.unidatum.exchange.network;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * An asset of the exchange on a network.
  *
  * @param asset its name at the exchange.
- * @param assetId its number at the exchange, if that is to be made sure of; null otherwise.
+ * @param assetId its number at the exchange: PostgreSQL must not decide which asset a deposit is credited in.
  * @param contract of a token; null for the network's own coin.
  * @param decimals that its smallest unit has on the network.
  * @param minimum smallest deposit; what is less waits until there is more.
@@ -42,6 +43,9 @@ public record NetworkAsset(
         if (asset == null || !asset.matches("[A-Z0-9]{1,16}")) {
             throw new IllegalArgumentException("each of assets needs asset, a name such as ETH, not " + asset);
         }
+        if (assetId == null) {
+            throw new IllegalArgumentException(asset + " needs asset_id, the number that it was created with");
+        }
         if (decimals == null && contract != null) {
             throw new IllegalArgumentException(asset + " needs decimals: the number that its contract has");
         }
@@ -54,6 +58,9 @@ public record NetworkAsset(
                     asset + " needs minimum, the smallest deposit that is worth being credited alone");
         }
         amount(minimum);
+        if (Stream.of(hourlyLimit, hotMaximum).anyMatch(limit -> limit != null && limit.signum() < 0)) {
+            throw new IllegalArgumentException(asset + ": hourly_limit and hot_maximum must be 0 or more");
+        }
     }
 
     /** The same with the decimals that Bitcoin has. */
@@ -95,6 +102,16 @@ public record NetworkAsset(
         } catch (final ArithmeticException ex) {
             return Optional.empty();
         }
+    }
+
+    /** What the network moves for a number of whole ones, rounded down. */
+    public BigInteger units(final BigDecimal whole) {
+        return whole.movePointRight(decimals).toBigInteger();
+    }
+
+    /** Units as people read them. */
+    public String text(final BigInteger units) {
+        return new BigDecimal(units, decimals).stripTrailingZeros().toPlainString();
     }
 
     static long amount(final BigDecimal number) {

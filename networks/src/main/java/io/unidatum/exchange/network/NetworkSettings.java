@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A network, as the operator describes it.
@@ -32,6 +33,10 @@ import java.util.Set;
  * @param payoutWallets how many there are: a payment that is stuck holds up only those from the same one.
  * @param coldAddress where what is above {@link NetworkAsset#hotMaximum} goes.
  * @param feeLimit most that a transaction may cost, in the network's own coin.
+ * @param hourlyFeeLimit most that transactions between the exchange's own addresses may cost in an hour.
+ * @param reserveMinimum how little may be left for fees before the operator is told.
+ * @param deposits false to credit nothing for now.
+ * @param withdrawals false to sign nothing new for now.
  * @param replaceAfterS after how many seconds a payment that is in no block offers more.
  */
 public record NetworkSettings(
@@ -50,6 +55,10 @@ public record NetworkSettings(
         Integer payoutWallets,
         String coldAddress,
         BigDecimal feeLimit,
+        BigDecimal hourlyFeeLimit,
+        BigDecimal reserveMinimum,
+        Boolean deposits,
+        Boolean withdrawals,
         Integer replaceAfterS,
         List<NetworkAsset> assets) {
     public static final String BITCOIN = "bitcoin";
@@ -61,6 +70,8 @@ public record NetworkSettings(
     private static final int MAX_PAYOUT_WALLETS = 100;
     private static final BigDecimal FEE_LIMIT = new BigDecimal("0.05");
     private static final BigDecimal BITCOIN_FEE_LIMIT = new BigDecimal("0.005");
+    private static final BigDecimal FEES_IN_AN_HOUR = BigDecimal.valueOf(20);
+    private static final BigDecimal FEES_IN_RESERVE = BigDecimal.valueOf(4);
     private static final int REPLACE_AFTER_S = 60;
     private static final int BITCOIN_REPLACE_AFTER_S = 3_600;
 
@@ -71,6 +82,7 @@ public record NetworkSettings(
      */
     public NetworkSettings {
         check(name != null && name.matches("[a-z0-9-]{1,32}"), "a network needs a name of a-z, 0-9 and -, not " + name);
+        check(!Set.of("decoin", "status").contains(name), "a network cannot be called " + name);
         check(nodes != null && !nodes.isEmpty(), name + " needs nodes, a list of URLs");
         for (final URI node : nodes) {
             check(
@@ -107,6 +119,10 @@ public record NetworkSettings(
                 name + ": payout_wallets must be 1 to " + MAX_PAYOUT_WALLETS);
         feeLimit = feeLimit != null ? feeLimit : isBitcoin ? BITCOIN_FEE_LIMIT : FEE_LIMIT;
         check(feeLimit.signum() > 0, name + ": fee_limit must be above 0");
+        hourlyFeeLimit = hourlyFeeLimit != null ? hourlyFeeLimit : feeLimit.multiply(FEES_IN_AN_HOUR);
+        reserveMinimum = reserveMinimum != null ? reserveMinimum : feeLimit.multiply(FEES_IN_RESERVE);
+        deposits = deposits == null || deposits;
+        withdrawals = withdrawals == null || withdrawals;
         staleAfterS = staleAfterS != null ? staleAfterS : isBitcoin ? BITCOIN_STALE_AFTER_S : STALE_AFTER_S;
         replaceAfterS = replaceAfterS != null ? replaceAfterS : isBitcoin ? BITCOIN_REPLACE_AFTER_S : REPLACE_AFTER_S;
         check(replaceAfterS >= 0, name + ": replace_after_s must be 0 or more");
@@ -157,12 +173,17 @@ public record NetworkSettings(
         return assets.stream()
                 .filter(each -> each.contract() == null)
                 .findFirst()
-                .orElseGet(() -> new NetworkAsset("COIN", null, null, null, BigDecimal.ONE, null, null, null, null));
+                .orElseGet(() -> new NetworkAsset("COIN", 0, null, null, BigDecimal.ONE, null, null, null, null));
+    }
+
+    /** The assets, and the coin if it is not among them. */
+    public List<NetworkAsset> assetsAndCoin() {
+        return Stream.concat(assets.stream(), Stream.of(coin())).distinct().toList();
     }
 
     /** {@link #feeLimit} in the coin's smallest unit. */
     public BigInteger feeLimitUnits() {
-        return feeLimit.movePointRight(coin().decimals()).toBigInteger();
+        return coin().units(feeLimit);
     }
 
     /** What makes a deposit of an asset certain. */

@@ -20,6 +20,12 @@ public record Price(long gas, BigInteger maxFee, BigInteger priorityFee) {
         return maxFee.multiply(BigInteger.valueOf(gas));
     }
 
+    /** This price, or as much of it as a limit for the total allows. */
+    public Price within(final BigInteger limit) {
+        final BigInteger most = maxFee.min(limit.divide(BigInteger.valueOf(gas)));
+        return new Price(gas, most, priorityFee.min(most));
+    }
+
     /** This price, or as much as it takes to replace a transaction that was sent for another one. */
     public Price orAbove(final Price sent) {
         return new Price(

@@ -1,37 +1,49 @@
 package io.unidatum.exchange.network;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.unidatum.exchange.network.bitcoin.BitcoinAddress;
 import io.unidatum.exchange.network.bitcoin.BitcoinChain;
 import io.unidatum.exchange.network.bitcoin.BitcoinTransfer;
+import io.unidatum.exchange.network.keys.Bip32Key;
 import io.unidatum.exchange.network.keys.NetworkKeys;
+import java.io.File;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * A real btcd, if the environment variable {@code BTCD} names the program; otherwise what it has answered when the test
  * was recorded, which {@code BTCD_RECORD=true} does. Each change that a test makes begins a new part of the recording.
  */
 public final class Btcd implements AutoCloseable {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final ObjectMapper MAPPER =
+            new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
     private static final String USER = "test:test";
-    private static final long REWARD = 5_000_000_000L;
+    /** Longer tests run on the real node alone. */
+    private static final int MAX_PARTS = 20;
+
     private static final long FEE = 10_000;
-    private static final BigInteger MINER =
-            NetworkKeys.ofBitcoin(TestNetwork.SEED).payouts().descend(1, 0).secret();
+    /** Whose deposit address gets the blocks' rewards. */
+    public static final int MINER_ACCOUNT = 1_009;
+
+    private static final Bip32Key MINER =
+            NetworkKeys.ofBitcoin(TestNetwork.SEED).deposits().descend(0, MINER_ACCOUNT);
 
     /** Rewards can be spent after a hundred blocks. */
     private static final int FIRST_BLOCKS = 110;
@@ -73,7 +85,7 @@ public final class Btcd implements AutoCloseable {
                     .redirectErrorStream(true)
                     .redirectOutput(folder.resolve("log").toFile())
                     .start();
-            node = new JsonRpc(URI.create("http://" + USER + "@127.0.0.1:" + port), Duration.ofSeconds(10));
+            node = new JsonRpc(URI.create("http://" + USER + "@127.0.0.1:" + port));
         }
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::handle);
@@ -111,15 +123,27 @@ public final class Btcd implements AutoCloseable {
     /** Sends some to an address; {@link #mine} brings it into a block. */
     public void pay(final String address, final long units) throws IOException {
         rewards++;
+        send(address, units, FEE);
+    }
+
+    /** Replaces the last payment, which still waits. */
+    public void replace(final String address, final long units) throws IOException {
+        send(address, units, 2 * FEE);
+    }
+
+    private void send(final String address, final long units, final long fee) throws IOException {
         final String hash = call("getblockhash", rewards).asText();
-        final String reward = call("getblock", hash, 1).path("tx").path(0).asText();
+        final JsonNode reward = call("getblock", hash, 2).at("/rawtx/0");
+        final long worth =
+                reward.at("/vout/0/value").decimalValue().movePointRight(8).longValue();
         change(
                 "sendrawtransaction",
                 BitcoinTransfer.sign(
-                                List.of(new BitcoinTransfer.Input(reward + ":0", REWARD, MINER)),
+                                List.of(new BitcoinTransfer.Input(
+                                        reward.path("txid").asText() + ":0", worth, MINER.secret())),
                                 List.of(
                                         new BitcoinTransfer.Output(address, units),
-                                        new BitcoinTransfer.Output(miner(), REWARD - units - FEE)),
+                                        new BitcoinTransfer.Output(miner(), worth - units - fee)),
                                 BitcoinChain.REGTEST)
                         .raw());
     }
@@ -130,25 +154,23 @@ public final class Btcd implements AutoCloseable {
         change("invalidateblock", call("getblockhash", height - blocks + 1).asText());
     }
 
-    /** What an address has got in outputs that are not spent, as far as the newest blocks tell. */
-    public long received(final String address, final int blocks) throws IOException {
+    /** What each address has got in the newest blocks, by the node's own reading of them. */
+    public Map<String, Long> received(final int blocks) throws IOException {
         final long height = call("getblockcount").asLong();
-        long sum = 0;
-        for (long i = height - blocks + 1; i <= height; i++) {
-            final String hash = call("getblockhash", i).asText();
-            for (final JsonNode id : call("getblock", hash, 1).path("tx")) {
-                for (final JsonNode output :
-                        call("getrawtransaction", id.asText(), 1).path("vout")) {
-                    if (output.path("scriptPubKey").toString().contains('"' + address + '"')) {
-                        sum += output.path("value")
-                                .decimalValue()
-                                .movePointRight(8)
-                                .longValue();
-                    }
+        final Map<String, Long> sums = new HashMap<>();
+        for (long i = Math.max(1, height - blocks + 1); i <= height; i++) {
+            for (final JsonNode transaction :
+                    call("getblock", call("getblockhash", i).asText(), 2).path("rawtx")) {
+                for (final JsonNode output : transaction.path("vout")) {
+                    final long units = output.path("value")
+                            .decimalValue()
+                            .movePointRight(8)
+                            .longValue();
+                    sums.merge(output.at("/scriptPubKey/addresses/0").asText(), units, Long::sum);
                 }
             }
         }
-        return sum;
+        return sums;
     }
 
     @Override
@@ -158,7 +180,10 @@ public final class Btcd implements AutoCloseable {
             process.destroy();
             try {
                 process.waitFor(10, TimeUnit.SECONDS);
-                if ("true".equals(System.getenv("BTCD_RECORD"))) {
+                try (Stream<Path> files = Files.walk(folder)) {
+                    files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
+                }
+                if ("true".equals(System.getenv("BTCD_RECORD")) && parts.size() <= MAX_PARTS) {
                     Files.createDirectories(recording.getParent());
                     MAPPER.writeValue(recording.toFile(), parts);
                 }
@@ -171,7 +196,7 @@ public final class Btcd implements AutoCloseable {
     }
 
     private static String miner() {
-        return TestNetwork.bitcoinAddress(1);
+        return BitcoinAddress.of(MINER.publicKey().compressed(), BitcoinChain.REGTEST);
     }
 
     private synchronized void change(final String method, final Object... parameters) throws IOException {
@@ -194,6 +219,7 @@ public final class Btcd implements AutoCloseable {
         final JsonNode request = MAPPER.readTree(exchange.getRequestBody());
         final byte[] answer =
                 MAPPER.writeValueAsBytes(answer(request.path("method").asText(), request.path("params")));
+        exchange.getResponseHeaders().set("Connection", "close");
         exchange.sendResponseHeaders(200, answer.length);
         exchange.getResponseBody().write(answer);
         exchange.close();

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.network;
 
 import io.unidatum.exchange.devnet.ethereum.EthereumDevnet;
-import io.unidatum.exchange.network.bitcoin.Bitcoin;
+import io.unidatum.exchange.network.bitcoin.BitcoinAddress;
 import io.unidatum.exchange.network.bitcoin.BitcoinChain;
 import io.unidatum.exchange.network.file.NetworkFile;
 import io.unidatum.exchange.network.keys.Bip32Key;
@@ -18,6 +18,9 @@ public final class TestNetwork {
     public static final MasterSeed SEED = MasterSeed.of(HexFormat.of()
             .parseHex("9dfc3c64c2f8bede1533b6a79f8570e5943e0b8fd1cf77107adf7b72cef42185"
                     + "d564a3aee24cab43f80e3c4538087d70fc824eabbad596a23c97b6ee8322ccc0"));
+
+    /** The setting that gives it wallets. */
+    public static final String PAYING = "\"payout_key\": \"" + key(1) + "\",";
 
     private static final int HARDENED = 0x8000_0000;
 
@@ -50,7 +53,7 @@ public final class TestNetwork {
         return NetworkFile.parse("""
                 [{"name": "bitcoin", "type": "bitcoin", "chain": "regtest", "nodes": ["%s"], "deposit_key": "%s",
                   "payout_key": "%s", "stale_after_s": 0, %s
-                  "assets": [{"asset": "BTC", "minimum": "0.001", "hot_maximum": 50,
+                  "assets": [{"asset": "BTC", "asset_id": 5, "minimum": "0.001", "hot_maximum": 50,
                               "hourly_limit": 10}]}]""".formatted(
                         node, keys.deposits().publicKey(), keys.payouts().publicKey(), more))
                 .get(0);
@@ -58,16 +61,22 @@ public final class TestNetwork {
 
     /** An address outside the exchange, one for each number above 0. */
     public static String bitcoinAddress(final int number) {
-        return Bitcoin.address(
-                NetworkKeys.ofBitcoin(SEED).payouts().publicKey().child(number).child(0), BitcoinChain.REGTEST);
+        return BitcoinAddress.of(
+                NetworkKeys.ofBitcoin(SEED)
+                        .payouts()
+                        .publicKey()
+                        .child(number)
+                        .child(0)
+                        .compressed(),
+                BitcoinChain.REGTEST);
     }
 
     /** The text of the operator's file. */
     public static String text(final List<URI> nodes, final String more) {
         return """
                 [{"name": "ethereum", "nodes": [%s], "chain_id": %d, "deposit_key": "%s", "stale_after_s": 0, %s
-                  "assets": [{"asset": "ETH", "minimum": "0.01", "hot_maximum": 50},
-                             {"asset": "USD", "minimum": 1, "contract": "%s", "decimals": 6,
+                  "assets": [{"asset": "ETH", "asset_id": 3, "minimum": "0.01", "hot_maximum": 50},
+                             {"asset": "USD", "asset_id": 4, "minimum": 1, "contract": "%s", "decimals": 6,
                               "hourly_limit": 10000}]}]""".formatted(
                         nodes.stream().map(node -> "\"" + node + "\"").collect(Collectors.joining(",")),
                         EthereumDevnet.CHAIN_ID,

@@ -7,6 +7,7 @@ import io.unidatum.exchange.client.journal.JournalReaderContext;
 import io.unidatum.exchange.client.journal.JournalReaderStatus;
 import io.unidatum.exchange.client.journal.StateImage;
 import io.unidatum.exchange.client.journal.StateImageContext;
+import io.unidatum.exchange.network.Payment;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.sbe.event.AssetCreatedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalEndedDecoder;
@@ -14,9 +15,9 @@ import io.unidatum.exchange.sbe.event.WithdrawalRequestedDecoder;
 import io.unidatum.exchange.sbe.snapshot.AssetStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.OpenWithdrawalStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.SnapshotHeaderDecoder;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
@@ -35,7 +36,7 @@ final class OpenWithdrawals implements Agent, JournalHandler {
     private final List<MemberEndpoints> members;
     private final String aeronDirectoryName;
     private final String ownHost;
-    private final Map<Long, Withdrawal> open = new ConcurrentHashMap<>();
+    private final Map<Long, OpenWithdrawal> open = new ConcurrentHashMap<>();
     private final Map<Integer, String> assets = new ConcurrentHashMap<>();
     private final AssetCreatedDecoder assetCreated = new AssetCreatedDecoder();
     private final WithdrawalRequestedDecoder requested = new WithdrawalRequestedDecoder();
@@ -53,16 +54,9 @@ final class OpenWithdrawals implements Agent, JournalHandler {
         this.ownHost = ownHost;
     }
 
-    /**
-     * A withdrawal that is neither paid nor refused yet.
-     *
-     * @param amount units of 10<sup>-8</sup> that are to arrive.
-     * @param timeNs when it was requested, by the cluster.
-     */
-    record Withdrawal(long id, String asset, long amount, String address, long timeNs) {}
-
-    Optional<Withdrawal> find(final long id) {
-        return Optional.ofNullable(open.get(id));
+    /** By id; changes while it is looked at. */
+    Map<Long, OpenWithdrawal> all() {
+        return Collections.unmodifiableMap(open);
     }
 
     /** The last event that is known; -1 before there is any. */
@@ -126,7 +120,10 @@ final class OpenWithdrawals implements Agent, JournalHandler {
             }
             case WithdrawalRequestedDecoder.TEMPLATE_ID -> {
                 requested.wrap(buffer, offset, blockLength, version);
-                put(requested.withdrawalId(), requested.assetId(), requested.amount(), requested.address(), time);
+                put(
+                        new Payment.Withdrawal(requested.withdrawalId(), requested.account(), requested.amount(), time),
+                        requested.assetId(),
+                        requested.address());
             }
             case WithdrawalEndedDecoder.TEMPLATE_ID ->
                 open.remove(ended.wrap(buffer, offset, blockLength, version).withdrawalId());
@@ -178,15 +175,14 @@ final class OpenWithdrawals implements Agent, JournalHandler {
         } else if (templateId == OpenWithdrawalStateDecoder.TEMPLATE_ID) {
             openState.wrap(buffer, offset, blockLength, version);
             put(
-                    openState.withdrawalId(),
+                    new Payment.Withdrawal(
+                            openState.withdrawalId(), openState.account(), openState.amount(), openState.time()),
                     openState.assetId(),
-                    openState.amount(),
-                    openState.address(),
-                    openState.time());
+                    openState.address());
         }
     }
 
-    private void put(final long id, final int assetId, final long amount, final String address, final long timeNs) {
-        open.put(id, new Withdrawal(id, assets.get(assetId), amount, address, timeNs));
+    private void put(final Payment.Withdrawal withdrawal, final int assetId, final String address) {
+        open.put(withdrawal.id(), new OpenWithdrawal(withdrawal, assets.get(assetId), address));
     }
 }

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.vault;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.unidatum.exchange.network.Payment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -9,171 +10,153 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayDeque;
-import java.util.Collection;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.agrona.CloseHelper;
 
-/**
- * What was signed, a line of JSON each, on the disk before anybody sees it. A purpose keeps its wallet and its nonce:
- * whatever is signed for it again can only take the place of what was signed before. Not thread safe.
- */
+/** The payments that were signed, a line of JSON for each version, on the disk before anybody sees it. Not thread safe. */
 final class SignedFile implements AutoCloseable {
     private static final ObjectMapper MAPPER = new ObjectMapper();
-    private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
-    private static final int WORTH_WRITING_ANEW = 10_000;
 
     private final Path file;
-    private final Beginning beginning;
-    private final Map<String, Signed> byPurpose = new HashMap<>();
-    private final Map<String, TreeMap<Long, Signed>> byWallet = new HashMap<>();
-    private final Deque<Signed> withinAnHour = new ArrayDeque<>();
+    private final TreeMap<Long, Payment> payments = new TreeMap<>();
+    private final Map<Payment.Withdrawal, Long> byWithdrawal = new HashMap<>();
+    private final Map<String, TreeMap<Long, Long>> byNonce = new HashMap<>();
+    private final Set<String> spent = new HashSet<>();
+    private Beginning beginning;
     private FileChannel channel;
-    private int lines;
 
     /**
-     * A signed transaction.
+     * The first line.
      *
-     * @param purpose what it is for, such as {@code withdrawal-7}.
-     * @param nonce number of the wallet's transaction.
-     * @param amount units of 10<sup>-8</sup> that leave the exchange; 0 if none do.
-     * @param id of what was signed last.
-     * @param ids of all that was signed for the purpose, any of which can be the one that the network takes.
-     * @param firstMs when something was signed for the purpose first, ms since 1970.
-     * @param outputs what a batch pays, on networks with coins.
-     * @param coins that it spends there.
-     * @param fee that it leaves there.
+     * @param beganMs withdrawals that were requested before may have payments that are not in the file.
+     * @param unsigned those of them that have none.
      */
-    record Signed(
-            String network,
-            String purpose,
-            int wallet,
-            long nonce,
-            String asset,
-            long amount,
-            String id,
-            List<String> ids,
-            String raw,
-            long firstMs,
-            List<Output> outputs,
-            List<Spent> coins,
-            long fee) {
-        Stream<String> purposes() {
-            return Stream.concat(Stream.of(purpose), outputs.stream().map(Output::purpose));
-        }
-    }
+    private record Beginning(long beganMs, Set<Payment.Withdrawal> unsigned) {}
 
-    /** What one purpose in a batch gets. */
-    record Output(String purpose, String address, long units) {}
-
-    /**
-     * A coin of the exchange.
-     *
-     * @param id {@code TRANSACTION:OUTPUT}.
-     * @param account whose deposit it was; 0 for the wallet's own.
-     */
-    record Spent(String id, int account, long units) {}
-
-    /** The first line. */
-    private record Beginning(long beganMs) {}
-
-    private SignedFile(final Path file, final FileChannel channel, final Beginning beginning) {
+    private SignedFile(final Path file) {
         this.file = file;
-        this.channel = channel;
-        this.beginning = beginning;
     }
 
     /** Opens a file, or begins one. A last line that was cut off by a crash was never shown to anybody. */
     static SignedFile open(final Path file, final long nowMs) throws IOException {
-        Files.createDirectories(file.toAbsolutePath().getParent());
-        final byte[] content = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
-        int end = content.length;
-        while (end > 0 && content[end - 1] != '\n') {
-            end--;
-        }
-        final List<String> lines =
-                new String(content, 0, end, StandardCharsets.UTF_8).lines().toList();
-        final FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        try {
-            channel.truncate(end).position(end);
-            final SignedFile signed = new SignedFile(
-                    file,
-                    channel,
-                    lines.isEmpty() ? new Beginning(nowMs) : MAPPER.readValue(lines.get(0), Beginning.class));
-            if (lines.isEmpty()) {
-                signed.write(signed.beginning);
-            }
-            for (int i = 1; i < lines.size(); i++) {
-                signed.put(MAPPER.readValue(lines.get(i), Signed.class));
-            }
+        final SignedFile signed = new SignedFile(file.toAbsolutePath());
+        if (!Files.exists(file)) {
+            Files.createDirectories(signed.file.getParent());
+            signed.writeAnew(new Beginning(nowMs, Set.of()), List.of());
             return signed;
+        }
+        final byte[] content = Files.readAllBytes(file);
+        int begin = 0;
+        try {
+            for (int end = 0; end < content.length; end++) {
+                if (content[end] == '\n') {
+                    if (begin == 0) {
+                        signed.beginning = MAPPER.readValue(content, 0, end, Beginning.class);
+                    } else {
+                        signed.put(MAPPER.readValue(content, begin, end - begin, Payment.class));
+                    }
+                    begin = end + 1;
+                }
+            }
+            if (signed.beginning == null) {
+                throw new IOException("it has no first line");
+            }
         } catch (final IOException ex) {
-            channel.close();
+            // An older copy would not know the newest payments, and have them made again.
             throw new IOException(
-                    file + " is damaged: restore it, or begin a new one and pay by hand what is open", ex);
+                    file + " is damaged: move it away, and end by hand the withdrawals that are open", ex);
         }
+        signed.channel = FileChannel.open(file, StandardOpenOption.WRITE);
+        signed.channel.truncate(begin).position(begin);
+        return signed;
     }
 
-    /** When the file was begun: what was signed before is not in it. */
-    long beganMs() {
-        return beginning.beganMs();
+    /** Whether a withdrawal's payment would be in the file. */
+    boolean knows(final Payment.Withdrawal withdrawal) {
+        return TimeUnit.NANOSECONDS.toMillis(withdrawal.timeNs()) >= beginning.beganMs()
+                || beginning.unsigned().contains(withdrawal);
     }
 
-    /** What was signed last for a purpose. */
-    Optional<Signed> find(final String network, final String purpose) {
-        return Optional.ofNullable(byPurpose.get(network + " " + purpose));
+    Optional<Payment> find(final long number) {
+        return Optional.ofNullable(payments.get(number));
     }
 
-    /** What a wallet has signed from a nonce on, the newest for each. */
-    Collection<Signed> from(final String network, final int wallet, final long nonce) {
-        return wallet(network, wallet).tailMap(nonce, true).values();
+    Optional<Payment> find(final Payment.Withdrawal withdrawal) {
+        return Optional.ofNullable(byWithdrawal.get(withdrawal)).map(payments::get);
     }
 
-    /** The wallet's next nonce, as far as the file knows. */
+    Optional<Payment> find(final String network, final int wallet, final long nonce) {
+        return Optional.ofNullable(nonces(network, wallet).get(nonce)).map(payments::get);
+    }
+
+    /** A network's payments from a number on. */
+    Stream<Payment> from(final String network, final long number) {
+        return payments.tailMap(number).values().stream()
+                .filter(payment -> payment.network().equals(network));
+    }
+
+    boolean isSpent(final String coin) {
+        return spent.contains(coin);
+    }
+
     long nextNonce(final String network, final int wallet) {
-        final TreeMap<Long, Signed> all = wallet(network, wallet);
-        return all.isEmpty() ? 0 : all.lastKey() + 1;
+        final TreeMap<Long, Long> nonces = nonces(network, wallet);
+        return nonces.isEmpty() ? 0 : nonces.lastKey() + 1;
     }
 
-    /** How much of an asset left the exchange within the last hour, in units of 10<sup>-8</sup>. */
-    long withinAnHour(final String network, final String asset, final long nowMs) {
-        while (!withinAnHour.isEmpty() && nowMs - withinAnHour.peek().firstMs() > HOUR_MS) {
-            withinAnHour.remove();
-        }
-        return withinAnHour.stream()
-                .filter(signed ->
-                        signed.network().equals(network) && signed.asset().equals(asset))
-                .mapToLong(Signed::amount)
-                .sum();
+    long nextNumber(final long nowMs) {
+        return payments.isEmpty() ? nowMs : Math.max(nowMs, payments.lastKey() + 1);
     }
 
     int size() {
-        return byWallet.values().stream().mapToInt(TreeMap::size).sum();
+        return payments.size();
     }
 
-    /** Remembers what was signed; once this has returned, it may be shown. */
-    void add(final Signed signed) throws IOException {
-        write(signed);
-        put(signed);
-    }
-
-    /** Forgets what nobody will ask for again, but for each wallet's last nonce. */
-    void forget(final Predicate<Signed> isOver) throws IOException {
-        for (final TreeMap<Long, Signed> wallet : byWallet.values()) {
-            final Signed last = wallet.lastEntry().getValue();
-            wallet.values().removeIf(signed -> !signed.equals(last) && isOver.test(signed));
+    /** Remembers a payment; once this has returned, it may be shown. */
+    Payment add(final Payment payment) throws IOException {
+        final long before = channel.position();
+        try {
+            write(channel, payment);
+            channel.force(false);
+        } catch (final IOException ex) {
+            channel.truncate(before).position(before);
+            throw ex;
         }
-        byPurpose.values().removeIf(signed -> !wallet(signed.network(), signed.wallet())
-                .containsKey(signed.nonce()));
-        if (lines > WORTH_WRITING_ANEW && lines / 2 > size()) {
-            writeAnew();
+        put(payment);
+        return payment;
+    }
+
+    /**
+     * Forgets what nobody will ask for again, except each wallet's last nonce.
+     *
+     * @param unsigned the open withdrawals that have no payment: the file goes on knowing that.
+     */
+    void forget(final Predicate<Payment> isOver, final Set<Payment.Withdrawal> unsigned) throws IOException {
+        final List<Payment> kept = new ArrayList<>();
+        long beganMs = beginning.beganMs();
+        for (final Payment payment : payments.values()) {
+            final long last =
+                    nonces(payment.network(), payment.wallet()).lastEntry().getValue();
+            if (payment.number() == last || !isOver.test(payment)) {
+                kept.add(payment);
+                continue;
+            }
+            for (final Payment.Withdrawal withdrawal : payment.withdrawals()) {
+                beganMs = Math.max(beganMs, TimeUnit.NANOSECONDS.toMillis(withdrawal.timeNs()) + 1);
+            }
+        }
+        if (kept.size() < payments.size()) {
+            writeAnew(new Beginning(beganMs, unsigned), kept);
         }
     }
 
@@ -182,28 +165,15 @@ final class SignedFile implements AutoCloseable {
         channel.close();
     }
 
-    private TreeMap<Long, Signed> wallet(final String network, final int wallet) {
-        return byWallet.computeIfAbsent(network + " " + wallet, key -> new TreeMap<>());
+    private TreeMap<Long, Long> nonces(final String network, final int wallet) {
+        return byNonce.computeIfAbsent(network + " " + wallet, key -> new TreeMap<>());
     }
 
-    private void put(final Signed signed) {
-        if (!byPurpose.containsKey(signed.network() + " " + signed.purpose()) && signed.amount() > 0) {
-            withinAnHour.add(signed);
-        }
-        signed.purposes().forEach(purpose -> byPurpose.put(signed.network() + " " + purpose, signed));
-        wallet(signed.network(), signed.wallet()).put(signed.nonce(), signed);
-    }
-
-    private void write(final Object line) throws IOException {
-        final long before = channel.position();
-        try {
-            write(channel, line);
-            channel.force(false);
-            lines++;
-        } catch (final IOException ex) {
-            channel.truncate(before).position(before);
-            throw ex;
-        }
+    private void put(final Payment payment) {
+        payments.put(payment.number(), payment);
+        payment.withdrawals().forEach(withdrawal -> byWithdrawal.put(withdrawal, payment.number()));
+        payment.coins().forEach(coin -> spent.add(coin.id()));
+        nonces(payment.network(), payment.wallet()).put(payment.nonce(), payment.number());
     }
 
     private static void write(final FileChannel to, final Object line) throws IOException {
@@ -214,16 +184,14 @@ final class SignedFile implements AutoCloseable {
         }
     }
 
-    private void writeAnew() throws IOException {
+    private void writeAnew(final Beginning first, final List<Payment> kept) throws IOException {
         final Path next = file.resolveSibling(file.getFileName() + ".new");
         final FileChannel to = FileChannel.open(
                 next, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
         try {
-            write(to, beginning);
-            for (final TreeMap<Long, Signed> wallet : byWallet.values()) {
-                for (final Signed signed : wallet.values()) {
-                    write(to, signed);
-                }
+            write(to, first);
+            for (final Payment payment : kept) {
+                write(to, payment);
             }
             to.force(true);
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
@@ -231,8 +199,17 @@ final class SignedFile implements AutoCloseable {
             to.close();
             throw ex;
         }
-        channel.close();
+        CloseHelper.quietClose(channel);
         channel = to;
-        lines = size() + 1;
+        beginning = first;
+        payments.clear();
+        byWithdrawal.clear();
+        byNonce.clear();
+        spent.clear();
+        kept.forEach(this::put);
+        // Otherwise a power cut could bring back the old file, without what is added from now on.
+        try (FileChannel folder = FileChannel.open(file.getParent())) {
+            folder.force(true);
+        }
     }
 }

@@ -1,19 +1,19 @@
 package io.unidatum.exchange.vault;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
-import io.unidatum.exchange.network.Price;
-import io.unidatum.exchange.vault.CoinVault.Means;
-import io.unidatum.exchange.vault.SignedFile.Spent;
+import io.unidatum.exchange.network.PaymentRequest;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,8 +26,11 @@ final class VaultEndpoint implements HttpHandler {
     static final String PATH = "/vault/";
 
     private static final Logger LOGGER = LoggerFactory.getLogger(VaultEndpoint.class);
-    private static final ObjectMapper MAPPER = new ObjectMapper();
-    private static final int MAX_BODY = 16 * 1024;
+    private static final ObjectMapper MAPPER =
+            new ObjectMapper().setDefaultSetterInfo(JsonSetter.Value.forValueNulls(Nulls.SKIP, Nulls.FAIL));
+    private static final int MAX_BODY = 256 * 1024;
+    private static final long JOURNAL_PATIENCE_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long FORGET_MS = TimeUnit.HOURS.toMillis(1);
 
     private final Vault vault;
@@ -62,9 +65,9 @@ final class VaultEndpoint implements HttpHandler {
         }
         final String action = exchange.getRequestURI().getPath().substring(PATH.length());
         try {
-            final JsonNode request = read(body);
+            final PaymentRequest request = read(body);
             // What ends payments must not do so because the vault has not read yet that they are open.
-            if (!isReady.test(request.path("sequence").asLong())) {
+            if (!awaitJournal(request.sequence)) {
                 answer(exchange, 503, Map.of("message", "the vault has not read the journal yet"));
                 return;
             }
@@ -83,47 +86,33 @@ final class VaultEndpoint implements HttpHandler {
         }
     }
 
-    private static JsonNode read(final byte[] body) {
+    private static PaymentRequest read(final byte[] body) {
         try {
-            return MAPPER.readTree(body);
+            return Objects.requireNonNullElseGet(MAPPER.readValue(body, PaymentRequest.class), PaymentRequest::new);
         } catch (final IOException ex) {
-            throw new IllegalArgumentException("the body is no JSON", ex);
+            throw new IllegalArgumentException("the body is no request of this version", ex);
         }
     }
 
-    private Object sign(final String action, final JsonNode body) throws Refusal, IOException {
-        final String network = body.path("network").asText();
-        final int wallet = body.path("wallet").asInt();
-        final long nonce = body.path("nonce").asLong();
+    private boolean awaitJournal(final long sequence) {
+        final long beganNs = System.nanoTime();
+        while (!isReady.test(sequence) && System.nanoTime() - beganNs < JOURNAL_PATIENCE_NS) {
+            LockSupport.parkNanos(POLL_NS);
+        }
+        return isReady.test(sequence);
+    }
+
+    /** Payments, or what is sent for a sweep. */
+    private List<?> sign(final String action, final PaymentRequest request) throws Refusal, IOException {
         forget();
         return switch (action) {
-            case "pay" -> vault.pay(network, body.path("withdrawal").asLong(), wallet, nonce, price(body));
-            case "cancel" -> vault.cancel(network, body.path("withdrawal").asLong(), price(body));
-            case "fund" ->
-                vault.fund(
-                        network,
-                        body.path("account").asInt(),
-                        body.path("address_nonce").asLong(),
-                        units(body),
-                        wallet,
-                        nonce,
-                        price(body));
-            case "store" -> vault.store(network, body.path("asset").asText(), units(body), wallet, nonce, price(body));
-            case "sweep" ->
-                vault.sweep(
-                        network,
-                        body.path("account").asInt(),
-                        body.path("asset").asText(),
-                        units(body),
-                        wallet,
-                        nonce,
-                        price(body));
-            case "pay-together" ->
-                vault.payTogether(
-                        network, List.of(MAPPER.convertValue(body.path("withdrawals"), Long[].class)), means(body));
-            case "raise" -> vault.raise(network, nonce, means(body));
-            case "store-coins" -> vault.storeCoins(network, units(body).longValueExact(), means(body));
-            case "signed" -> Map.of("signed", vault.signed(network, wallet, nonce));
+            case "pay" -> List.of(vault.pay(request));
+            case "move" -> List.of(vault.move(request));
+            case "raise" -> List.of(vault.raise(request));
+            case "fill" -> List.of(vault.fill(request));
+            case "sweep" -> List.of(vault.sweep(request));
+            case "payments" -> vault.payments(request);
+            case "signed-for" -> vault.signedFor(request.number).stream().toList();
             default -> throw new IllegalArgumentException("there is no such action");
         };
     }
@@ -134,24 +123,6 @@ final class VaultEndpoint implements HttpHandler {
             forgotMs = nowMs;
             vault.forget();
         }
-    }
-
-    private static Means means(final JsonNode body) {
-        return new Means(
-                List.of(MAPPER.convertValue(body.path("coins"), Spent[].class)),
-                body.path("fee_rate").asLong(),
-                body.path("change").asInt());
-    }
-
-    private static BigInteger units(final JsonNode body) {
-        return new BigInteger(body.path("units").asText());
-    }
-
-    private static Price price(final JsonNode body) {
-        return new Price(
-                body.path("gas").asLong(),
-                new BigInteger(body.path("max_fee").asText()),
-                new BigInteger(body.path("priority_fee").asText()));
     }
 
     private boolean isAuthenticated(final HttpExchange exchange) {

@@ -35,12 +35,7 @@ public final class VaultServer implements AutoCloseable {
         ctx.aeronDirectoryName = context.aeronDirectoryName;
         driver = ClientDriver.launch(ctx);
         withdrawals = new OpenWithdrawals(context.members, driver.aeronDirectoryName(), context.ownHost);
-        vault = new Vault(
-                context.seed,
-                context.networks,
-                id -> withdrawals.find(id).orElse(null),
-                file,
-                SystemEpochClock.INSTANCE);
+        vault = new Vault(context.seed, context.networks, withdrawals.all(), file, SystemEpochClock.INSTANCE);
         endpoint = new VaultEndpoint(vault, context.secret, withdrawals::knows);
         runner = new AgentRunner(
                 new SleepingMillisIdleStrategy(1),

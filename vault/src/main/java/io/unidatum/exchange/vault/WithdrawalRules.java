@@ -1,86 +1,111 @@
 package io.unidatum.exchange.vault;
 
-import io.unidatum.exchange.network.Network;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
-import io.unidatum.exchange.network.file.NetworkFile;
-import io.unidatum.exchange.vault.OpenWithdrawals.Withdrawal;
+import io.unidatum.exchange.network.Payment;
+import io.unidatum.exchange.network.Payment.Output;
+import io.unidatum.exchange.network.address.Destination;
 import java.math.BigDecimal;
-import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.agrona.concurrent.EpochClock;
 
 /** Whom the vault pays: the journal says to which address and how much, the operator how much in an hour. */
 final class WithdrawalRules {
-    private static final String PREFIX = "withdrawal-";
+    private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
     private static final int SCALE = 8;
 
-    private final LongFunction<Withdrawal> journal;
+    private final List<NetworkSettings> networks;
+    private final Map<Long, OpenWithdrawal> journal;
     private final SignedFile file;
     private final EpochClock clock;
 
-    /**
-     * Constructs it.
-     *
-     * @param journal finds an open withdrawal; null if there is none.
-     */
-    WithdrawalRules(final LongFunction<Withdrawal> journal, final SignedFile file, final EpochClock clock) {
+    WithdrawalRules(
+            final List<NetworkSettings> networks,
+            final Map<Long, OpenWithdrawal> journal,
+            final SignedFile file,
+            final EpochClock clock) {
+        this.networks = networks;
         this.journal = journal;
         this.file = file;
         this.clock = clock;
     }
 
-    /**
-     * What a withdrawal is paid with.
-     *
-     * @param amount units of 10<sup>-8</sup>.
-     */
-    record Payee(String purpose, String address, NetworkAsset asset, BigInteger units, long amount) {}
-
-    static String purpose(final long withdrawalId) {
-        return PREFIX + withdrawalId;
+    boolean isOpen(final Payment.Withdrawal withdrawal) {
+        final OpenWithdrawal open = journal.get(withdrawal.id());
+        return open != null && open.withdrawal().equals(withdrawal);
     }
 
-    /** Whether something was signed for a withdrawal that is open. */
-    boolean isOpen(final String purpose) {
-        return purpose.startsWith(PREFIX) && journal.apply(Long.parseLong(purpose.substring(PREFIX.length()))) != null;
+    /** The open withdrawals for which certainly nothing was signed. */
+    Set<Payment.Withdrawal> unsigned() {
+        return journal.values().stream()
+                .map(OpenWithdrawal::withdrawal)
+                .filter(each -> file.knows(each) && file.find(each).isEmpty())
+                .collect(Collectors.toSet());
     }
 
     /**
-     * Looks whether a withdrawal may be paid.
+     * The payment of an open withdrawal, on whichever network; empty if there certainly is none.
      *
-     * @param besides what else leaves at the same time, in units of 10<sup>-8</sup>.
+     * @throws Refusal if it is not open, or the file cannot tell.
      */
-    Payee check(final NetworkSettings network, final long withdrawalId, final long besides) throws Refusal {
-        final Withdrawal withdrawal = journal.apply(withdrawalId);
-        if (withdrawal == null) {
-            throw new Refusal("the journal has no open withdrawal " + withdrawalId);
+    Optional<Payment> signedFor(final long id) throws Refusal {
+        final Payment.Withdrawal withdrawal = open(id).withdrawal();
+        final Optional<Payment> payment = file.find(withdrawal);
+        if (payment.isEmpty() && !file.knows(withdrawal)) {
+            throw new Refusal("withdrawal " + id + " is older than the vault's file, which cannot tell whether it was"
+                    + " paid: find out, and end it by hand");
         }
-        final String purpose = purpose(withdrawalId);
-        final boolean isNew = file.find(network.name(), purpose).isEmpty();
-        if (isNew && TimeUnit.NANOSECONDS.toMillis(withdrawal.timeNs()) < file.beganMs()) {
-            throw new Refusal(
-                    "withdrawal " + withdrawalId + " is older than the vault's file, which cannot tell whether"
-                            + " it was paid: find out, and end it by hand");
+        return payment;
+    }
+
+    /**
+     * What pays a withdrawal for which nothing was signed.
+     *
+     * @param besides what else leaves by the same payment.
+     */
+    Output output(final String networkName, final long id, final List<Output> besides) throws Refusal {
+        final OpenWithdrawal open = open(id);
+        final Destination destination = Destination.parse(open.address());
+        final NetworkSettings network = destination.among(networks, open.asset());
+        if (network == null || !network.name().equals(networkName) || !network.withdrawals()) {
+            throw new Refusal("withdrawal " + id + " of " + open.asset() + " is not paid on " + networkName);
         }
-        final NetworkAsset asset = network.asset(withdrawal.asset());
-        if (asset == null) {
-            throw new Refusal(withdrawal.asset() + " is not on " + network.name());
-        }
-        final Network rules = NetworkFile.open(network).get(0);
-        final String recipient = rules.canonical(withdrawal.address())
-                .orElseThrow(() -> new Refusal(withdrawal.address() + " is no address of " + network.name()));
-        final BigInteger units = asset.units(withdrawal.amount())
-                .orElseThrow(() -> new Refusal(asset.asset() + " has fewer decimals on " + network.name()));
-        if (isNew && asset.hourlyLimit() != null) {
-            final long sum =
-                    file.withinAnHour(network.name(), asset.asset(), clock.time()) + besides + withdrawal.amount();
-            if (BigDecimal.valueOf(sum, SCALE).compareTo(asset.hourlyLimit()) > 0) {
-                throw new Refusal("more than " + asset.hourlyLimit().toPlainString() + " " + asset.asset()
-                        + " would leave within an hour: the rest waits");
+        final NetworkAsset asset = network.asset(open.asset());
+        final Output output = new Output(
+                destination
+                        .on(network)
+                        .orElseThrow(() -> new Refusal(open.address() + " is no address of " + networkName)),
+                asset.asset(),
+                asset.units(open.withdrawal().amount())
+                        .orElseThrow(() -> new Refusal(asset.asset() + " has fewer decimals on " + networkName)),
+                open.withdrawal(),
+                false);
+        if (asset.hourlyLimit() != null) {
+            final Stream<Output> earlier =
+                    file.from(networkName, clock.time() - HOUR_MS).flatMap(payment -> payment.outputs().stream());
+            final BigDecimal sum = Stream.concat(earlier, Stream.concat(besides.stream(), Stream.of(output)))
+                    .filter(each -> each.withdrawal() != null && each.asset().equals(asset.asset()))
+                    .map(each -> BigDecimal.valueOf(each.withdrawal().amount(), SCALE))
+                    .reduce(BigDecimal.ZERO, BigDecimal::add);
+            if (sum.compareTo(asset.hourlyLimit()) > 0) {
+                throw new Refusal("more than hourly_limit, "
+                        + asset.hourlyLimit().toPlainString() + " " + asset.asset() + ", would leave within an hour");
             }
         }
-        return new Payee(purpose, recipient, asset, units, withdrawal.amount());
+        return output;
+    }
+
+    private OpenWithdrawal open(final long id) throws Refusal {
+        final OpenWithdrawal open = journal.get(id);
+        if (open == null) {
+            throw new Refusal("the journal has no open withdrawal " + id);
+        }
+        return open;
     }
 }

@@ -8,7 +8,6 @@ import io.unidatum.exchange.client.ClientDriverContext;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.node.TestSession;
-import io.unidatum.exchange.vault.OpenWithdrawals.Withdrawal;
 import java.time.Duration;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
@@ -30,19 +29,25 @@ class OpenWithdrawalsTest {
             }
             final long first = request(cluster, 3 * ONE);
             try (Reading reading = new Reading(cluster)) {
-                await().atMost(DEADLINE)
-                        .until(() -> reading.withdrawals.find(first).isPresent());
-                final Withdrawal withdrawal = reading.withdrawals.find(first).orElseThrow();
-                assertThat(withdrawal.asset()).isEqualTo("DEC");
-                assertThat(withdrawal.amount()).isEqualTo(3 * ONE);
-                assertThat(withdrawal.address()).isEqualTo(ADDRESS);
-                assertThat(withdrawal.timeNs()).isPositive();
+                await().atMost(DEADLINE).until(() -> reading.withdrawals.all().containsKey(first));
+                final OpenWithdrawal open = reading.withdrawals.all().get(first);
+                assertThat(open.asset()).isEqualTo("DEC");
+                assertThat(open.withdrawal().account()).isEqualTo(ExchangeTestCluster.FIRST_ACCOUNT);
+                assertThat(open.withdrawal().amount()).isEqualTo(3 * ONE);
+                assertThat(open.address()).isEqualTo(ADDRESS);
+
+                // A vault that starts from a state image must know it as the same one, or it would pay it again.
+                cluster.takeSnapshot();
+                try (Reading later = new Reading(cluster)) {
+                    await().atMost(DEADLINE).until(() -> later.withdrawals.all().containsKey(first));
+                    assertThat(later.withdrawals.all().get(first)).isEqualTo(open);
+                }
+
                 cluster.abort(cluster.awaitLeader());
                 cluster.awaitLeader();
                 final long second = request(cluster, ONE);
-                await().atMost(DEADLINE)
-                        .until(() -> reading.withdrawals.find(second).isPresent());
-                assertThat(reading.withdrawals.find(second + 1)).isEmpty();
+                await().atMost(DEADLINE).until(() -> reading.withdrawals.all().containsKey(second));
+                assertThat(reading.withdrawals.all()).hasSize(2);
             }
         }
     }

@@ -4,144 +4,195 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.network.Payment;
+import io.unidatum.exchange.network.PaymentRequest;
 import io.unidatum.exchange.network.Price;
 import io.unidatum.exchange.network.TestNetwork;
+import io.unidatum.exchange.network.address.Addresses;
+import io.unidatum.exchange.network.file.NetworkFile;
 import io.unidatum.exchange.network.keys.MasterSeed;
-import io.unidatum.exchange.vault.OpenWithdrawals.Withdrawal;
-import io.unidatum.exchange.vault.SignedFile.Signed;
-import java.io.IOException;
 import java.math.BigInteger;
-import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** What is signed, and for whom. */
-class VaultTest {
-    private static final String NETWORK = "ethereum";
+/** What is signed on networks like Ethereum, and for whom. */
+class VaultTest extends VaultHarness {
     private static final String OUTSIDE = "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed";
-    private static final long ONE = 100_000_000L;
-    private static final long BEGAN_MS = 1_000_000;
     private static final Price PRICE = new Price(21_000, BigInteger.valueOf(2_000_000_000), BigInteger.ONE);
 
-    @TempDir
-    Path folder;
-
-    private final Map<Long, Withdrawal> journal = new HashMap<>();
-    private final NetworkSettings settings = TestNetwork.settings(
-            List.of(URI.create("http://127.0.0.1:1")), "\"payout_key\": \"" + TestNetwork.key(1) + "\",");
-    private long nowMs = BEGAN_MS;
-    private SignedFile file;
-    private Vault vault;
-
-    @BeforeEach
-    void open() throws IOException {
-        file = SignedFile.open(folder.resolve("signed"), BEGAN_MS);
-        vault = new Vault(TestNetwork.SEED, List.of(settings), journal::get, file, () -> nowMs);
-    }
-
-    @AfterEach
-    void close() throws IOException {
-        file.close();
+    @Override
+    List<NetworkSettings> networks() {
+        final String text = TestNetwork.text(List.of(NODE), TestNetwork.PAYING);
+        return List.of(
+                NetworkFile.parse(text).get(0),
+                NetworkFile.parse(text.replace("31337", "10").replace("\"ethereum\"", "\"second\""))
+                        .get(0));
     }
 
     @Test
     void shouldKeepOneNonceForEachWithdrawal() throws Exception {
-        request(1, "ETH", ONE);
-        request(2, "ETH", ONE);
-        final Signed first = vault.pay(NETWORK, 1, 0, 4, PRICE);
-        final Signed second = vault.pay(NETWORK, 2, 0, 4, PRICE);
-        // After a crash somebody asks again, from another wallet, and for another price.
-        final Signed again = vault.pay(NETWORK, 1, 1, 9, PRICE.orAbove(PRICE));
+        request(1, "ETH", ONE, OUTSIDE);
+        request(2, "ETH", ONE, OUTSIDE);
+        final PaymentRequest request = asking(PRICE, 1L);
+        request.nonce = 4;
+        final Payment first = vault.pay(request);
         assertThat(first.nonce()).isEqualTo(4);
-        assertThat(second.nonce()).isEqualTo(5);
-        assertThat(again.nonce()).isEqualTo(4);
-        assertThat(again.wallet()).isZero();
-        assertThat(again.ids()).hasSize(2).contains(first.id());
-        assertThat(vault.pay(NETWORK, 1, 0, 0, PRICE).raw()).isEqualTo(first.raw());
-        assertThat(vault.signed(NETWORK, 0, 5)).containsExactly(second);
+        assertThat(vault.pay(asking(PRICE, 2L)).nonce()).isEqualTo(5);
+
+        // After a crash somebody asks again, from another wallet.
+        restart();
+        request.wallet = 1;
+        assertThat(vault.pay(request)).isEqualTo(first);
+        request.number = first.number();
+        request.price = PRICE.orAbove(PRICE);
+        final Payment raised = vault.raise(request);
+        assertThat(List.of(raised.wallet(), (int) raised.nonce())).containsExactly(0, 4);
+        assertThat(raised.ids()).hasSize(2).containsAll(first.ids());
+        assertThat(vault.payments(request)).hasSize(2).startsWith(raised);
     }
 
     @Test
-    void shouldPayOnlyWhatIsOpenInTheJournal() throws Exception {
-        request(1, "ETH", ONE);
+    void shouldPayOnlyWhatIsOpenInTheJournal() {
         assertRefused(2, "has no open withdrawal 2");
-        journal.put(3L, new Withdrawal(3, "ETH", ONE, "DE89370400440532013000", time()));
+        request(3, "ETH", ONE, "DE89370400440532013000");
         assertRefused(3, "no address");
-        request(4, "BTC", ONE);
-        assertRefused(4, "BTC is not on ethereum");
-        request(5, "USD", 1);
+        request(4, "BTC", ONE, OUTSIDE);
+        assertRefused(4, "of BTC is not paid on ethereum");
+        request(5, "USD", 1, OUTSIDE);
         assertRefused(5, "fewer decimals");
-        journal.put(6L, new Withdrawal(6, "ETH", ONE, OUTSIDE, TimeUnit.MILLISECONDS.toNanos(BEGAN_MS - 1)));
+        nowMs--;
+        request(6, "ETH", ONE, OUTSIDE);
         assertRefused(6, "older than the vault's file");
+        assertThatThrownBy(() -> vault.signedFor(6)).hasMessageContaining("older than the vault's file");
         assertThat(vault.size()).isZero();
-        vault.pay(NETWORK, 1, 0, 0, PRICE);
-        journal.remove(1L);
-        assertRefused(1, "has no open withdrawal 1");
+    }
+
+    @Test
+    void shouldPayOnTheChosenNetworkAlone() throws Exception {
+        request(1, "USD", ONE, OUTSIDE + "on10");
+        assertRefused(1, "is not paid on ethereum");
+        final PaymentRequest request = asking(PRICE, 1L);
+        request.network = "second";
+        assertThat(vault.pay(request).outputs().get(0).address()).isEqualTo(OUTSIDE);
+        assertRefused(1, "is paid on second");
+    }
+
+    /** Nodes that were restored give an id again. */
+    @Test
+    void shouldNotTakeANewWithdrawalForOneWithTheSameId() throws Exception {
+        request(1, "ETH", ONE, OUTSIDE);
+        final Payment forgotten = vault.pay(asking(PRICE, 1L));
+        nowMs++;
+        request(1, "ETH", ONE, OUTSIDE);
+        assertThat(vault.signedFor(1)).isEmpty();
+        assertThat(vault.pay(asking(PRICE, 1L)).nonce()).isEqualTo(forgotten.nonce() + 1);
     }
 
     @Test
     void shouldKeepTheLimitOfAnHour() throws Exception {
-        request(1, "USD", 6_000 * ONE);
-        request(2, "USD", 4_001 * ONE);
-        request(3, "USD", 4_000 * ONE);
-        vault.pay(NETWORK, 1, 0, 0, PRICE);
-        assertRefused(2, "more than 10000 USD would leave within an hour");
-        vault.pay(NETWORK, 3, 0, 0, PRICE);
-        // What was signed before can always get a better price.
-        vault.pay(NETWORK, 1, 0, 0, PRICE.orAbove(PRICE));
+        request(1, "USD", 6_000 * ONE, OUTSIDE);
+        request(2, "USD", 4_001 * ONE, OUTSIDE);
+        request(3, "USD", 4_000 * ONE, OUTSIDE);
+        vault.pay(asking(PRICE, 1L));
+        restart();
+        assertRefused(2, "10000 USD, would leave within an hour");
+        vault.pay(asking(PRICE, 3L));
         nowMs += TimeUnit.HOURS.toMillis(1) + 1;
-        vault.pay(NETWORK, 2, 0, 0, PRICE);
+        vault.pay(asking(PRICE, 2L));
     }
 
     @Test
-    void shouldNotBurnMoneyForFees() {
-        request(1, "ETH", ONE);
-        final Price dear = new Price(21_000, BigInteger.TEN.pow(13), BigInteger.TEN.pow(13));
-        assertThatThrownBy(() -> vault.pay(NETWORK, 1, 0, 0, dear)).hasMessageContaining("fee_limit");
-        assertThatThrownBy(() -> vault.sweep(NETWORK, 1_001, "ETH", BigInteger.ONE, 0, 0, dear))
+    void shouldMoveMoneyOnlyToOwnAddresses() throws Exception {
+        final PaymentRequest request = asking(PRICE);
+        request.asset = "ETH";
+        request.units = BigInteger.TEN.pow(17);
+        request.recipient = OUTSIDE;
+        assertThatThrownBy(() -> vault.move(request)).hasMessageContaining("only the wallets and the cold address");
+        request.account = 1_001;
+        assertThatThrownBy(() -> vault.move(request)).hasMessageContaining("fee_limit");
+        request.units = BigInteger.TEN;
+        assertThat(vault.move(request).outputs().get(0).address())
+                .isEqualTo(new Addresses(networks().get(0)).deposit(1_001));
+    }
+
+    @Test
+    void shouldNotBurnMoneyForFees() throws Exception {
+        request(1, "ETH", ONE, OUTSIDE);
+        final BigInteger limit = networks().get(0).feeLimitUnits();
+        assertThatThrownBy(() -> vault.pay(asking(new Price(2, limit, limit), 1L)))
                 .hasMessageContaining("fee_limit");
-        assertThatThrownBy(() -> vault.fund(NETWORK, 1_001, 0, BigInteger.TEN.pow(17), 0, 0, PRICE))
-                .hasMessageContaining("fee_limit");
-        assertThatThrownBy(() -> vault.store(NETWORK, "ETH", BigInteger.ONE, 0, 0, PRICE))
-                .hasMessageContaining("no cold_address");
+        final PaymentRequest sweep = asking(new Price(1, limit, limit));
+        sweep.account = 1_001;
+        sweep.asset = "ETH";
+        for (int i = 0; i < 20; i++) {
+            vault.sweep(sweep);
+        }
+        assertThatThrownBy(() -> vault.sweep(sweep)).hasMessageContaining("hourly_fee_limit");
+        vault.pay(asking(PRICE, 1L));
+        nowMs += TimeUnit.HOURS.toMillis(1) + 1;
+        vault.sweep(sweep);
     }
 
     @Test
     void shouldCancelOnlyWhatHasEnded() throws Exception {
-        request(1, "ETH", ONE);
-        final Signed paid = vault.pay(NETWORK, 1, 0, 0, PRICE);
-        assertThatThrownBy(() -> vault.cancel(NETWORK, 1, PRICE)).hasMessageContaining("is open");
+        request(1, "ETH", ONE, OUTSIDE);
+        final PaymentRequest request = asking(PRICE, 1L);
+        request.number = vault.pay(request).number();
+        assertThat(vault.raise(request).raw()).containsIgnoringCase(OUTSIDE.substring(2));
         journal.remove(1L);
-        final Signed cancelled = vault.cancel(NETWORK, 1, PRICE.orAbove(PRICE));
-        assertThat(cancelled.nonce()).isEqualTo(paid.nonce());
+        final Payment cancelled = vault.raise(request);
+        assertThat(cancelled.nonce()).isZero();
         assertThat(cancelled.raw()).doesNotContainIgnoringCase(OUTSIDE.substring(2));
+    }
+
+    /** Of an old backup's withdrawals it can no longer tell; one that has only waited for long is still paid. */
+    @Test
+    void shouldKnowWhatItHasForgotten() throws Exception {
+        request(1, "ETH", ONE, OUTSIDE);
+        request(2, "ETH", ONE, OUTSIDE);
+        request(3, "ETH", ONE, OUTSIDE);
+        vault.pay(asking(PRICE, 2L));
+        vault.pay(asking(PRICE, 3L));
+        final OpenWithdrawal paid = journal.remove(2L);
+        journal.remove(3L);
+        nowMs += TimeUnit.DAYS.toMillis(8);
+        vault.forget();
+        restart();
+        assertThat(vault.size()).isEqualTo(1);
+        assertThat(vault.pay(asking(PRICE, 1L)).nonce()).isEqualTo(2);
+        journal.put(2L, paid);
+        assertRefused(2, "older than the vault's file");
+    }
+
+    /** A crash in the middle of a line: it was not on the disk, so nobody has seen what it says. */
+    @Test
+    void shouldGoOnBehindALineThatWasCutOffButNotGuessWhatADamagedOneSaid() throws Exception {
+        final Path path = folder.resolve("signed");
+        request(1, "ETH", ONE, OUTSIDE);
+        request(2, "ETH", ONE, OUTSIDE);
+        vault.pay(asking(PRICE, 1L));
+        Files.writeString(path, "{\"number\":12", StandardOpenOption.APPEND);
+        restart();
+        assertThat(vault.pay(asking(PRICE, 2L)).nonce()).isEqualTo(1);
+        restart();
+        assertThat(vault.size()).isEqualTo(2);
+        Files.writeString(path, Files.readString(path).replaceFirst("\"nonce\":0", "\"nonce\":x"));
+        assertThatThrownBy(this::restart).hasMessageContaining("is damaged");
     }
 
     @Test
     void shouldNotBeginWithAnotherSeed() {
-        assertThatThrownBy(() ->
-                        new Vault(MasterSeed.of(new byte[32]), List.of(settings), journal::get, file, () -> nowMs))
+        assertThatThrownBy(() -> new Vault(MasterSeed.of(new byte[32]), networks(), journal, file, () -> nowMs))
                 .hasMessageContaining("the seed is not that of ethereum");
     }
 
     private void assertRefused(final long withdrawal, final String why) {
-        assertThatThrownBy(() -> vault.pay(NETWORK, withdrawal, 0, 0, PRICE))
+        assertThatThrownBy(() -> vault.pay(asking(PRICE, withdrawal)))
                 .isInstanceOf(Refusal.class)
                 .hasMessageContaining(why);
-    }
-
-    private void request(final long id, final String asset, final long amount) {
-        journal.put(id, new Withdrawal(id, asset, amount, OUTSIDE, time()));
-    }
-
-    private long time() {
-        return TimeUnit.MILLISECONDS.toNanos(nowMs);
     }
 }

@@ -3,12 +3,14 @@ package io.unidatum.exchange.cli.admin;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.ClusterSettings;
 import io.unidatum.exchange.cli.settings.DataSettings;
+import io.unidatum.exchange.cli.settings.DecoinSettings;
 import io.unidatum.exchange.cli.settings.LooksAtRunning;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settlement.AdoptionOrder;
 import io.unidatum.exchange.cli.settlement.AdoptionOrder.LostPayment;
+import io.unidatum.exchange.cli.settlement.ForgottenPayments;
 import io.unidatum.exchange.cli.settlement.LastIds;
 import io.unidatum.exchange.cli.settlement.PreviousLedger;
 import io.unidatum.exchange.protocol.Decimal8;
@@ -27,7 +29,8 @@ import picocli.CommandLine.Spec;
         description = {
             "After a restore: finds the exchange's own transfers on the DeCoin chain that the records lack, "
                     + "adds them, and resumes settlement, deposits and withdrawals.",
-            "Nothing is paid twice: a paid withdrawal that restored nodes do not know is taken off its account."
+            "Nothing is paid twice: a paid withdrawal that restored nodes do not know is taken off its account, "
+                    + "on every network."
         },
         footer = {
             "",
@@ -52,6 +55,9 @@ final class AdoptCommand implements Callable<Integer>, LooksAtRunning {
     @Mixin
     private PostgresSettings postgres;
 
+    @Mixin
+    private DecoinSettings decoin;
+
     @Option(names = "--dry-run", description = "Only show what would be adopted")
     private boolean dryRun;
 
@@ -73,6 +79,11 @@ final class AdoptCommand implements Callable<Integer>, LooksAtRunning {
     public Integer call() {
         final AdoptionOrder order = new AdoptionOrder(postgres.connections(data, "exchange-adopt"));
         try (OperatorClient client = OperatorClient.connect(data, operator, cluster, network)) {
+            final boolean areNetworksDone = takeOffOnNetworks(client, order);
+            final PreviousLedger old = new PreviousLedger(postgres.connections(data, "exchange-adopt", before));
+            if (!decoin.isOn()) {
+                return dryRun || raiseIds(client, old.lastIds()) && areNetworksDone ? 0 : 1;
+            }
             if (dryRun && !order.isStopped()) {
                 // To look closer it would have to stop.
                 out().println("Settlement has resumed: the chain has nothing that the records lack.");
@@ -84,7 +95,6 @@ final class AdoptCommand implements Callable<Integer>, LooksAtRunning {
                 out().println("Settlement stays stopped: " + state);
                 return 0;
             }
-            final PreviousLedger old = new PreviousLedger(postgres.connections(data, "exchange-adopt", before));
             final boolean isNumbered = raiseIds(client, old.lastIds().max(order.lastIds()));
             // Before settlement goes on, which would find the money missing.
             final boolean isTakenOff = takeOff(client, order, old);
@@ -93,7 +103,7 @@ final class AdoptCommand implements Callable<Integer>, LooksAtRunning {
                 throw new UserError("settlement stays stopped: " + obstacle);
             }
             out().println("Settlement has resumed.");
-            return isTakenOff && isNumbered ? 0 : 1;
+            return isTakenOff && isNumbered && areNetworksDone ? 0 : 1;
         } catch (final SQLException ex) {
             throw new UserError("PostgreSQL at " + postgres.host + " cannot be used: " + ex.getMessage());
         } finally {
@@ -132,10 +142,29 @@ final class AdoptCommand implements Callable<Integer>, LooksAtRunning {
                         + " was. Find out, and take it off: exchange admin adjust ACCOUNT DEC --reason '" + reason
                         + "' -- -" + Decimal8.format(payment.total()));
                 isDone = false;
-            } else if (order.isTakenOff(account, reason)) {
+            } else if (order.isTakenOff(account, reason)
+                    || takeOff(client, account, order.asset(), "DEC", payment.total(), reason)) {
                 order.tookOff(payment, account);
             } else {
-                isDone &= takeOff(client, order, payment, account, reason);
+                isDone = false;
+            }
+        }
+        return isDone;
+    }
+
+    /** The vault knows whose they were. */
+    private boolean takeOffOnNetworks(final OperatorClient client, final AdoptionOrder order) throws SQLException {
+        final ForgottenPayments payments = new ForgottenPayments(postgres.connections(data, "exchange-adopt"));
+        boolean isDone = true;
+        for (final ForgottenPayments.Forgotten each : payments.list()) {
+            if (dryRun) {
+                out().println("Account " + each.account() + " still has " + Decimal8.format(each.amount()) + " "
+                        + each.asset() + " of " + each.reason());
+            } else if (order.isTakenOff(each.account(), each.reason())
+                    || takeOff(client, each.account(), each.assetId(), each.asset(), each.amount(), each.reason())) {
+                payments.tookOff(each);
+            } else {
+                isDone = false;
             }
         }
         return isDone;
@@ -143,22 +172,20 @@ final class AdoptCommand implements Callable<Integer>, LooksAtRunning {
 
     private boolean takeOff(
             final OperatorClient client,
-            final AdoptionOrder order,
-            final LostPayment payment,
             final long account,
-            final String reason)
-            throws SQLException {
+            final int assetId,
+            final String asset,
+            final long amount,
+            final String reason) {
+        final String sum = Decimal8.format(amount) + " " + asset;
         try {
-            AdminAction.apply(client, Requests.adjust(account, order.asset(), -payment.total(), reason));
+            AdminAction.apply(client, Requests.adjust(account, assetId, -amount, reason));
         } catch (final UserError ex) {
-            out().println("Account " + account + " still has " + Decimal8.format(payment.total()) + " DEC of " + reason
-                    + ": " + ex.getMessage()
+            out().println("Account " + account + " still has " + sum + " of " + reason + ": " + ex.getMessage()
                     + ". Deposits are credited again once settlement has resumed: then adopt again");
             return false;
         }
-        order.tookOff(payment, account);
-        out().println("Account " + account + " is adjusted by -" + Decimal8.format(payment.total()) + " DEC: "
-                + reason);
+        out().println("Account " + account + " is adjusted by -" + sum + ": " + reason);
         return true;
     }
 

@@ -22,6 +22,13 @@ final class CheckRecords {
               concat_ws(' ', decimal8(w.amount), a.name, 'of account', w.account_id, 'to', w.address, c.reason)
             FROM withdrawals w JOIN assets a USING (asset_id) LEFT JOIN withdrawal_checks c USING (withdrawal_id)
             WHERE w.state = 1 ORDER BY w.withdrawal_id LIMIT 1000""";
+    private static final String DEPOSITS = """
+            SELECT 'deposit', encode(deposit_id, 'hex'), decision, decided_by,
+              concat_ws(' ', decimal8(amount), asset, 'of account', account_id, 'by', transaction_id, reason)
+            FROM network_deposits WHERE state = 'due' AND decision = 'waiting' ORDER BY seen_at LIMIT 1000""";
+    private static final String DECIDE_DEPOSIT = """
+            UPDATE network_deposits SET decision = ?, reason = nullif(?, ''), decided_by = ?
+            WHERE encode(deposit_id, 'hex') = ? AND state = 'due' AND decision = 'waiting'""";
     private static final String DECIDE_WITHDRAWAL = """
             UPDATE withdrawal_checks SET state = ?, reason = ?, decided_by = ?, decided_at = now()
             WHERE withdrawal_id::text = ? AND state = 'waiting'""";
@@ -35,7 +42,7 @@ final class CheckRecords {
         this.database = database;
     }
 
-    /** Customers that wait, and all open withdrawals. */
+    /** Customers and deposits that wait, and all open withdrawals. */
     List<Check> list() throws SQLException {
         try (Connection connection = database.getConnection()) {
             final List<Check> checks = new ArrayList<>();
@@ -43,6 +50,7 @@ final class CheckRecords {
                 checks.addAll(Sql.list(connection, CUSTOMERS, CheckRecords::read));
             }
             checks.addAll(Sql.list(connection, WITHDRAWALS, CheckRecords::read));
+            checks.addAll(Sql.list(connection, DEPOSITS, CheckRecords::read));
             return checks;
         }
     }
@@ -50,7 +58,12 @@ final class CheckRecords {
     /** Decides on something that waits. */
     void decide(final String what, final String which, final String state, final String reason, final String by)
             throws SQLException {
-        final String update = what.equals("customer") ? DECIDE_CUSTOMER : DECIDE_WITHDRAWAL;
+        final String update =
+                switch (what) {
+                    case "customer" -> DECIDE_CUSTOMER;
+                    case "deposit" -> DECIDE_DEPOSIT;
+                    default -> DECIDE_WITHDRAWAL;
+                };
         try (Connection connection = database.getConnection()) {
             if (Sql.change(connection, update, state, reason, by, SupportRequests.keyOf(which)) == 0) {
                 throw new UserError("no " + what + " " + which + " is waiting: see 'exchange admin checks'");

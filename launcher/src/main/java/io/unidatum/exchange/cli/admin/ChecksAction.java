@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "checks",
         description = {
-            "Lists new customers and open withdrawals with the decisions on them, or decides on one that is waiting.",
+            "Lists new customers, deposits and open withdrawals with the decisions on them, or decides on one that waits.",
             "Needs access to PostgreSQL, but no key."
         },
         footer = {
@@ -29,10 +29,10 @@ final class ChecksAction extends AdminAction implements LooksAtRunning {
     @Mixin
     private PostgresSettings postgres;
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "WHAT", description = "customer or withdrawal")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "WHAT", description = "customer, deposit or withdrawal")
     private String what;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "WHICH", description = "E-mail address or number")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "WHICH", description = "E-mail address or id")
     private String which;
 
     @ArgGroup
@@ -47,7 +47,10 @@ final class ChecksAction extends AdminAction implements LooksAtRunning {
 
     /** What is decided. */
     static final class Verdict {
-        @Option(names = "--accept", required = true, description = "Open the account, or pay the withdrawal")
+        @Option(
+                names = "--accept",
+                required = true,
+                description = "Open the account, credit the deposit, or pay the withdrawal")
         private boolean accept;
 
         @Option(
@@ -102,8 +105,8 @@ final class ChecksAction extends AdminAction implements LooksAtRunning {
                 final Table table = new Table(out(), "WHAT -10, WHICH -30, STATE -9, BY -10, ABOUT");
                 checks().forEach(check ->
                         table.row(check.what(), check.which(), check.state(), check.by(), check.about()));
-            } else if (which == null || verdict == null || !what.matches("customer|withdrawal")) {
-                throw new UserError("name a customer or a withdrawal, and --accept or --refuse: see --help");
+            } else if (which == null || verdict == null || !what.matches("customer|deposit|withdrawal")) {
+                throw new UserError("name a customer, a deposit or a withdrawal, and --accept or --refuse: see --help");
             } else {
                 final String state = verdict.accept ? "accepted" : "refused";
                 final String done = "The " + what + " " + which + " is " + state;

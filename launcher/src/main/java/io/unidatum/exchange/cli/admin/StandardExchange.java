@@ -21,9 +21,9 @@ public final class StandardExchange {
     static final long CLEARING_FLOAT = 1_000_000 * Decimal8.ONE;
 
     static final int DEC = 1;
-    private static final int USD = 2;
+    public static final int USD = 2;
     private static final int BTC = 3;
-    private static final int ETH = 4;
+    public static final int ETH = 4;
     private static final int TEN_PERCENT = 100_000;
 
     private StandardExchange() {}

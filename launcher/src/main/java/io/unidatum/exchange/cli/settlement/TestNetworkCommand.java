@@ -5,9 +5,8 @@ import io.unidatum.exchange.cli.settings.DataSettings;
 import io.unidatum.exchange.cli.settings.LooksAtRunning;
 import io.unidatum.exchange.cli.settings.NetworksSettings;
 import io.unidatum.exchange.custody.NetworkTrial;
-import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.runtime.Finding;
-import java.util.List;
+import java.net.URI;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,7 +26,10 @@ public final class TestNetworkCommand implements Callable<Integer>, LooksAtRunni
     @Mixin
     private NetworksSettings networks;
 
-    @Parameters(paramLabel = "NETWORK", arity = "0..1", description = "Its name in NETWORKS_FILE; not given: all")
+    @Parameters(
+            paramLabel = "NETWORK",
+            arity = "0..1",
+            description = "Its name in NETWORKS_FILE, or the URL of any node; not given: all of NETWORKS_FILE")
     private String name;
 
     @Spec
@@ -37,14 +39,15 @@ public final class TestNetworkCommand implements Callable<Integer>, LooksAtRunni
 
     @Override
     public Integer call() {
-        final List<NetworkSettings> chosen = networks.load(data).stream()
-                .filter(network -> name == null || network.name().equals(name))
-                .toList();
-        if (chosen.isEmpty()) {
-            throw new UserError(
-                    name == null ? "there are no networks: set NETWORKS_FILE" : "there is no network " + name);
+        if (name != null && name.matches("https?://.+")) {
+            NetworkTrial.run(URI.create(name), networks.load(data), this::print);
+        } else if (name != null) {
+            new NetworkTrial(networks.named(data, name), this::print).run();
+        } else if (networks.load(data).isEmpty()) {
+            throw new UserError("there are no networks: set NETWORKS_FILE, or give a node's URL");
+        } else {
+            networks.load(data).forEach(network -> new NetworkTrial(network, this::print).run());
         }
-        chosen.forEach(network -> new NetworkTrial(network, this::print).run());
         return hasFailed ? 1 : 0;
     }
 

@@ -50,7 +50,8 @@ final class FundsCycle implements FundsWork {
         scanner = new ChainScanner(context, transfers);
         credits = new DepositCredits(context, transfers, deposits);
         history = new PayoutHistory(transfers);
-        checks = new WithdrawalChecks(context.checks, refusals, "a.name = 'DEC'", history::isClear, context.pollMs);
+        checks = new WithdrawalChecks(
+                context.checks, refusals, "a.name = 'DEC'", "true", history::isClear, context.pollMs);
         payouts = new Payouts(context, transfers, failures);
         ends = new WithdrawalEnds(context, transfers, completions);
         sweeps = new Sweeps(context, transfers);

@@ -4,163 +4,189 @@ import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
-import io.unidatum.exchange.network.Payments;
-import io.unidatum.exchange.network.bitcoin.BitcoinPayments;
-import io.unidatum.exchange.network.ethereum.Ethereum;
-import io.unidatum.exchange.network.ethereum.EthereumPayments;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Whether the wallets on all networks together have what customers own, asset by asset. What they have beyond that is
- * the exchange's reserve, from which networks' fees are paid.
+ * Whether, on each network, wallets = ledger + reserve - costs, as of the last block that was read; and whether all
+ * networks together have what customers own.
  */
 final class NetworkCheck {
-    private static final int TRIES = 4;
+    private static final String CHECK = "networks";
+    private static final int TRIES = 3;
+    private static final int SCALE = 8;
+
+    /** What left counts only as far as the books know what it was for. */
+    private static final String SUMS = """
+            WITH here AS (SELECT ?::text AS network, ?::text AS asset, ?::bigint AS height),
+              flows AS (SELECT f.* FROM network_flows f JOIN here USING (network, asset) WHERE block_height <= height),
+              sent AS (SELECT transaction_id AS id FROM flows WHERE paid > 0),
+              theirs AS (SELECT w.* FROM withdrawals w JOIN assets a USING (asset_id) JOIN here ON a.name = here.asset)
+            SELECT f.*, d.*,
+              (SELECT coalesce(sum(amount), 0) FROM theirs WHERE state = 2
+                AND encode(transaction_id, 'hex') IN (SELECT right(id, 64) FROM sent))
+              + (SELECT coalesce(sum(amount), 0) FROM network_forgotten JOIN here USING (network, asset)
+                WHERE is_taken_off AND transaction_id IN (SELECT id FROM sent)),
+              (SELECT coalesce(sum(amount), 0) FROM theirs w JOIN network_payouts p USING (withdrawal_id)
+                WHERE state = 1 AND EXISTS (SELECT FROM unnest(p.transaction_ids) id JOIN sent USING (id)))
+            FROM (SELECT coalesce(sum(at_addresses), 0), coalesce(sum(reserve), 0), coalesce(sum(cost), 0) FROM flows) f,
+              (SELECT coalesce(sum(units), 0), coalesce(sum(units) FILTER (WHERE NOT EXISTS
+                  (SELECT FROM deposits l WHERE l.deposit_id = n.deposit_id)), 0)
+                FROM network_deposits n JOIN here USING (network, asset)
+                WHERE block_height <= height AND state IN ('seen', 'small', 'due', 'credited', 'unclaimed')) d""";
+
     private static final String OWNED = """
-            SELECT a.name, sum(b.available + b.held)::numeric FROM balances b JOIN assets a USING (asset_id)
-            WHERE a.name = ANY (?) GROUP BY a.name""";
-    private static final String AT_ADDRESSES = """
-            SELECT asset, sum(units) FROM network_deposits
-            WHERE network = ? AND state = 'credited' AND NOT is_swept GROUP BY asset""";
-    private static final String COINS = """
-            SELECT coin_id, units FROM network_coins
-            WHERE network = ? AND spent_by IS NULL AND block_height IS NOT NULL""";
-    private static final String ON_THEIR_WAY = """
-            SELECT asset, sum(units) FROM network_payouts WHERE network = ? AND state = 'sent' GROUP BY asset""";
+            SELECT coalesce(sum(b.available + b.held), 0) FROM balances b JOIN assets a USING (asset_id)
+            WHERE a.name = ?""";
 
     private final List<NetworkSettings> networks;
     private final Database database;
+    private final boolean isComplete;
 
-    NetworkCheck(final List<NetworkSettings> networks, final Database database) {
+    /**
+     * Constructs it.
+     *
+     * @param isComplete whether the node is asked for each deposit address, too.
+     */
+    NetworkCheck(final List<NetworkSettings> networks, final Database database, final boolean isComplete) {
         this.networks = networks;
         this.database = database;
+        this.isComplete = isComplete;
     }
 
-    /** Looks again when something seems to be missing: money moves while it is being counted. */
+    /** Looks again when something seems to be missing: blocks can be replaced while they are being counted. */
     void run(final Report report) throws SQLException, InterruptedException {
-        Map<String, Sum> sums = Map.of();
-        try {
-            for (int i = 0; i < TRIES; i++) {
-                sums = count();
-                if (sums.values().stream().allMatch(sum -> sum.reserve().signum() >= 0)) {
-                    break;
+        for (int i = 1; !networks.isEmpty(); i++) {
+            final List<String> notes = new ArrayList<>();
+            try {
+                final List<Difference> differences = compare(notes);
+                if (differences.isEmpty() || i == TRIES) {
+                    notes.forEach(report::note);
+                    differences.forEach(report::add);
+                    return;
                 }
-                TimeUnit.SECONDS.sleep(i + 1);
+            } catch (final NodeException ex) {
+                if (i == TRIES) {
+                    throw new IllegalStateException("networks were not compared: " + ex.getMessage(), ex);
+                }
             }
-        } catch (final NodeException ex) {
-            report.note("networks were not compared: " + ex.getMessage());
-            return;
+            TimeUnit.SECONDS.sleep(1);
         }
-        sums.forEach((asset, sum) -> {
-            report.note(asset + " on networks: wallets have " + text(sum.held()) + ", customers own "
-                    + text(sum.owned()) + ", the reserve is " + text(sum.reserve()));
-            if (sum.reserve().signum() < 0) {
-                report.add(new Difference(
-                        "networks",
+    }
+
+    private List<Difference> compare(final List<String> notes) throws SQLException, NodeException {
+        final Map<String, BigDecimal> owned = new TreeMap<>();
+        final List<Sums> all = database.transact(connection -> read(connection, owned));
+        final Map<String, BigDecimal> backing = new HashMap<>();
+        final List<Difference> differences = new ArrayList<>();
+        for (final Sums sums : all) {
+            final NetworkAsset asset = sums.asset();
+            final String subject = asset.asset() + " on " + sums.network().name();
+            final NetworkHoldings holdings = new NetworkHoldings(sums.network(), asset, sums.height(), database);
+            final BigInteger found =
+                    holdings.ofWallets().add(isComplete ? holdings.atAddresses(notes) : sums.atAddresses());
+            final BigInteger expected = sums.ledger().add(sums.reserve()).subtract(sums.costs());
+            final BigInteger surplus = found.subtract(expected);
+            notes.add(subject + " at block " + sums.height() + ": wallets " + asset.text(found) + " = ledger "
+                    + asset.text(sums.ledger()) + " + reserve " + asset.text(sums.reserve()) + " - costs "
+                    + asset.text(sums.costs())
+                    + (surplus.signum() == 0 ? "" : surplus.signum() > 0 ? " + surplus " : " - missing ")
+                    + (surplus.signum() == 0 ? "" : asset.text(surplus.abs())));
+            if (surplus.signum() < 0) {
+                differences.add(new Difference(
+                        CHECK,
+                        subject,
+                        scaled(asset, expected),
+                        scaled(asset, found),
+                        "the wallets have less than the books"));
+            }
+            backing.merge(asset.asset(), scaled(asset, found.add(sums.underWay())), BigDecimal::add);
+        }
+        owned.forEach((asset, amount) -> {
+            if (backing.get(asset).compareTo(amount) < 0) {
+                differences.add(new Difference(
+                        CHECK,
                         asset,
-                        sum.owned().movePointRight(8),
-                        sum.held().movePointRight(8),
-                        "the wallets have less than customers own"));
+                        amount,
+                        backing.get(asset),
+                        "all networks together have less than customers own"));
             }
         });
+        return differences;
     }
 
-    private Map<String, Sum> count() throws SQLException, NodeException {
-        final Map<String, Sum> sums = new TreeMap<>();
+    private List<Sums> read(final Connection connection, final Map<String, BigDecimal> owned) throws SQLException {
+        final List<Sums> all = new ArrayList<>();
+        final Set<String> elsewhere = new HashSet<>();
         for (final NetworkSettings network : networks) {
-            if (network.isBitcoin()) {
-                countCoins(network, sums);
-                continue;
-            }
-            final List<String> wallets = new ArrayList<>(Ethereum.wallets(network));
-            if (network.coldAddress() != null) {
-                wallets.add(network.coldAddress());
-            }
-            final Payments payments = new EthereumPayments(network.nodes().get(0));
-            for (final NetworkAsset asset : network.assets()) {
-                for (final String wallet : wallets) {
-                    add(sums, asset, new BigDecimal(payments.balance(wallet, asset)));
+            final long height =
+                    Sql.number(connection, "SELECT next_height FROM network_scans WHERE network = ?", network.name())
+                            - 1;
+            for (final NetworkAsset asset : network.assetsAndCoin()) {
+                if (height < 0 || asset.isElsewhere() || network.asset(asset.asset()) == null) {
+                    elsewhere.add(asset.asset());
+                }
+                if (height >= 0) {
+                    all.add(Sql.find(
+                            connection,
+                            SUMS,
+                            row -> Sums.read(row, network, asset, height),
+                            network.name(),
+                            asset.asset(),
+                            height));
+                    owned.put(asset.asset(), Sql.find(connection, OWNED, row -> row.getBigDecimal(1), asset.asset()));
                 }
             }
         }
-        database.transact(connection -> {
-            for (final NetworkSettings network : networks) {
-                if (!network.isBitcoin()) {
-                    addRows(connection, AT_ADDRESSES, network, sums);
-                }
-                addRows(connection, ON_THEIR_WAY, network, sums);
-            }
-            Sql.each(
-                    connection,
-                    OWNED,
-                    row -> sums.merge(
-                            row.getString(1),
-                            new Sum(BigDecimal.ZERO, row.getBigDecimal(2).movePointLeft(8)),
-                            Sum::plus),
-                    (Object) sums.keySet().toArray(String[]::new));
-            return null;
-        });
-        return sums;
+        owned.keySet().removeAll(elsewhere);
+        return all;
     }
 
-    /** The records say which coins there are, the node whether that is true. */
-    private void countCoins(final NetworkSettings network, final Map<String, Sum> sums)
-            throws SQLException, NodeException {
-        final BitcoinPayments payments = new BitcoinPayments(network.nodes().get(0));
-        final Map<String, BigDecimal> coins = new HashMap<>();
-        database.transact(connection -> {
-            Sql.each(connection, COINS, row -> coins.put(row.getString(1), row.getBigDecimal(2)), network.name());
-            return null;
-        });
-        add(sums, network.coin(), BigDecimal.ZERO);
-        for (final Map.Entry<String, BigDecimal> coin : coins.entrySet()) {
-            if (payments.isUnspent(coin.getKey())) {
-                add(sums, network.coin(), coin.getValue());
-            }
-        }
+    private static BigDecimal scaled(final NetworkAsset asset, final BigInteger units) {
+        return new BigDecimal(units, asset.decimals() - SCALE);
     }
 
-    private static void addRows(
-            final Connection connection, final String sql, final NetworkSettings network, final Map<String, Sum> sums)
-            throws SQLException {
-        Sql.each(
-                connection,
-                sql,
-                row -> {
-                    final NetworkAsset asset = network.asset(row.getString(1));
-                    if (asset != null) {
-                        add(sums, asset, row.getBigDecimal(2));
-                    }
-                },
-                network.name());
-    }
-
-    private static void add(final Map<String, Sum> sums, final NetworkAsset asset, final BigDecimal units) {
-        if (!asset.isElsewhere()) {
-            sums.merge(asset.asset(), new Sum(units.movePointLeft(asset.decimals()), BigDecimal.ZERO), Sum::plus);
-        }
-    }
-
-    private static String text(final BigDecimal amount) {
-        return amount.stripTrailingZeros().toPlainString();
-    }
-
-    private record Sum(BigDecimal held, BigDecimal owned) {
-        BigDecimal reserve() {
-            return held.subtract(owned);
-        }
-
-        Sum plus(final Sum other) {
-            return new Sum(held.add(other.held), owned.add(other.owned));
+    /**
+     * What the records say of an asset on a network, in its smallest units there.
+     *
+     * @param ledger what customers have sent, less what they were paid.
+     * @param underWay what was paid and is not booked yet, less what has arrived and is not credited.
+     */
+    private record Sums(
+            NetworkSettings network,
+            NetworkAsset asset,
+            long height,
+            BigInteger atAddresses,
+            BigInteger reserve,
+            BigInteger costs,
+            BigInteger ledger,
+            BigInteger underWay) {
+        static Sums read(
+                final ResultSet row, final NetworkSettings network, final NetworkAsset asset, final long height)
+                throws SQLException {
+            final BigInteger booked = asset.units(row.getBigDecimal(6).movePointLeft(SCALE));
+            final BigInteger open = asset.units(row.getBigDecimal(7).movePointLeft(SCALE));
+            return new Sums(
+                    network,
+                    asset,
+                    height,
+                    row.getBigDecimal(1).toBigInteger(),
+                    row.getBigDecimal(2).toBigInteger(),
+                    row.getBigDecimal(3).toBigInteger(),
+                    row.getBigDecimal(4).toBigInteger().subtract(booked).subtract(open),
+                    open.subtract(row.getBigDecimal(5).toBigInteger()));
         }
     }
 }

@@ -73,7 +73,7 @@ public final class Reconciler {
                 return null;
             });
             chain(completeHistory, report);
-            new NetworkCheck(networks, database).run(report);
+            new NetworkCheck(networks, database, completeHistory).run(report);
             if (remember && report.differenceCount() == 0) {
                 database.transact(connection -> {
                     BookCheck.remember(connection, report.sequence());

@@ -119,7 +119,7 @@ public final class ScriptedExchange implements CommandGateway {
     }
 
     /** As an exchange that was restored to the time before a withdrawal, which has been paid since. */
-    synchronized void forgetWithdrawal(final long account, final long amount, final long id) {
+    public synchronized void forgetWithdrawal(final long account, final long amount, final long id) {
         append(connection -> {
             move(connection, account, amount, 0);
             forget(connection, "withdrawals WHERE withdrawal_id = " + id);

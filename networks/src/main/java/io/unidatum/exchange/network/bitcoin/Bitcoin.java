@@ -3,35 +3,43 @@ package io.unidatum.exchange.network.bitcoin;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.network.Arrival;
 import io.unidatum.exchange.network.Block;
+import io.unidatum.exchange.network.Change;
 import io.unidatum.exchange.network.Coin;
 import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.JsonRpc;
 import io.unidatum.exchange.network.Network;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
-import io.unidatum.exchange.network.keys.Bip32PublicKey;
 import java.math.BigInteger;
 import java.net.URI;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Bitcoin, by a node such as Bitcoin Core or btcd. Blocks are read as they are, so that no node's JSON matters, nor
  * whether it has a wallet or an index.
  */
 public final class Bitcoin implements Network {
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    /** What nodes say of a transaction that they have already: while it waits, and once it is in a block. */
+    private static final List<String> KNOWN = List.of(
+            "already have transaction",
+            "already exists",
+            "already in block chain",
+            "already in utxo set",
+            "txn-already",
+            "txn-same-nonwitness-data-in-mempool");
 
     private final NetworkSettings settings;
     private final BitcoinChain chain;
     private final String asset;
-    private final Bip32PublicKey addresses;
     private final JsonRpc node;
 
     /**
@@ -44,28 +52,7 @@ public final class Bitcoin implements Network {
         this.settings = settings;
         chain = BitcoinChain.of(settings.chain());
         asset = settings.coin().asset();
-        addresses = settings.depositPublicKey().child(0);
-        node = new JsonRpc(url, TIMEOUT);
-    }
-
-    /** The SegWit address of a key. */
-    public static String address(final Bip32PublicKey key, final BitcoinChain chain) {
-        return BitcoinAddress.of(key.compressed(), chain);
-    }
-
-    /** The address that change and money from cold storage come to; empty without the key of payouts. */
-    public static Optional<String> wallet(final NetworkSettings settings) {
-        return settings.payoutPublicKey().map(key -> address(key.child(0).child(0), BitcoinChain.of(settings.chain())));
-    }
-
-    @Override
-    public Optional<String> canonical(final String text) {
-        return BitcoinAddress.canonical(text, chain);
-    }
-
-    @Override
-    public String depositAddress(final int account) {
-        return address(addresses.child(account), chain);
+        node = new JsonRpc(url);
     }
 
     @Override
@@ -105,41 +92,69 @@ public final class Bitcoin implements Network {
         if (hash.isEmpty()) {
             return Optional.empty();
         }
-        final BitcoinReader.ReadBlock block;
-        try {
-            block = BitcoinReader.block(
-                    HexFormat.of().parseHex(node.call("getblock", hash.get(), 0).asText()));
-        } catch (final IllegalArgumentException ex) {
-            throw new NodeException("the node at " + node.place() + " answers with something that is no block", ex);
-        }
+        final BitcoinReader.ReadBlock block = read(BitcoinReader::block, node.call("getblock", hash.get(), 0));
         final List<Arrival> arrivals = new ArrayList<>();
         final List<Coin> coins = new ArrayList<>();
         final Map<String, String> spent = new HashMap<>();
         for (final BitcoinReader.Transaction transaction : block.transactions()) {
-            // New coins can be taken back for a hundred blocks: nobody pays a customer with them.
-            if (!transaction.spends().get(0).isNothing()) {
-                transaction
-                        .spends()
-                        .forEach(each -> spent.put(each.transaction() + ":" + each.output(), transaction.id()));
-                collect(transaction, arrivals, coins);
-            }
+            transaction.spends().forEach(each -> spent.put(each.transaction() + ":" + each.output(), transaction.id()));
+            final List<Coin> made = coins(transaction);
+            coins.addAll(made);
+            arrivals.addAll(arrivals(made));
         }
-        return Optional.of(new Block(height, hash.get(), block.parent(), arrivals, coins, spent));
+        final List<Change> changes = arrivals.stream()
+                .map(each -> new Change(each.transaction(), each.address(), asset, each.units(), false))
+                .toList();
+        return Optional.of(new Block(height, hash.get(), block.parent(), arrivals, changes, coins, spent));
     }
 
-    private void collect(
-            final BitcoinReader.Transaction transaction, final List<Arrival> arrivals, final List<Coin> coins) {
-        final Map<String, Long> sums = new LinkedHashMap<>();
+    @Override
+    public Set<String> waiting() throws NodeException {
+        final Set<String> ids = new HashSet<>();
+        node.call("getrawmempool").forEach(id -> ids.add(id.asText()));
+        return ids;
+    }
+
+    @Override
+    public List<Arrival> arrivals(final String waiting) throws NodeException {
+        return arrivals(coins(read(BitcoinReader::transaction, node.call("getrawtransaction", waiting, 0))));
+    }
+
+    @Override
+    public void post(final String transaction) throws NodeException {
+        node.send("sendrawtransaction", transaction, KNOWN);
+    }
+
+    private <T> T read(final Function<byte[], T> reader, final JsonNode hex) throws NodeException {
+        try {
+            return reader.apply(HexFormat.of().parseHex(hex.asText()));
+        } catch (final IllegalArgumentException ex) {
+            throw new NodeException("the node at " + node.place() + " answers with bytes that make no sense", ex);
+        }
+    }
+
+    private List<Coin> coins(final BitcoinReader.Transaction transaction) {
+        final boolean isMined = transaction.spends().stream().anyMatch(BitcoinReader.Spent::isNothing);
+        final List<Coin> coins = new ArrayList<>();
         for (int i = 0; i < transaction.outputs().size(); i++) {
             final BitcoinReader.Output output = transaction.outputs().get(i);
             final String address =
                     BitcoinAddress.ofScript(output.script(), chain).orElse(null);
             if (address != null && output.amount() > 0) {
-                sums.merge(address, output.amount(), Long::sum);
-                coins.add(new Coin(transaction.id() + ":" + i, address, output.amount()));
+                coins.add(new Coin(transaction.id() + ":" + i, address, output.amount(), isMined));
             }
         }
-        sums.forEach((address, units) ->
-                arrivals.add(new Arrival(transaction.id(), address, asset, BigInteger.valueOf(units))));
+        return coins;
+    }
+
+    private List<Arrival> arrivals(final List<Coin> ofOneTransaction) {
+        final Map<String, Long> sums = new LinkedHashMap<>();
+        ofOneTransaction.forEach(coin -> sums.merge(coin.address(), coin.units(), Long::sum));
+        final List<Arrival> arrivals = new ArrayList<>();
+        sums.forEach((address, units) -> {
+            final Coin first = ofOneTransaction.get(0);
+            arrivals.add(new Arrival(first.transaction(), address, asset, BigInteger.valueOf(units), first.mined()));
+        });
+        return arrivals;
     }
 }

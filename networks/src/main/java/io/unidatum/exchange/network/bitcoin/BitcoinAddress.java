@@ -25,7 +25,7 @@ public final class BitcoinAddress {
     }
 
     /** The address that pays to a key by SegWit's version 0. */
-    static String of(final byte[] compressedKey, final BitcoinChain chain) {
+    public static String of(final byte[] compressedKey, final BitcoinChain chain) {
         return Bech32.encode(chain.prefix(), new Bech32.Program(0, Secp256k1.hash160(compressedKey)));
     }
 

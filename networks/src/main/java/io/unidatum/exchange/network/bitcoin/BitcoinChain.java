@@ -1,6 +1,6 @@
 package io.unidatum.exchange.network.bitcoin;
 
-import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The chains that run Bitcoin's rules, each with its first block and the look of its addresses. */
 public enum BitcoinChain {
@@ -33,10 +33,14 @@ public enum BitcoinChain {
      * @throws IllegalArgumentException if there is no such chain.
      */
     public static BitcoinChain of(final String name) {
-        return valueOf(name.toUpperCase(Locale.ROOT));
+        return Stream.of(values())
+                .filter(chain -> chain.name().equalsIgnoreCase(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "chain must be main, testnet4, signet, regtest or simnet, not " + name));
     }
 
-    String firstHash() {
+    public String firstHash() {
         return firstHash;
     }
 

@@ -54,8 +54,21 @@ final class BitcoinReader {
                 transactions.add(reader.transaction());
             }
             return new ReadBlock(parent, transactions);
-        } catch (final BufferUnderflowException ex) {
+        } catch (final BufferUnderflowException | IndexOutOfBoundsException ex) {
             throw new IllegalArgumentException("the block is cut off", ex);
+        }
+    }
+
+    /**
+     * Reads a transaction.
+     *
+     * @throws IllegalArgumentException if it is none.
+     */
+    static Transaction transaction(final byte[] bytes) {
+        try {
+            return new BitcoinReader(bytes).transaction();
+        } catch (final BufferUnderflowException | IndexOutOfBoundsException ex) {
+            throw new IllegalArgumentException("the transaction is cut off", ex);
         }
     }
 
@@ -116,7 +129,7 @@ final class BitcoinReader {
 
     private byte[] bytes() {
         final long length = count();
-        if (length > buffer.remaining()) {
+        if (length < 0 || length > buffer.remaining()) {
             throw new BufferUnderflowException();
         }
         final byte[] bytes = new byte[(int) length];

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import org.bouncycastle.asn1.ASN1Encodable;
@@ -17,6 +18,9 @@ public final class BitcoinTransfer {
     private static final int VERSION = 2;
     private static final int REPLACEABLE = 0xfffffffd;
     private static final int ALL = 1;
+    private static final String PSBT = "70736274ff";
+    private static final byte UNSIGNED_TRANSACTION = 0;
+    private static final byte SPENT_OUTPUT = 1;
 
     /** Bytes that a fee is paid for: what every transaction has, then for each input, and for each output's amount. */
     private static final int EMPTY = 11;
@@ -30,7 +34,7 @@ public final class BitcoinTransfer {
      * A coin to be spent.
      *
      * @param id {@code TRANSACTION:OUTPUT}.
-     * @param secret of its address.
+     * @param secret of its address; null if that is not here.
      */
     public record Input(String id, long units, BigInteger secret) {}
 
@@ -60,15 +64,10 @@ public final class BitcoinTransfer {
                 joined(inputs.stream().map(BitcoinTransfer::outpoint).toList());
         final byte[] sequences =
                 joined(inputs.stream().map(input -> number(REPLACEABLE)).toList());
-        final byte[] paid = joined(outputs.stream()
-                .map(output -> joined(List.of(number(output.units()), withLength(script(output.address(), chain)))))
-                .toList());
-        final ByteArrayOutputStream body = new ByteArrayOutputStream();
-        body.writeBytes(count(inputs.size()));
+        final byte[] paid = paid(outputs, chain);
         final ByteArrayOutputStream witnesses = new ByteArrayOutputStream();
         for (final Input input : inputs) {
             final byte[] key = Secp256k1.compressedPublicKey(input.secret());
-            body.writeBytes(joined(List.of(outpoint(input), count(0), number(REPLACEABLE))));
             final byte[] hash = hash(joined(List.of(
                     number(VERSION),
                     hash(outpoints),
@@ -83,12 +82,46 @@ public final class BitcoinTransfer {
             witnesses.writeBytes(
                     joined(List.of(count(2), withLength(signature(input.secret(), hash)), withLength(key))));
         }
-        body.writeBytes(count(outputs.size()));
-        body.writeBytes(paid);
-        final String id = BitcoinReader.id(joined(List.of(number(VERSION), body.toByteArray(), number(0))));
-        final byte[] raw = joined(
-                List.of(number(VERSION), new byte[] {0, 1}, body.toByteArray(), witnesses.toByteArray(), number(0)));
+        final byte[] body = body(inputs, outputs, chain);
+        final String id = BitcoinReader.id(joined(List.of(number(VERSION), body, number(0))));
+        final byte[] raw =
+                joined(List.of(number(VERSION), new byte[] {0, 1}, body, witnesses.toByteArray(), number(0)));
         return new Signed(id, HexFormat.of().formatHex(raw));
+    }
+
+    /**
+     * The same for a wallet program to sign elsewhere: a PSBT (BIP 174) in base64.
+     *
+     * @param owner the SegWit address that has all of the coins.
+     */
+    public static String unsigned(
+            final List<Input> inputs, final String owner, final List<Output> outputs, final BitcoinChain chain) {
+        final byte[] transaction = joined(List.of(number(VERSION), body(inputs, outputs, chain), number(0)));
+        final ByteArrayOutputStream psbt = new ByteArrayOutputStream();
+        psbt.writeBytes(HexFormat.of().parseHex(PSBT));
+        psbt.writeBytes(section(UNSIGNED_TRANSACTION, transaction));
+        inputs.forEach(input ->
+                psbt.writeBytes(section(SPENT_OUTPUT, paid(List.of(new Output(owner, input.units())), chain))));
+        outputs.forEach(output -> psbt.write(0));
+        return Base64.getEncoder().encodeToString(psbt.toByteArray());
+    }
+
+    /** A part of a PSBT with a single entry. */
+    private static byte[] section(final byte key, final byte[] value) {
+        return joined(List.of(new byte[] {1, key}, withLength(value), new byte[] {0}));
+    }
+
+    private static byte[] body(final List<Input> inputs, final List<Output> outputs, final BitcoinChain chain) {
+        final byte[] spent = joined(inputs.stream()
+                .map(input -> joined(List.of(outpoint(input), count(0), number(REPLACEABLE))))
+                .toList());
+        return joined(List.of(count(inputs.size()), spent, count(outputs.size()), paid(outputs, chain)));
+    }
+
+    private static byte[] paid(final List<Output> outputs, final BitcoinChain chain) {
+        return joined(outputs.stream()
+                .map(output -> joined(List.of(number(output.units()), withLength(script(output.address(), chain)))))
+                .toList());
     }
 
     private static byte[] signature(final BigInteger secret, final byte[] hash) {

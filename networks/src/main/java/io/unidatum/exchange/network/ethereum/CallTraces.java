@@ -22,16 +22,21 @@ final class CallTraces {
     private CallTraces() {}
 
     /** A call that moved ether. */
-    record Payment(String transaction, String from, String to, String value) {}
+    record Call(String transaction, String from, String to, String value) {}
 
     /**
      * Reads the traces of a block.
      *
      * @param parser at the array of transactions. Frames are kept in a list of their own, not on this thread's stack:
      *     anybody can make calls a thousand deep.
+     * @param transactions how many the block has.
      */
-    static List<Payment> read(final JsonParser parser) throws IOException {
-        final List<Payment> payments = new ArrayList<>();
+    static List<Call> read(final JsonParser parser, final int transactions) throws IOException {
+        if (parser.currentToken() != JsonToken.START_ARRAY) {
+            throw new NodeException("the node has no traces of a block");
+        }
+        int traced = 0;
+        final List<Call> carriers = new ArrayList<>();
         final Deque<Frame> open = new ArrayDeque<>();
         for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
             if (token == JsonToken.START_OBJECT) {
@@ -43,7 +48,8 @@ final class CallTraces {
             } else if (token == JsonToken.END_OBJECT) {
                 final Frame frame = open.pop();
                 if (open.isEmpty()) {
-                    collect(frame, payments);
+                    collect(frame, carriers);
+                    traced++;
                 }
             } else if (token == JsonToken.FIELD_NAME) {
                 open.element().take(parser);
@@ -51,10 +57,14 @@ final class CallTraces {
                 break;
             }
         }
-        return payments;
+        if (traced != transactions) {
+            throw new NodeException(
+                    "the node has traced " + traced + " of a block's " + transactions + " transactions");
+        }
+        return carriers;
     }
 
-    private static void collect(final Frame transaction, final List<Payment> payments) throws NodeException {
+    private static void collect(final Frame transaction, final List<Call> carriers) throws NodeException {
         if (transaction.error != null || transaction.id == null || transaction.calls.isEmpty()) {
             throw new NodeException("the node could not trace a transaction: " + transaction.error);
         }
@@ -63,7 +73,7 @@ final class CallTraces {
             final Frame call = rest.pop();
             if (call.error == null) {
                 if (call.to != null && call.value != null && CARRIERS.contains(call.type)) {
-                    payments.add(new Payment(transaction.id, call.from, call.to, call.value));
+                    carriers.add(new Call(transaction.id, call.from, call.to, call.value));
                 }
                 rest.addAll(call.calls);
             }
@@ -85,7 +95,9 @@ final class CallTraces {
             if ("calls".equals(field) || "result".equals(field)) {
                 return;
             }
-            parser.nextToken();
+            if (parser.nextToken() == JsonToken.VALUE_NULL) {
+                return;
+            }
             switch (field) {
                 case "txHash" -> id = parser.getText();
                 case "type" -> type = parser.getText();

@@ -22,7 +22,7 @@ public final class EthereumAddress {
      *
      * @param publicKey x and y, 64 bytes.
      */
-    static String of(final byte[] publicKey) {
+    public static String of(final byte[] publicKey) {
         final byte[] hash = keccak(publicKey);
         return checked(HexFormat.of().formatHex(hash, hash.length - LENGTH, hash.length));
     }

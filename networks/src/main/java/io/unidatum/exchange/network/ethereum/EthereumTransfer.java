@@ -34,7 +34,23 @@ public record EthereumTransfer(
 
     /** Signs it with the sender's key. */
     public Signed sign(final BigInteger secret) {
-        final List<Object> fields = new ArrayList<>(List.of(
+        final List<Object> fields = fields();
+        final Secp256k1.Signature signature = Secp256k1.signHash(secret, EthereumAddress.keccak(typed(fields)));
+        fields.add(BigInteger.valueOf(signature.recovery()));
+        fields.add(signature.r());
+        fields.add(signature.s());
+        final byte[] raw = typed(fields);
+        final HexFormat hex = HexFormat.of();
+        return new Signed("0x" + hex.formatHex(EthereumAddress.keccak(raw)), "0x" + hex.formatHex(raw));
+    }
+
+    /** The same for a wallet program to sign elsewhere, in hex. */
+    public String unsigned() {
+        return "0x" + HexFormat.of().formatHex(typed(fields()));
+    }
+
+    private List<Object> fields() {
+        return new ArrayList<>(List.of(
                 BigInteger.valueOf(chainId),
                 BigInteger.valueOf(nonce),
                 price.priorityFee(),
@@ -44,13 +60,6 @@ public record EthereumTransfer(
                 asset.contract() == null ? units : BigInteger.ZERO,
                 data(recipient, asset, units),
                 List.of()));
-        final Secp256k1.Signature signature = Secp256k1.signHash(secret, EthereumAddress.keccak(typed(fields)));
-        fields.add(BigInteger.valueOf(signature.recovery()));
-        fields.add(signature.r());
-        fields.add(signature.s());
-        final byte[] raw = typed(fields);
-        final HexFormat hex = HexFormat.of();
-        return new Signed("0x" + hex.formatHex(EthereumAddress.keccak(raw)), "0x" + hex.formatHex(raw));
     }
 
     /** What is called at a token's contract; nothing for ether. */

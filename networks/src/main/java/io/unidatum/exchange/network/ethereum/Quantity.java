@@ -1,5 +1,6 @@
 package io.unidatum.exchange.network.ethereum;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.network.NodeException;
 import java.math.BigInteger;
 
@@ -9,6 +10,14 @@ final class Quantity {
     private static final int PREFIX = 2;
 
     private Quantity() {}
+
+    static String of(final long number) {
+        return "0x" + Long.toHexString(number);
+    }
+
+    static BigInteger read(final JsonNode quantity) throws NodeException {
+        return read(quantity.asText());
+    }
 
     static BigInteger read(final String text) throws NodeException {
         try {

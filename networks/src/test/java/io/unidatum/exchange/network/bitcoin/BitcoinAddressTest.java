@@ -18,20 +18,22 @@ class BitcoinAddressTest {
         final MasterSeed seed = MasterSeed.of(HexFormat.of()
                 .parseHex("5eb00bbddcf069084889a8ab9155568165f5c453ccb85e70811aaed6f6da5fc1"
                         + "9a5ac40b389cd370d086206dec8aa6c43daea6690f20ad3d8d48b2d2ce9e38e4"));
-        assertThat(Bitcoin.address(
+        assertThat(BitcoinAddress.of(
                         NetworkKeys.ofBitcoin(seed)
                                 .deposits()
                                 .publicKey()
                                 .child(0)
-                                .child(0),
+                                .child(0)
+                                .compressed(),
                         BitcoinChain.MAIN))
                 .isEqualTo("bc1qcr8te4kr609gcawutmrza0j4xv80jy8z306fyu");
-        assertThat(Bitcoin.address(
+        assertThat(BitcoinAddress.of(
                         NetworkKeys.ofBitcoin(seed)
                                 .deposits()
                                 .publicKey()
                                 .child(0)
-                                .child(1),
+                                .child(1)
+                                .compressed(),
                         BitcoinChain.MAIN))
                 .isEqualTo("bc1qnjg0jd8228aq7egyzacy8cys3knf9xvrerkf9g");
     }

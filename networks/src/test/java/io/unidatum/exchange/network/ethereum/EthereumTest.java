@@ -12,6 +12,7 @@ import io.unidatum.exchange.network.Network;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.TestNetwork;
+import io.unidatum.exchange.network.address.Addresses;
 import io.unidatum.exchange.network.file.NetworkFile;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -39,9 +40,9 @@ class EthereumTest {
     static void start() throws IOException {
         anvil = Anvil.launch();
         anvil.call("anvil_setCode", TOKEN, "0x" + TOKEN_CODE);
-        network = new Ethereum(settings(true), anvil.url());
-        alice = network.depositAddress(1_001);
-        bob = network.depositAddress(1_002);
+        network = NetworkFile.open(settings(true), anvil.url());
+        alice = new Addresses(settings(true)).deposit(1_001);
+        bob = new Addresses(settings(true)).deposit(1_002);
     }
 
     @AfterAll
@@ -55,7 +56,7 @@ class EthereumTest {
     void shouldFindWhatATransactionSends() throws IOException {
         final String id = anvil.pay(alice, FINNEY);
         assertThat(newest(network).arrivals()).containsExactly(new Arrival(id, alice, "ETH", FINNEY));
-        assertThat(newest(new Ethereum(settings(false), anvil.url())).arrivals())
+        assertThat(newest(NetworkFile.open(settings(false), anvil.url())).arrivals())
                 .containsExactly(new Arrival(id, alice, "ETH", FINNEY));
     }
 
@@ -74,13 +75,7 @@ class EthereumTest {
     /** The transaction succeeds, and the innermost call shows no error: only the one around it was taken back. */
     @Test
     void shouldNotFindWhatWasTakenBack() throws IOException {
-        final String inner = paying(alice, FINNEY) + "5f5ffd";
-        final String length = hex(BigInteger.valueOf(inner.length() / 2), 2);
-        final String outer = "61" + length + "61%s" + "5f" + "39" + "61" + length + "5f" + "67"
-                + hex(FINNEY.shiftLeft(1), 8) + "f050" + "00";
-        final int start = outer.replace("%s", "0000").length() / 2;
-        final String id =
-                anvil.send(null, FINNEY.shiftLeft(2), outer.formatted(hex(BigInteger.valueOf(start), 2)) + inner);
+        final String id = anvil.send(null, FINNEY.shiftLeft(2), payingAndTakingBack(alice, FINNEY));
         assertThat(anvil.call("eth_getTransactionReceipt", id).path("status").asText())
                 .isEqualTo("0x1");
         assertThat(anvil.call("debug_traceTransaction", id, java.util.Map.of("tracer", "callTracer"))
@@ -124,7 +119,7 @@ class EthereumTest {
         final NetworkSettings other = NetworkFile.parse(
                         TestNetwork.text(List.of(anvil.url()), "").replace("31337", "1"))
                 .get(0);
-        assertThatThrownBy(() -> new Ethereum(other, anvil.url()).chain())
+        assertThatThrownBy(() -> NetworkFile.open(other, anvil.url()).chain())
                 .isInstanceOf(NodeException.class)
                 .hasMessageContaining("chain 31337, not 1");
         final Head before = network.head();
@@ -138,8 +133,8 @@ class EthereumTest {
     /** The first of the accounts that every wallet program shows for these words. */
     @Test
     void shouldDeriveAddressesAsWalletsDo() {
-        assertThat(network.depositAddress(0)).isEqualTo("0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266");
-        assertThat(network.depositAddress(1)).isEqualTo("0x70997970C51812dc3A010C7d01b50e0d17dc79C8");
+        assertThat(new Addresses(settings(true)).deposit(0)).isEqualTo("0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266");
+        assertThat(new Addresses(settings(true)).deposit(1)).isEqualTo("0x70997970C51812dc3A010C7d01b50e0d17dc79C8");
     }
 
     private static Block newest(final Network of) throws IOException {
@@ -150,8 +145,18 @@ class EthereumTest {
         return TestNetwork.settings(List.of(anvil.url()), "\"traces\": " + traces + ",");
     }
 
+    /** Code that has a second contract send ether on and fail, and goes on as if nothing had happened. */
+    static String payingAndTakingBack(final String to, final BigInteger units) {
+        final String inner = paying(to, units) + "5f5ffd";
+        final String length = hex(BigInteger.valueOf(inner.length() / 2), 2);
+        final String outer = "61" + length + "61%s" + "5f" + "39" + "61" + length + "5f" + "67"
+                + hex(units.shiftLeft(1), 8) + "f050" + "00";
+        final int start = outer.replace("%s", "0000").length() / 2;
+        return outer.formatted(hex(BigInteger.valueOf(start), 2)) + inner;
+    }
+
     /** Code that sends ether on. */
-    private static String paying(final String to, final BigInteger units) {
+    static String paying(final String to, final BigInteger units) {
         return "5f5f5f5f" + "67" + hex(units, 8) + "73" + to.substring(2) + "5a" + "f150";
     }
 

@@ -27,8 +27,8 @@ qtwybGhePY2gZ29ESFjqJoCu1Rupje8YtGqsefD265TMg7u\
 sUDFdp6W1EGMcet8",
               "confirmations": {"0": 12, "1000": "final"},
               "assets": [
-                {"asset": "ETH", "minimum": 0.001, "confirmations": 6},
-                {"asset": "USDC", "minimum": "1", "contract": "0xa0b86991c6218b36c1d19d4a2e9eb0ce3606eb48",
+                {"asset": "ETH", "asset_id": 4, "minimum": 0.001, "confirmations": 6},
+                {"asset": "USDC", "asset_id": 5, "minimum": "1", "contract": "0xa0b86991c6218b36c1d19d4a2e9eb0ce3606eb48",
                  "decimals": 6}
               ]
             }]""";
@@ -38,7 +38,8 @@ sUDFdp6W1EGMcet8",
 
     @Test
     void shouldReadNetworks() throws IOException {
-        final NetworkSettings network = NetworkFile.load(file(GOOD)).get(0);
+        final NetworkSettings network =
+                NetworkFile.load(file("\uFEFF" + GOOD.replace("\n", "\r\n"))).get(0);
         final NetworkAsset ether = network.assets().get(0);
         final NetworkAsset dollars = network.assets().get(1);
         assertThat(ether.minimumAmount()).isEqualTo(100_000);
@@ -78,6 +79,8 @@ sUDFdp6W1EGMcet8",
                 "0.001 | 0.0000000001 | more than 8 decimals",
                 "\"decimals\": 6 | \"decimals\": null | USDC needs decimals",
                 "0xa0b8 | 0xa0b | is not a contract's address",
+                "\"asset_id\": 4, | \"elsewhere\": true, | ETH needs asset_id",
+                "\"chain_id\": 1 | \"chain_id\": 1, \"cold_address\": \"0x12\" | cold_address is mistyped",
                 "USDC | ETH | has ETH twice",
                 "http: | ftp: | must be an http or https URL",
                 "}] | } | line"

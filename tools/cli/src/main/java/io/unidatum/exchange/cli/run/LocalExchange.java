@@ -47,6 +47,8 @@ final class LocalExchange {
     private final DataFolder folder;
     private final String host;
     private final int accountsPort;
+    private final int vaultPort;
+    private final boolean ownVault;
     private final Optional<LocalEthereum> ethereum;
     private final Map<String, String> environment;
     private final List<MemberEndpoints> members;
@@ -64,8 +66,12 @@ final class LocalExchange {
                         options.ethereum,
                         folder.root().resolve(ProcessNames.ETHEREUM),
                         host,
-                        port("ETHEREUM_DEVNET_PORT", options.ethereum.port),
-                        port("VAULT_PORT", options.vault.get().port));
+                        port("ETHEREUM_DEVNET_PORT", options.ethereum.port));
+        this.vaultPort = port("VAULT_PORT", options.vault.get().port);
+        this.ownVault = !given.isGiven("VAULT_URL")
+                && (ethereum.isPresent()
+                        || options.networks.load(options.data).stream()
+                                .anyMatch(network -> network.payoutKey() != null));
         final String hosts = given.isGiven("CLUSTER_HOSTS")
                 ? given.values().get("CLUSTER_HOSTS")
                 : String.join(",", Collections.nCopies(ProcessNames.MEMBERS, host));
@@ -106,6 +112,11 @@ final class LocalExchange {
     /** The development Ethereum node; empty if there is no program for it, or the networks are the operator's. */
     Optional<LocalEthereum> ethereum() {
         return ethereum;
+    }
+
+    /** Whether there is a network to pay on, and no vault yet. */
+    boolean ownVault() {
+        return ownVault;
     }
 
     /** Whether several ledger adapters need a gate before the DeCoin node, and there is none yet. */
@@ -196,8 +207,10 @@ final class LocalExchange {
             check.tcp(bound, options.ledger.adapter.statusPort + copy, "LEDGER_STATUS_PORT");
         }
         check.tcp(bound, accountsPort, "ACCOUNTS_PORT");
-        ethereum.ifPresent(node ->
-                check.tcp(bound, node.port(), "ETHEREUM_DEVNET_PORT").tcp(bound, node.vaultPort(), "VAULT_PORT"));
+        ethereum.ifPresent(node -> check.tcp(bound, node.port(), "ETHEREUM_DEVNET_PORT"));
+        if (ownVault) {
+            check.tcp(bound, vaultPort, "VAULT_PORT");
+        }
         if (ownPostgres()) {
             check.tcp(bound, options.postgres.port, "POSTGRES_PORT");
         }
@@ -313,11 +326,11 @@ final class LocalExchange {
         final String people = host + ":" + accountsPort;
         specs.add(component(ProcessNames.ACCOUNTS, STOP_FIRST, ProcessNames.ACCOUNTS, () -> Health.of(people)
                 .ok()));
-        ethereum.ifPresent(node -> {
-            final String vault = host + ":" + node.vaultPort();
+        if (ownVault) {
+            final String vault = host + ":" + vaultPort;
             specs.add(component(ProcessNames.VAULT, STOP_CONSUMERS, ProcessNames.VAULT, () -> Health.of(vault)
                     .ok()));
-        });
+        }
         return specs;
     }
 
@@ -413,11 +426,12 @@ final class LocalExchange {
             unlessGiven(values, "MAIL_SERVER", "show");
             unlessGiven(values, "ADDRESS_WAIT_MINUTES", "1");
         }
-        ethereum.ifPresent(node -> {
-            values.put("NETWORKS_FILE", node.networksFile().toString());
-            values.put("VAULT_PORT", Integer.toString(node.vaultPort()));
-            values.put("VAULT_URL", "http://" + host + ":" + node.vaultPort());
-        });
+        ethereum.ifPresent(
+                node -> values.put("NETWORKS_FILE", node.networksFile().toString()));
+        if (ownVault) {
+            values.put("VAULT_PORT", Integer.toString(vaultPort));
+            values.put("VAULT_URL", "http://" + host + ":" + vaultPort);
+        }
         if (ownGate()) {
             values.put("DECOIN_GATE_URL", "http://" + host + ":" + options.gate.get().port);
         }

@@ -46,11 +46,11 @@ record RunSecrets(Ed25519Key operator, Ed25519Key gateway, Ed25519Key adapter, E
             final Path seed = options.data.resolve(options.vault.get().seedFile);
             seed(seed, "VAULT_SEED_FILE");
             node.describe(seed);
-            if (options.vaultSecret.secret == null) {
-                SecretFile.readOrCreate(
-                        options.data.resolve(options.vaultSecret.secretFile), "VAULT_SECRET_FILE", PASSWORD_BYTES);
-            }
         });
+        if (exchange.ownVault() && options.vaultSecret.secret == null) {
+            SecretFile.readOrCreate(
+                    options.data.resolve(options.vaultSecret.secretFile), "VAULT_SECRET_FILE", PASSWORD_BYTES);
+        }
         return new RunSecrets(
                 key(options.data.resolve(options.operator.keyFile), "OPERATOR_KEY_FILE"),
                 key(options.data.resolve(options.gateway.ctx.keyFile), "GATEWAY_KEY_FILE"),

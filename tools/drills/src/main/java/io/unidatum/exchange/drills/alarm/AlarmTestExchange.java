@@ -66,7 +66,7 @@ public final class AlarmTestExchange implements AutoCloseable {
             case DISKS -> disks != null;
             case CLOCKS -> clocks != null;
             case SLOW_DISKS -> slowDisks != null;
-            case ETHEREUM -> exchange.ethereum().isThere();
+            case ETHEREUM -> exchange.ethereum().isPresent();
             case BACKUPS -> BackupHost.canDump(exchange);
         };
     }

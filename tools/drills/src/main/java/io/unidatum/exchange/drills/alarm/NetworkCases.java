@@ -1,10 +1,12 @@
 package io.unidatum.exchange.drills.alarm;
 
+import io.unidatum.exchange.devnet.ethereum.EthereumDevnet;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.Database;
-import io.unidatum.exchange.drills.exchange.EthereumNode;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.Kill;
+import java.io.IOException;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 
@@ -18,29 +20,30 @@ final class NetworkCases {
         return AlarmCase.when(
                         "kill -9 of the Ethereum node",
                         target -> target.begin(new Kill(target.exchange(), "the only one", List.of("ethereum-devnet"))),
-                        "NetworkWaits")
+                        "NetworkDegraded")
                 .follow("start the node, or connect it to others", AlarmTestExchange::heal)
                 .needs(AlarmTestExchange.Need.ETHEREUM);
     }
 
     static AlarmCase droppedDeposit() {
-        return AlarmCase.when("a credited deposit's block is dropped", NetworkCases::drop, "DepositsLost")
-                .follow("UPDATE network_deposits SET state = 'credited' WHERE state = 'lost'", target -> new Database(
-                                target.exchange())
-                        .execute("UPDATE network_deposits SET state = 'credited' WHERE state = 'lost'"))
+        return AlarmCase.when("a credited deposit's block is dropped", NetworkCases::drop, "NetworkAlarm")
+                .follow(
+                        "UPDATE network_deposits SET state = 'written_off' WHERE state = 'lost'",
+                        target -> new Database(target.exchange())
+                                .execute("UPDATE network_deposits SET state = 'written_off' WHERE state = 'lost'"))
                 .needs(AlarmTestExchange.Need.ETHEREUM);
     }
 
-    private static void drop(final AlarmTestExchange target) {
+    private static void drop(final AlarmTestExchange target) throws IOException {
         final RunningExchange exchange = target.exchange();
-        final EthereumNode node = exchange.ethereum();
+        final EthereumDevnet node = exchange.ethereum().orElseThrow();
         final String account =
                 "http://" + exchange.host() + ":" + exchange.ports().rest(0) + "/api/v1/account/";
         final String address = exchange.getJson(account + "deposit-address?asset=ETH")
                 .path("address")
                 .asText();
-        node.call("anvil_mine", "0x5");
-        node.pay(address, "0xde0b6b3a7640000");
+        node.mine(5);
+        node.pay(address, BigInteger.TEN.pow(18));
         Await.until("a credited deposit", PATIENCE, () -> exchange.getJson(account + "deposits?limit=1")
                 .at("/deposits/0/status")
                 .asText()

@@ -2,6 +2,7 @@ package io.unidatum.exchange.drills.exchange;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.unidatum.exchange.devnet.ethereum.EthereumDevnet;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,6 +21,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 
@@ -144,8 +146,22 @@ public final class RunningExchange implements AutoCloseable {
     }
 
     /** The development Ethereum node. */
-    public EthereumNode ethereum() {
-        return new EthereumNode(this);
+    public Optional<EthereumDevnet> ethereum() {
+        try {
+            return Files.exists(networksFile())
+                    ? Optional.of(EthereumDevnet.at(URI.create(new ObjectMapper()
+                            .readTree(networksFile().toFile())
+                            .at("/0/nodes/0")
+                            .asText())))
+                    : Optional.empty();
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    /** Where the development Ethereum node is described, if its program is installed. */
+    public Path networksFile() {
+        return dataFolder().resolve("ethereum-devnet/networks.json");
     }
 
     /** The folder that holds its state. */

@@ -43,6 +43,7 @@ public final class EthereumDevnet implements AutoCloseable {
     private static final int HEX = 16;
     private static final String GAS_OF_A_BLOCK = "0x1b00000";
 
+    private static final String GAS_OF_A_TRANSFER = "0x30000";
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final HttpClient HTTP = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
@@ -180,7 +181,17 @@ public final class EthereumDevnet implements AutoCloseable {
 
     /** Mints some of the test token for an address, and returns the transaction's id. */
     public String mint(final String to, final BigInteger units) throws IOException {
-        return send(TOKEN, BigInteger.ZERO, "40c10f19" + word(new BigInteger(to.substring(2), HEX)) + word(units));
+        final String data = "40c10f19" + word(new BigInteger(to.substring(2), HEX)) + word(units);
+        return send(TOKEN, BigInteger.ZERO, data, GAS_OF_A_TRANSFER);
+    }
+
+    /** What an address has of ether, or of the test token. */
+    public BigInteger balance(final String address, final boolean ofToken) throws IOException {
+        final String data = "0x70a08231" + word(new BigInteger(address.substring(2), HEX));
+        final JsonNode units = ofToken
+                ? call("eth_call", Map.of("to", TOKEN, "data", data), "latest")
+                : call("eth_getBalance", address, "latest");
+        return new BigInteger(units.asText().substring(2), HEX);
     }
 
     /**
@@ -190,6 +201,11 @@ public final class EthereumDevnet implements AutoCloseable {
      * @param data in hex; such a transaction may cost nearly a whole block's gas. Null for none.
      */
     public String send(final String to, final BigInteger units, final String data) throws IOException {
+        return send(to, units, data, GAS_OF_A_BLOCK);
+    }
+
+    private String send(final String to, final BigInteger units, final String data, final String gas)
+            throws IOException {
         if (rich == null) {
             rich = call("eth_accounts").get(0).asText();
         }
@@ -200,9 +216,18 @@ public final class EthereumDevnet implements AutoCloseable {
         }
         if (data != null) {
             transaction.put("data", "0x" + data);
-            transaction.put("gas", GAS_OF_A_BLOCK);
+            transaction.put("gas", gas);
         }
-        return call("eth_sendTransaction", transaction).asText();
+        final String id = call("eth_sendTransaction", transaction).asText();
+        // The node answers a moment before it has made the block, and whoever has launched it counts blocks.
+        final long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
+        while (process != null
+                && call("anvil_getAutomine").asBoolean()
+                && call("eth_getTransactionReceipt", id).isNull()
+                && System.nanoTime() - deadlineNs < 0) {
+            Thread.onSpinWait();
+        }
+        return id;
     }
 
     /** Stops a node that was launched. */

@@ -1,0 +1,95 @@
+package io.unidatum.exchange.cli.settlement;
+
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.settings.DataSettings;
+import io.unidatum.exchange.cli.settings.LooksAtRunning;
+import io.unidatum.exchange.cli.settings.NetworksSettings;
+import io.unidatum.exchange.cli.settings.PostgresSettings;
+import io.unidatum.exchange.custody.ColdReturn;
+import io.unidatum.exchange.network.NetworkAsset;
+import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.protocol.Decimal8;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code exchange cold-return}: money comes back from cold storage. */
+@Command(
+        name = "cold-return",
+        description = "Prints a transaction from a network's cold address to the wallet that pays withdrawals, to be "
+                + "signed offline, or sends one that was signed.",
+        footer = {
+            "",
+            "Example: exchange cold-return bitcoin BTC 2.5 > unsigned.psbt",
+            "Example: exchange cold-return bitcoin --send signed.txt"
+        })
+public final class ColdReturnCommand implements Callable<Integer>, LooksAtRunning {
+    @Mixin
+    private DataSettings data;
+
+    @Mixin
+    private NetworksSettings networks;
+
+    @Mixin
+    private PostgresSettings postgres;
+
+    @Parameters(index = "0", paramLabel = "NETWORK", description = "Its name in NETWORKS_FILE")
+    private String name;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "ASSET", description = "What is to come back")
+    private String assetName;
+
+    @Parameters(index = "2", arity = "0..1", paramLabel = "AMOUNT", description = "How much, such as 2.5")
+    private String amount;
+
+    @Option(names = "--send", paramLabel = "FILE", description = "File with the signed transaction, in hex")
+    private Path signed;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() {
+        if ((signed == null) == (amount == null)) {
+            throw new UserError("give either an asset and an amount, or --send FILE");
+        }
+        final NetworkSettings network = networks.named(data, name);
+        final PrintWriter out = spec.commandLine().getOut();
+        try {
+            final ColdReturn cold = new ColdReturn(network);
+            if (signed != null) {
+                cold.send(Files.readString(signed));
+                out.println("The nodes of " + name + " have the transaction.");
+                return 0;
+            }
+            final NetworkAsset asset = network.asset(assetName.toUpperCase(Locale.ROOT));
+            final BigInteger units =
+                    asset == null ? null : asset.units(Decimal8.parse(amount)).orElse(null);
+            if (units == null || units.signum() <= 0) {
+                throw new UserError(name + " cannot move " + amount + " " + assetName);
+            }
+            out.println(cold.unsigned(
+                    asset, units, network.isBitcoin() ? postgres.connections(data, "exchange-cold") : null));
+            spec.commandLine().getErr().println("Before you sign, check that it pays " + cold.recipient());
+            return 0;
+        } catch (final NoSuchFileException ex) {
+            throw new UserError("there is no file " + signed);
+        } catch (final IOException | SQLException | IllegalArgumentException ex) {
+            throw new UserError(ex.getMessage());
+        } finally {
+            out.flush();
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package io.unidatum.exchange.cli.settlement;
+
+import io.unidatum.exchange.runtime.postgres.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import javax.sql.DataSource;
+
+/** Withdrawals that networks have paid, and that are still in their accounts' balances. */
+public record ForgottenPayments(DataSource database) {
+    private static final String OPEN = """
+            SELECT transaction_id, withdrawal_id, account_id, asset_id, asset, amount
+            FROM network_forgotten JOIN assets ON name = asset WHERE NOT is_taken_off ORDER BY withdrawal_id""";
+    private static final int DIGITS_IN_REASON = 16;
+
+    /**
+     * One of them.
+     *
+     * @param amount units of 10<sup>-8</sup>.
+     */
+    public record Forgotten(String transaction, long withdrawal, long account, int assetId, String asset, long amount) {
+        /** What its adjustment says, by which that is found again. */
+        public String reason() {
+            return "withdrawal " + withdrawal + ", paid by " + transaction.substring(0, DIGITS_IN_REASON);
+        }
+    }
+
+    public List<Forgotten> list() throws SQLException {
+        try (Connection connection = database.getConnection()) {
+            return Sql.list(
+                    connection,
+                    OPEN,
+                    row -> new Forgotten(
+                            row.getString(1),
+                            row.getLong(2),
+                            row.getLong(3),
+                            row.getInt(4),
+                            row.getString(5),
+                            row.getLong(6)));
+        }
+    }
+
+    public void tookOff(final Forgotten payment) throws SQLException {
+        try (Connection connection = database.getConnection()) {
+            Sql.change(
+                    connection,
+                    "UPDATE network_forgotten SET is_taken_off = true WHERE transaction_id = ? AND withdrawal_id = ?",
+                    payment.transaction(),
+                    payment.withdrawal());
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package io.unidatum.exchange.custody;
+
+import io.unidatum.exchange.network.Head;
+import io.unidatum.exchange.network.NetworkAsset;
+import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.network.PaymentRequest;
+import io.unidatum.exchange.network.Price;
+import io.unidatum.exchange.network.ethereum.EthereumPayments;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Brings credited deposits from their addresses into the wallets, on networks like Ethereum. An address that has tokens
+ * gets ether for its fee first. Not thread safe.
+ */
+final class AddressSweeps {
+    /** In one round. */
+    private static final int PAGE = 64;
+
+    private static final String UNSWEPT = """
+            SELECT account_id, asset FROM network_deposits
+            WHERE network = ? AND state = 'credited' AND swept_height IS NULL AND (account_id, asset) > (?, ?)
+            GROUP BY account_id, asset ORDER BY account_id, asset LIMIT\s""" + PAGE;
+
+    /** What is not certain yet, or was refused, stays where it is. */
+    private static final String STAYS = """
+            SELECT coalesce(sum(units), 0) FROM network_deposits
+            WHERE network = ? AND account_id = ? AND asset = ? AND state IN ('seen', 'small', 'due', 'unclaimed')""";
+
+    private static final String SWEPT = """
+            UPDATE network_deposits SET swept_height = s.height FROM (SELECT ?::text AS name, ?::bigint AS height) s
+            WHERE network = s.name AND account_id = ? AND asset = ? AND state = 'credited' AND swept_height IS NULL""";
+
+    private static final Unswept FIRST = new Unswept(0, "");
+
+    private final NetworkSession session;
+    private final NetworkSettings settings;
+    private final OpenPayments payments;
+    private final EthereumPayments node;
+    private final Map<Integer, Sent> sent = new HashMap<>();
+    private Unswept last = FIRST;
+
+    /** Sends a deposit address ether for its fee. */
+    @FunctionalInterface
+    interface Fees {
+        /** Returns why not; null if it is on its way. */
+        String send(int account, BigInteger units) throws SQLException, NodeException;
+    }
+
+    AddressSweeps(final NetworkSession session, final OpenPayments payments, final EthereumPayments node) {
+        this.session = session;
+        settings = session.settings();
+        this.payments = payments;
+        this.node = node;
+    }
+
+    /** One round; each goes on where the last one ended, so that an address that is frozen holds up no other. */
+    void doWork(final Head head, final Fees fees) throws SQLException, NodeException {
+        final List<Unswept> page = session.list(
+                UNSWEPT, row -> new Unswept(row.getInt(1), row.getString(2)), (long) last.account(), last.asset());
+        last = page.size() < PAGE ? FIRST : page.get(PAGE - 1);
+        for (final Unswept each : page) {
+            final NetworkAsset asset = settings.asset(each.asset());
+            final String obstacle = asset == null ? null : sweep(each.account(), asset, head, fees);
+            if (obstacle != null) {
+                session.waits(
+                        "sweep " + each,
+                        each.asset() + " stays at the address of account " + each.account() + ": " + obstacle);
+            }
+        }
+    }
+
+    private String sweep(final int account, final NetworkAsset asset, final Head head, final Fees fees)
+            throws SQLException, NodeException {
+        final String address = session.own().deposit(account);
+        final long nonce = node.nonce(address, head.height());
+        sent.computeIfPresent(account, (key, before) -> before.nonce() < nonce ? null : before);
+        final Sent before = sent.get(account);
+        final long nowMs = System.currentTimeMillis();
+        if (before != null && nowMs - before.timeMs() < TimeUnit.SECONDS.toMillis(settings.replaceAfterS())
+                || payments.unmined().stream()
+                        .anyMatch(payment -> payment.outputs().get(0).address().equals(address))) {
+            return null;
+        }
+        final PaymentRequest request = payments.request();
+        request.account = account;
+        request.wallet = account % session.own().wallets().size();
+        request.nonce = nonce;
+        request.asset = asset.asset();
+        request.units = movable(account, asset, head);
+        if (request.units.signum() > 0) {
+            try {
+                final Price now =
+                        node.price(address, session.own().wallets().get(request.wallet), asset, request.units);
+                request.price = before == null ? now : now.orAbove(before.price());
+            } catch (final NodeException ex) {
+                return ex.getMessage();
+            }
+        }
+        if (asset.contract() == null) {
+            request.units = request.units.subtract(request.price.total());
+        }
+        // What is left of a fee is not worth another one: the next deposit brings it along.
+        if (request.units.signum() <= 0
+                || asset.contract() == null && request.units.compareTo(request.price.total()) < 0) {
+            if (before == null && movable(account, asset, head).compareTo(asset.units(asset.minimum())) < 0) {
+                session.change(SWEPT, head.height(), (long) account, asset.asset());
+            }
+            return null;
+        }
+        final BigInteger missing = request.price.total().subtract(movable(account, settings.coin(), head));
+        if (asset.contract() != null && missing.signum() > 0) {
+            // Half as much again, in case the price rises meanwhile.
+            return fees.send(
+                    account, missing.add(request.price.total().shiftRight(1)).min(settings.feeLimitUnits()));
+        }
+        final String obstacle = payments.sweep(request);
+        if (obstacle == null) {
+            sent.put(account, new Sent(nonce, request.price, nowMs));
+        }
+        return obstacle;
+    }
+
+    private BigInteger movable(final int account, final NetworkAsset asset, final Head head)
+            throws SQLException, NodeException {
+        final BigDecimal stays = session.list(STAYS, row -> row.getBigDecimal(1), (long) account, asset.asset())
+                .get(0);
+        return node.balance(session.own().deposit(account), asset, head.height())
+                .subtract(stays.toBigInteger());
+    }
+
+    private record Unswept(int account, String asset) {}
+
+    private record Sent(long nonce, Price price, long timeMs) {}
+}

@@ -1,0 +1,98 @@
+package io.unidatum.exchange.custody;
+
+import io.unidatum.exchange.network.Arrival;
+import io.unidatum.exchange.network.NetworkAsset;
+import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.network.keys.Secp256k1;
+import io.unidatum.exchange.runtime.postgres.Sql;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Writes down what arrives for accounts. */
+final class DepositRecords {
+    private static final Logger LOGGER = LoggerFactory.getLogger(DepositRecords.class);
+
+    /** What is less is not worth its row: anybody can send a thousand of them. */
+    private static final int PARTS_OF_MINIMUM = 100;
+
+    /** What was credited and comes again with the same amount is due, until it is found in the books. */
+    private static final String FOUND = """
+            INSERT INTO network_deposits AS d (deposit_id, network, transaction_id, address, account_id, asset, units,
+              amount, is_mined, block_height, state, reason) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?::bigint, ?, ?)
+            ON CONFLICT (deposit_id) DO UPDATE SET block_height = excluded.block_height, units = excluded.units,
+              amount = excluded.amount, swept_height = NULL,
+              state = CASE WHEN d.state IN ('gone', 'waiting') THEN excluded.state
+                WHEN d.state IN ('lost', 'written_off') THEN 'due' ELSE d.state END
+            WHERE d.state IN ('gone', 'waiting') OR excluded.block_height IS NOT NULL AND d.units = excluded.units""";
+
+    private static final String REPLACED = """
+            UPDATE network_deposits SET state = CASE WHEN state IN ('due', 'credited') THEN 'lost' ELSE 'gone' END
+            WHERE network = ? AND block_height >= ? AND state IN ('seen', 'small', 'due', 'credited', 'unclaimed')""";
+
+    private static final String NOT_SWEPT =
+            "UPDATE network_deposits SET swept_height = NULL WHERE network = ? AND swept_height >= ?";
+
+    private DepositRecords() {}
+
+    /** The id under which a deposit is credited, once and for ever: it stays when its transaction changes blocks. */
+    static byte[] id(final NetworkSettings network, final Arrival arrival) {
+        return Secp256k1.sha256(
+                String.join("\0", network.id(), arrival.transaction(), arrival.address(), arrival.asset())
+                        .getBytes(StandardCharsets.UTF_8));
+    }
+
+    /**
+     * Records an arrival.
+     *
+     * @param height of its block; null while it is in none.
+     * @return false if it is too little for that.
+     */
+    static boolean record(
+            final Connection connection,
+            final NetworkSettings network,
+            final Long height,
+            final long account,
+            final Arrival arrival)
+            throws SQLException {
+        final NetworkAsset asset = network.asset(arrival.asset());
+        final Optional<Long> amount = asset.amount(arrival.units());
+        if (amount.isPresent() && amount.get() < Math.max(1, asset.minimumAmount() / PARTS_OF_MINIMUM)) {
+            return false;
+        }
+        Sql.change(
+                connection,
+                FOUND,
+                id(network, arrival),
+                network.name(),
+                arrival.transaction(),
+                arrival.address(),
+                account,
+                arrival.asset(),
+                new BigDecimal(arrival.units()),
+                amount.orElse(0L),
+                arrival.mined(),
+                height,
+                amount.isEmpty() ? "unclaimed" : height == null ? "waiting" : "seen",
+                amount.isEmpty() ? "BALANCE_OVERFLOW" : null);
+        LOGGER.info(
+                "event=deposit_seen network={} transaction={} account={} asset={} units={} height={}",
+                network.name(),
+                arrival.transaction(),
+                account,
+                arrival.asset(),
+                arrival.units(),
+                height);
+        return true;
+    }
+
+    /** Takes back what blocks from a height on have brought, and returns how many deposits that are. */
+    static int goBack(final Connection connection, final String network, final long height) throws SQLException {
+        Sql.change(connection, NOT_SWEPT, network, height);
+        return Sql.change(connection, REPLACED, network, height);
+    }
+}

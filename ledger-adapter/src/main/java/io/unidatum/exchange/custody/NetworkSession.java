@@ -1,0 +1,49 @@
+package io.unidatum.exchange.custody;
+
+import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.network.address.Addresses;
+import io.unidatum.exchange.runtime.postgres.Sql;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What all parts of a network's thread work with, for one term of the adapter. */
+record NetworkSession(
+        NetworkSettings settings,
+        Nodes nodes,
+        NetworkAddresses addresses,
+        Database database,
+        Troubles troubles,
+        CustodyContext context) {
+    String name() {
+        return settings.name();
+    }
+
+    Addresses own() {
+        return addresses.own();
+    }
+
+    void waits(final String about, final String message) {
+        troubles.waits(about, message, context.troubleMs);
+    }
+
+    void alarm(final String about, final String message) {
+        troubles.alarm(about, message, context.troubleMs);
+    }
+
+    /** Runs a statement whose first value is the network's name. */
+    int change(final String sql, final Object... values) throws SQLException {
+        return database.transact(connection -> Sql.change(connection, sql, withName(values)));
+    }
+
+    /** Runs a query whose first value is the network's name. */
+    <T> List<T> list(final String sql, final Sql.Row<T> row, final Object... values) throws SQLException {
+        return database.look(connection -> Sql.list(connection, sql, row, withName(values)));
+    }
+
+    private Object[] withName(final Object... values) {
+        return Stream.concat(Stream.of(name()), Arrays.stream(values)).toArray();
+    }
+}

@@ -1,0 +1,202 @@
+package io.unidatum.exchange.custody;
+
+import io.unidatum.exchange.network.Head;
+import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.network.Payment;
+import io.unidatum.exchange.network.PaymentRequest;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What the vault has signed, until it is certain and in the books. The vault's file is the record: PostgreSQL keeps
+ * only where to begin reading it, so that a restored database finds all that was signed since. Not thread safe.
+ */
+final class OpenPayments {
+    private static final Logger LOGGER = LoggerFactory.getLogger(OpenPayments.class);
+    private static final String SENT = """
+            INSERT INTO network_payouts (network, transaction_ids, withdrawal_id)
+            SELECT ?, ?, withdrawal_id FROM withdrawals
+            WHERE withdrawal_id = ? AND abs(extract(epoch FROM requested_at) * 1000 - ?) < 2
+            ON CONFLICT (withdrawal_id) DO UPDATE SET transaction_ids = excluded.transaction_ids""";
+    private static final String MINED = """
+            SELECT transaction_id, block_height FROM network_flows
+            WHERE network = ? AND transaction_id = ANY (?) AND cost IS NOT NULL AND block_height <= ?""";
+    private static final String DONE = """
+            UPDATE network_scans SET payments_from = d.number FROM (SELECT ?::text AS name, ?::bigint AS number) d
+            WHERE network = d.name""";
+
+    private final NetworkSession session;
+    private final VaultClient vault;
+    private final TreeMap<Long, Payment> open = new TreeMap<>();
+    private final Map<String, Mined> mined = new HashMap<>();
+    private final Map<Long, String> notTaken = new HashMap<>();
+    private long next;
+    private long recorded;
+    private boolean isComplete;
+
+    /** The version of a payment that a block has. */
+    record Mined(String transaction, long height) {}
+
+    OpenPayments(final NetworkSession session, final VaultClient vault) throws SQLException {
+        this.session = session;
+        this.vault = vault;
+        next = session.list("SELECT payments_from FROM network_scans WHERE network = ?", row -> row.getLong(1))
+                .get(0);
+        recorded = next;
+    }
+
+    /**
+     * Looks which payments are in blocks.
+     *
+     * @param askVault whether to ask for new ones, too; that happens anyway after an answer may have been lost.
+     */
+    void look(final Head head, final boolean askVault) throws SQLException, NodeException {
+        isComplete &= !askVault;
+        while (!isComplete) {
+            final PaymentRequest request = request();
+            request.number = next;
+            final List<Payment> page = vault.ask("payments", request, Payment.class);
+            for (final Payment payment : page) {
+                keep(payment);
+                next = payment.number() + 1;
+            }
+            isComplete = page.isEmpty();
+        }
+        final String[] ids = open.values().stream()
+                .flatMap(payment -> payment.ids().stream())
+                .toArray(String[]::new);
+        mined.clear();
+        if (ids.length > 0) {
+            session.list(MINED, row -> new Mined(row.getString(1), row.getLong(2)), ids, head.height())
+                    .forEach(each -> mined.put(each.transaction(), each));
+        }
+        final long from = open.isEmpty() ? next : Math.min(next, open.firstKey());
+        if (from != recorded) {
+            session.change(DONE, from);
+            recorded = from;
+        }
+    }
+
+    /** The oldest first. */
+    List<Payment> all() {
+        return List.copyOf(open.values());
+    }
+
+    /** Those that are in no block, the oldest first. */
+    List<Payment> unmined() {
+        return open.values().stream()
+                .filter(payment -> mined(payment).isEmpty())
+                .toList();
+    }
+
+    Optional<Mined> mined(final Payment payment) {
+        return payment.ids().stream().map(mined::get).filter(Objects::nonNull).findFirst();
+    }
+
+    /** Why no node has taken a payment when it was last sent; null if one has. */
+    String notTaken(final Payment payment) {
+        return notTaken.get(payment.number());
+    }
+
+    void close(final Payment payment) {
+        open.remove(payment.number());
+        notTaken.remove(payment.number());
+    }
+
+    /** For this network, and as of what the books know. */
+    PaymentRequest request() throws SQLException {
+        final PaymentRequest request = new PaymentRequest();
+        request.network = session.name();
+        request.sequence = session.database().look(FundsQueries::sequence);
+        return request;
+    }
+
+    /**
+     * Has the vault sign, and sends what it has signed.
+     *
+     * @return why it refuses; null if it has signed.
+     * @throws NodeException if it does not answer.
+     */
+    String sign(final String action, final PaymentRequest request) throws SQLException, NodeException {
+        final Payment payment;
+        try {
+            payment = vault.ask(action, request, Payment.class).get(0);
+        } catch (final NodeException ex) {
+            isComplete &= ex.isRefusal();
+            return refusal(ex);
+        }
+        keep(payment);
+        post(payment);
+        LOGGER.info(
+                "event=payment_sent network={} action={} number={} transaction={} withdrawals={} fee={}",
+                session.name(),
+                action,
+                payment.number(),
+                payment.ids().get(payment.ids().size() - 1),
+                payment.withdrawals().stream().map(Payment.Withdrawal::id).toList(),
+                payment.fee());
+        return null;
+    }
+
+    /** Has a deposit address's transaction signed and sends it; returns why not, or null. */
+    String sweep(final PaymentRequest request) throws NodeException {
+        try {
+            return session.nodes()
+                    .post(vault.ask("sweep", request, String.class).get(0));
+        } catch (final NodeException ex) {
+            return refusal(ex);
+        }
+    }
+
+    /** Why a withdrawal's money cannot be given back; null if nothing was ever signed for it. */
+    String mayBePaid(final long withdrawal) throws SQLException, NodeException {
+        final PaymentRequest request = request();
+        request.number = withdrawal;
+        try {
+            final List<Payment> signed = vault.ask("signed-for", request, Payment.class);
+            if (!signed.isEmpty() && signed.get(0).network().equals(session.name())) {
+                keep(signed.get(0));
+            }
+            return signed.isEmpty()
+                    ? null
+                    : "it is being paid on " + signed.get(0).network();
+        } catch (final NodeException ex) {
+            return refusal(ex);
+        }
+    }
+
+    void post(final Payment payment) {
+        notTaken.put(payment.number(), session.nodes().post(payment.raw()));
+    }
+
+    private void keep(final Payment payment) throws SQLException {
+        if (payment.equals(open.get(payment.number()))) {
+            return;
+        }
+        for (final Payment.Output output : payment.outputs()) {
+            if (output.withdrawal() != null && !output.leftOut()) {
+                session.change(
+                        SENT,
+                        payment.ids().toArray(String[]::new),
+                        output.withdrawal().id(),
+                        TimeUnit.NANOSECONDS.toMillis(output.withdrawal().timeNs()));
+            }
+        }
+        open.put(payment.number(), payment);
+    }
+
+    private static String refusal(final NodeException failure) throws NodeException {
+        if (failure.isRefusal()) {
+            return failure.getMessage();
+        }
+        throw failure;
+    }
+}

@@ -1,0 +1,184 @@
+package io.unidatum.exchange.custody;
+
+import io.unidatum.exchange.client.CommandResult;
+import io.unidatum.exchange.custody.OpenPayments.Mined;
+import io.unidatum.exchange.ledger.cluster.AdapterCommand;
+import io.unidatum.exchange.ledger.cluster.AdapterCommands;
+import io.unidatum.exchange.ledger.cluster.ClusterCommands;
+import io.unidatum.exchange.ledger.cluster.RequestId;
+import io.unidatum.exchange.network.Block;
+import io.unidatum.exchange.network.Head;
+import io.unidatum.exchange.network.NetworkAsset;
+import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.network.Payment;
+import io.unidatum.exchange.network.Payment.Output;
+import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Ends withdrawals in the books once their payments are certain. What a payment was for is the vault's word, and what
+ * it did is that of every node: PostgreSQL only says in which block to look. Not thread safe.
+ */
+final class PaymentEnds {
+    private static final Logger LOGGER = LoggerFactory.getLogger(PaymentEnds.class);
+    private static final int MAX_REASON = 64;
+    private static final int FORGOTTEN = 0;
+    private static final int OPEN = 1;
+    private static final int COMPLETED = 2;
+    private static final String BOOKS = """
+            SELECT w.withdrawal_id, asked.ms, w.state
+            FROM unnest(?::bigint[], ?::bigint[]) asked (id, ms) JOIN withdrawals w ON w.withdrawal_id = asked.id
+            WHERE abs(extract(epoch FROM w.requested_at) * 1000 - asked.ms) < 2""";
+    private static final String FORGET = """
+            INSERT INTO network_forgotten (network, transaction_id, withdrawal_id, account_id, asset, amount)
+            VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING""";
+
+    private final NetworkSession session;
+    private final OpenPayments payments;
+    private final ClusterCommands commands;
+    private final Map<List<Long>, Integer> states = new HashMap<>();
+
+    PaymentEnds(final NetworkSession session, final OpenPayments payments, final ClusterCommands commands) {
+        this.session = session;
+        this.payments = payments;
+        this.commands = commands;
+    }
+
+    int doWork(final Head head, final long nowMs) throws SQLException, NodeException {
+        int work = commands.collect(this::onOutcome);
+        if (commands.trouble() != null) {
+            session.waits("ends", commands.trouble());
+            commands.trouble(null);
+        }
+        readBooks();
+        final Map<Payment, Mined> mined = new HashMap<>();
+        payments.all().forEach(payment -> payments.mined(payment).ifPresent(each -> mined.put(payment, each)));
+        final List<Payment> byBlock = new ArrayList<>(mined.keySet());
+        byBlock.sort(Comparator.comparingLong(payment -> mined.get(payment).height()));
+        for (final Payment payment : byBlock) {
+            boolean isOver = true;
+            for (final Output output : payment.outputs()) {
+                isOver &= follow(output, mined.get(payment), head, nowMs);
+            }
+            if (isOver) {
+                payments.close(payment);
+                work++;
+            }
+        }
+        return work;
+    }
+
+    /** Whether the books have a withdrawal as open. */
+    boolean isOpen(final Payment.Withdrawal withdrawal) {
+        return state(withdrawal) == OPEN;
+    }
+
+    /** Whether something may have been paid that is still in somebody's balance, on whichever network. */
+    boolean lackPayments() throws SQLException {
+        return payments.all().stream()
+                        .flatMap(payment -> payment.withdrawals().stream())
+                        .anyMatch(withdrawal -> state(withdrawal) == FORGOTTEN)
+                || session.database()
+                                .transact(connection -> Sql.number(
+                                        connection, "SELECT count(*) FROM network_forgotten WHERE NOT is_taken_off"))
+                        > 0;
+    }
+
+    /** Gives the money back. */
+    void fail(final long id, final long account, final String why, final long nowMs) {
+        final String reason = why.substring(0, Math.min(MAX_REASON, why.length()));
+        send(id, AdapterCommands.failWithdrawal(account, id, reason), "fail-withdrawal", nowMs);
+    }
+
+    private void readBooks() throws SQLException {
+        final List<List<Long>> keys = payments.all().stream()
+                .flatMap(payment -> payment.withdrawals().stream())
+                .map(PaymentEnds::key)
+                .toList();
+        states.clear();
+        if (!keys.isEmpty()) {
+            session.database()
+                    .look(connection -> Sql.list(
+                            connection,
+                            BOOKS,
+                            row -> states.put(List.of(row.getLong(1), row.getLong(2)), row.getInt(3)),
+                            keys.stream().map(key -> key.get(0)).toArray(Long[]::new),
+                            keys.stream().map(key -> key.get(1)).toArray(Long[]::new)));
+        }
+    }
+
+    /** Returns whether there is nothing more to do for it. */
+    private boolean follow(final Output output, final Mined mined, final Head head, final long nowMs)
+            throws SQLException, NodeException {
+        final NetworkSettings settings = session.settings();
+        final NetworkAsset asset = Objects.requireNonNullElse(settings.asset(output.asset()), settings.coin());
+        final long amount = asset.amount(output.units()).orElse(Long.MAX_VALUE);
+        if (!settings.confirmations(asset).areMet(head, mined.height(), amount)) {
+            return false;
+        }
+        final Payment.Withdrawal withdrawal = output.withdrawal();
+        if (withdrawal == null || state(withdrawal) == COMPLETED) {
+            return true;
+        }
+        if (!commands.mayBeSent(String.valueOf(withdrawal.id()), nowMs)) {
+            return false;
+        }
+        final String id = mined.transaction();
+        final Predicate<Block> pays = block -> block.pays(id, output.address(), output.asset());
+        final boolean isPaid = session.nodes().confirm(mined.height(), pays);
+        if (!isPaid && !session.nodes().confirm(mined.height(), pays.negate().and(block -> block.has(id)))) {
+            session.waits(id, "the nodes do not confirm what " + id + " did in block " + mined.height());
+            return false;
+        }
+        if (!isOpen(withdrawal)) {
+            if (isPaid) {
+                session.change(FORGET, id, withdrawal.id(), withdrawal.account(), output.asset(), withdrawal.amount());
+            }
+            return true;
+        }
+        if (isPaid) {
+            final byte[] hash = HexFormat.of().parseHex(id.replaceFirst("^0x", ""));
+            send(
+                    withdrawal.id(),
+                    AdapterCommands.completeWithdrawal(withdrawal.account(), withdrawal.id(), 0, hash),
+                    "complete-withdrawal",
+                    nowMs);
+        } else {
+            fail(withdrawal.id(), withdrawal.account(), "the payment has failed on the network", nowMs);
+        }
+        return false;
+    }
+
+    private int state(final Payment.Withdrawal withdrawal) {
+        return states.getOrDefault(key(withdrawal), FORGOTTEN);
+    }
+
+    private static List<Long> key(final Payment.Withdrawal withdrawal) {
+        return List.of(withdrawal.id(), TimeUnit.NANOSECONDS.toMillis(withdrawal.timeNs()));
+    }
+
+    private void send(final long id, final AdapterCommand command, final String purpose, final long nowMs) {
+        commands.send(String.valueOf(id), command, RequestId.derived(purpose, String.valueOf(id)), nowMs);
+    }
+
+    private void onOutcome(final String id, final CommandResult result) {
+        if (result.accepted()) {
+            LOGGER.info("event=withdrawal_ended network={} withdrawal={}", session.name(), id);
+        } else if (result.rejectReason() != RejectReason.UNKNOWN_WITHDRAWAL) {
+            commands.trouble("the cluster refuses to end withdrawals: " + result.rejectReason());
+        }
+    }
+}

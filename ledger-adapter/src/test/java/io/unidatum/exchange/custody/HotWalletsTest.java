@@ -1,0 +1,122 @@
+package io.unidatum.exchange.custody;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.unidatum.exchange.devnet.ethereum.EthereumDevnet;
+import io.unidatum.exchange.network.Price;
+import io.unidatum.exchange.network.TestNetwork;
+import io.unidatum.exchange.network.ethereum.EthereumAddress;
+import io.unidatum.exchange.network.ethereum.EthereumPayments;
+import io.unidatum.exchange.network.ethereum.EthereumTransfer;
+import io.unidatum.exchange.network.keys.Bip32Key;
+import io.unidatum.exchange.network.keys.NetworkKeys;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Money on its way between the exchange's own addresses, and what reconciliation says of it. */
+class HotWalletsTest extends PayingHarness {
+    @Test
+    void shouldBringDepositsToTheWalletsAndStoreWhatIsTooMuch() throws Exception {
+        anvil.pay(address(ALICE), ether(30));
+        anvil.mint(address(BOB), BigInteger.valueOf(5_000_000));
+        mineUntil("SELECT count(*) FROM network_deposits WHERE swept_height > 0", "2");
+        assertThat(anvil.balance(address(BOB), true)).isZero();
+        assertThat(anvil.balance(address(ALICE), false)).isLessThan(FINNEY);
+        // 70 ether are more than the 50 that may stay, so that half of these do.
+        mineUntil(() -> anvil.balance(COLD, false).divide(ETHER), BigInteger.valueOf(44));
+        // What pays for a token's way is no deposit.
+        anvil.mine(3);
+        assertReconciled();
+        assertThat(exchange.deposits()).isEqualTo(2);
+        assertThat(reconcile(true).text()).contains("= ledger 30 + reserve 40 - costs 0.000");
+    }
+
+    @Test
+    void shouldSweepOthersWhileAnAddressIsFrozen() throws Exception {
+        anvil.mint(address(ALICE), BigInteger.valueOf(5_000_000));
+        anvil.mint(address(BOB), BigInteger.valueOf(5_000_000));
+        freeze(address(ALICE));
+        mineUntil("SELECT string_agg(account_id::text, ' ') FROM network_deposits WHERE swept_height > 0", "1002");
+        runUntilItSays("USD stays at the address of account 1001");
+    }
+
+    /** Neither wallet has enough, and the one that has to give tokens cannot pay for that. */
+    @Test
+    void shouldBringTogetherWhatAWithdrawalNeeds() throws Exception {
+        withdraw(ETH, 39 * ONE, OUTSIDE);
+        mineUntil(STATES, "2");
+        assertThat(anvil.balance(OUTSIDE, false)).isEqualTo(ether(39));
+        assertReconciled();
+        for (final String wallet : wallets) {
+            anvil.call("anvil_setStorageAt", EthereumDevnet.TOKEN, slot(wallet), "0x%064x".formatted(3_000_000));
+        }
+        anvil.call("anvil_setBalance", wallets.get(0), "0x" + ETHER.toString(16));
+        anvil.call("anvil_setBalance", wallets.get(1), "0x0");
+        anvil.mine(1);
+        withdraw(USD, 5 * ONE, OUTSIDE);
+        mineUntil(STATES, "2 2");
+        assertThat(anvil.balance(OUTSIDE, true)).isEqualTo(BigInteger.valueOf(5_000_000));
+    }
+
+    @Test
+    void shouldTellWhenTheReserveRunsLow() throws Exception {
+        restart("\"reserve_minimum\": 41,");
+        runUntilItSays("the reserve for fees is down to 40 ETH: send some to " + wallets.get(0));
+        anvil.pay(wallets.get(0), ether(2));
+        runUntil(() -> watch.health().get("status"), "UP");
+        assertThat(watch.health()).containsEntry("reserve", new BigDecimal("42"));
+    }
+
+    @Test
+    void shouldFindWhatSomebodyElseHasTaken() throws Exception {
+        anvil.call("anvil_impersonateAccount", wallets.get(0));
+        anvil.call(
+                "eth_sendTransaction",
+                Map.of("from", wallets.get(0), "to", OUTSIDE, "value", "0x" + ETHER.toString(16)));
+        runUntil("SELECT count(*) FROM network_flows WHERE paid > 0", "1");
+        assertThat(reconcile(false).text()).contains("DIFFERENCE networks", "ETH on ethereum", "missing 1\n");
+    }
+
+    /** Without traces, ether out of a contract is not seen. */
+    @Test
+    void shouldShowWhatAnAddressHasWithoutADeposit() throws Exception {
+        restart("\"traces\": false,");
+        anvil.send(null, ETHER, "5f5f5f5f" + "47" + "73" + address(BOB).substring(2) + "5af1");
+        runUntil(() -> anvil.balance(address(BOB), false), ETHER);
+        assertThat(reconcile(true).text())
+                .contains("CLEAN", "surplus 1\n", "account 1002 has 1 ETH more at " + address(BOB));
+    }
+
+    @Test
+    void shouldBringMoneyBackFromTheColdAddress() throws Exception {
+        final Bip32Key key = NetworkKeys.ofEthereum(TestNetwork.SEED).payouts().descend(7, 7);
+        final String cold = EthereumAddress.of(key.publicKey().coordinates());
+        settings = TestNetwork.settings(List.of(anvil.url()), usual().replace(COLD, cold));
+        restart();
+        anvil.pay(cold, ether(5));
+        runUntil(() -> anvil.balance(cold, false), ether(5));
+        final ColdReturn back = new ColdReturn(settings);
+        assertThatThrownBy(() -> back.unsigned(settings.coin(), ether(6), null)).hasMessageContaining("has only 5 ETH");
+        assertThat(back.unsigned(settings.coin(), ether(2), null))
+                .startsWith("0x02")
+                .containsIgnoringCase(wallets.get(0).substring(2) + "88" + ether(2).toString(16));
+        final Price price = new EthereumPayments(anvil.url()).price(21_000);
+        back.send(new EthereumTransfer(EthereumDevnet.CHAIN_ID, 0, price, wallets.get(0), settings.coin(), ether(2))
+                        .sign(key.secret())
+                        .raw()
+                + "\r\n");
+        runUntil(() -> anvil.balance(wallets.get(0), false), ether(22));
+        assertReconciled();
+    }
+
+    /** Where the test token keeps an address's balance. */
+    private String slot(final String address) throws IOException {
+        return anvil.call("web3_sha3", "0x" + "0".repeat(24) + address.substring(2) + "%064x".formatted(1))
+                .asText();
+    }
+}

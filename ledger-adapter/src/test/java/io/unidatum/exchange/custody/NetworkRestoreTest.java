@@ -1,0 +1,63 @@
+package io.unidatum.exchange.custody;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** Yesterday's backup pays nothing twice, and finds what has arrived since. */
+class NetworkRestoreTest extends PayingHarness {
+    @Test
+    void shouldFindWhatArrivedSinceAndCreditNothingTwice() throws Exception {
+        anvil.pay(address(ALICE), ETHER);
+        backUp();
+        final long carol = 1_003;
+        exchange.createAccount(carol);
+        final String address = address(carol);
+        anvil.pay(address, ETHER);
+        mineUntil("SELECT count(*) FROM network_deposits WHERE swept_height > 0", "2");
+        restore();
+        anvil.pay(address, ETHER);
+        mineUntil("SELECT count(*) FROM network_deposits WHERE swept_height > 0", "3");
+        assertThat(exchange.deposits()).isEqualTo(3);
+        assertThat(balance(carol, ETH)).isEqualTo(2 * ONE);
+        assertReconciled();
+    }
+
+    /** The address book is yesterday's, too, so that the checks now refuse what was paid. */
+    @Test
+    void shouldNeitherPayAgainNorGiveBackWhatWasSigned() throws Exception {
+        backUp();
+        anvil.call("evm_setAutomine", false);
+        withdraw(ETH, ONE, OUTSIDE);
+        final long refused = withdraw(ETH, ONE, OUTSIDE);
+        runUntil(SENT, "2");
+        restore();
+        decide(refused, "refused");
+        // Nor does it help to hide the payments.
+        execute("UPDATE network_scans SET payments_from = 1e18");
+        mineUntil(STATES, "2 2");
+        assertThat(anvil.balance(OUTSIDE, false)).isEqualTo(ether(2));
+    }
+
+    /** The nodes are yesterday's, too: the money of a withdrawal is back in its account. */
+    @Test
+    void shouldPayNothingUntilWhatTheBooksHaveForgottenIsTakenOff() throws Exception {
+        backUp();
+        final long id = withdraw(ETH, 3 * ONE, OUTSIDE);
+        mineUntil(STATES, "2");
+        exchange.forgetWithdrawal(ALICE, 0, id);
+        vault.end(id);
+        restore();
+        withdraw(ETH, ONE, OUTSIDE);
+        runUntil("SELECT concat_ws(' ', account_id, asset, amount) FROM network_forgotten", "1001 ETH 300000000");
+        runUntilItSays("exchange settlement adopt");
+        assertThat(watch.health()).containsEntry("alarm", true);
+        assertThat(text(SENT)).isEqualTo("0");
+        assertThat(reconcile(false).text()).contains("DIFFERENCE", "missing 3");
+
+        execute("UPDATE network_forgotten SET is_taken_off = true");
+        mineUntil(STATES, "2");
+        assertThat(anvil.balance(OUTSIDE, false)).isEqualTo(ether(4));
+        assertReconciled();
+    }
+}

@@ -1,0 +1,49 @@
+package io.unidatum.exchange.custody;
+
+import io.unidatum.exchange.network.TestNetwork;
+import io.unidatum.exchange.network.address.Addresses;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+/** With two wallets of 20 ether and 20,000 dollars each. */
+abstract class PayingHarness extends EthereumHarness {
+    static final String COLD = "0xde709f2102306220921060314715629080e2fb77";
+    static final String STATES = "SELECT string_agg(state::text, ' ' ORDER BY withdrawal_id) FROM withdrawals";
+    static final String SENT = "SELECT count(*) FROM network_payouts";
+
+    List<String> wallets;
+
+    @Override
+    final String usual() {
+        return TestNetwork.PAYING + "\"confirmations\": 2, \"cold_address\": \"" + COLD + "\",";
+    }
+
+    @Override
+    final void prepare() throws Exception {
+        super.prepare();
+        wallets = new Addresses(settings).wallets();
+        for (final String wallet : wallets) {
+            anvil.pay(wallet, ether(20));
+            anvil.mint(wallet, BigInteger.valueOf(20_000_000_000L));
+        }
+    }
+
+    /** Makes a block for each step. */
+    final void mineUntil(final Callable<?> value, final Object expected) throws Exception {
+        runUntil(
+                () -> {
+                    anvil.mine(1);
+                    return value.call();
+                },
+                expected);
+    }
+
+    final void mineUntil(final String query, final String expected) throws Exception {
+        mineUntil(() -> text(query), expected);
+    }
+
+    static BigInteger ether(final long whole) {
+        return ETHER.multiply(BigInteger.valueOf(whole));
+    }
+}

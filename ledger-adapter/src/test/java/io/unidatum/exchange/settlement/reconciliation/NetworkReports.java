@@ -1,0 +1,19 @@
+package io.unidatum.exchange.settlement.reconciliation;
+
+import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.network.NetworkSettings;
+import java.sql.SQLException;
+import java.util.List;
+import javax.sql.DataSource;
+
+/** Reconciles a network alone, without a cluster. */
+public final class NetworkReports {
+    private NetworkReports() {}
+
+    public static Report of(final NetworkSettings network, final DataSource dataSource, final boolean isComplete)
+            throws SQLException, InterruptedException {
+        final Report report = new Report(isComplete);
+        new NetworkCheck(List.of(network), new Database(dataSource), isComplete).run(report);
+        return report.end("");
+    }
+}

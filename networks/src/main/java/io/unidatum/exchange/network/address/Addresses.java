@@ -1,0 +1,64 @@
+package io.unidatum.exchange.network.address;
+
+import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.network.bitcoin.BitcoinAddress;
+import io.unidatum.exchange.network.bitcoin.BitcoinChain;
+import io.unidatum.exchange.network.ethereum.EthereumAddress;
+import io.unidatum.exchange.network.keys.Bip32PublicKey;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The exchange's own addresses on a network, from public keys and settings alone. Thread safe. */
+public final class Addresses {
+    private final NetworkSettings settings;
+    private final Bip32PublicKey deposits;
+    private final List<String> wallets;
+    private final String cold;
+
+    /**
+     * Derives those of the wallets.
+     *
+     * @throws IllegalArgumentException if a key or the cold address is mistyped.
+     */
+    public Addresses(final NetworkSettings settings) {
+        this.settings = settings;
+        // BIP44's external chain: the account's number is the address's in any wallet program.
+        deposits = settings.depositPublicKey().child(0);
+        wallets = settings.payoutPublicKey().stream()
+                .flatMap(key -> IntStream.range(0, settings.isBitcoin() ? 1 : settings.payoutWallets())
+                        .mapToObj(wallet -> of(key.child(0).child(wallet))))
+                .toList();
+        cold = settings.coldAddress() == null
+                ? null
+                : Destination.canonical(settings.id(), settings.coldAddress().strip())
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                settings.name() + ": cold_address is mistyped, or of another network"));
+    }
+
+    /** The address at which an account's owner pays in. */
+    public String deposit(final int account) {
+        return of(deposits.child(account));
+    }
+
+    /** Of the wallets that pay withdrawals; none without their key. */
+    public List<String> wallets() {
+        return wallets;
+    }
+
+    /** Null if there is none. */
+    public String cold() {
+        return cold;
+    }
+
+    /** The wallets and the cold address. */
+    public List<String> all() {
+        return Stream.concat(wallets.stream(), Stream.ofNullable(cold)).toList();
+    }
+
+    private String of(final Bip32PublicKey key) {
+        return settings.isBitcoin()
+                ? BitcoinAddress.of(key.compressed(), BitcoinChain.of(settings.chain()))
+                : EthereumAddress.of(key.coordinates());
+    }
+}

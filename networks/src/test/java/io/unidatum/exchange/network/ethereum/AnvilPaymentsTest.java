@@ -1,0 +1,19 @@
+package io.unidatum.exchange.network.ethereum;
+
+import io.unidatum.exchange.devnet.ethereum.EthereumDevnet;
+import io.unidatum.exchange.network.Anvil;
+import java.io.IOException;
+
+class AnvilPaymentsTest extends PaymentsTest {
+    @Override
+    EthereumDevnet launch() throws IOException {
+        return Anvil.launch();
+    }
+
+    @Override
+    void stop() {
+        if (node != null) {
+            node.close();
+        }
+    }
+}

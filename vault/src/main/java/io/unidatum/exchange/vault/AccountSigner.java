@@ -1,0 +1,150 @@
+package io.unidatum.exchange.vault;
+
+import io.unidatum.exchange.network.NetworkAsset;
+import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.network.Payment;
+import io.unidatum.exchange.network.Payment.Output;
+import io.unidatum.exchange.network.PaymentRequest;
+import io.unidatum.exchange.network.Price;
+import io.unidatum.exchange.network.address.Addresses;
+import io.unidatum.exchange.network.ethereum.EthereumTransfer;
+import io.unidatum.exchange.network.keys.NetworkKeys;
+import java.math.BigInteger;
+import java.util.List;
+import org.agrona.concurrent.EpochClock;
+
+/** Signs on networks like Ethereum, where each payment keeps one nonce of one wallet. */
+final class AccountSigner implements Signer {
+    /** Each nonce that is skipped takes a transaction before anything behind it is paid. */
+    private static final long MAX_SKIPPED = 100;
+
+    private static final int MAX_UNITS_BITS = 256;
+
+    private final NetworkSettings settings;
+    private final NetworkKeys keys;
+    private final Addresses own;
+    private final FeeLimits fees;
+    private final SignedFile file;
+    private final EpochClock clock;
+
+    AccountSigner(
+            final NetworkSettings settings,
+            final NetworkKeys keys,
+            final FeeLimits fees,
+            final SignedFile file,
+            final EpochClock clock) {
+        this.settings = settings;
+        this.keys = keys;
+        own = new Addresses(settings);
+        this.fees = fees;
+        this.file = file;
+        this.clock = clock;
+    }
+
+    @Override
+    public Payment pay(final List<Output> outputs, final PaymentRequest request) throws Refusal {
+        return sign(null, request.wallet, nonce(request), outputs.get(0), request.price);
+    }
+
+    @Override
+    public Payment move(final PaymentRequest request) throws Refusal {
+        final NetworkAsset asset = asset(request.asset);
+        if (request.account > 0
+                ? asset.contract() != null || request.units.compareTo(settings.feeLimitUnits()) > 0
+                : !own.all().contains(String.valueOf(request.recipient))) {
+            throw new Refusal("only the wallets and the cold address get more than fee_limit for their fees");
+        }
+        final String recipient = request.account > 0 ? own.deposit(request.account) : request.recipient;
+        final Output output = new Output(recipient, asset.asset(), request.units, null, false);
+        return sign(null, request.wallet, nonce(request), output, request.price);
+    }
+
+    @Override
+    public Payment raise(final Payment before, final List<Output> outputs, final PaymentRequest request)
+            throws Refusal {
+        return sign(before, before.wallet(), before.nonce(), outputs.get(0), request.price);
+    }
+
+    /** Pays nothing, with a nonce that was skipped. */
+    Payment fill(final PaymentRequest request) throws Refusal {
+        if (request.nonce >= file.nextNonce(settings.name(), request.wallet)) {
+            throw new Refusal("nothing waits behind nonce " + request.nonce);
+        }
+        return sign(null, request.wallet, request.nonce, nothing(request.wallet), request.price);
+    }
+
+    /** Returns what is sent. */
+    String sweep(final PaymentRequest request) throws Refusal {
+        if (request.account <= 0) {
+            throw new Refusal("there is no account " + request.account);
+        }
+        final Output output = new Output(wallet(request.wallet), request.asset, request.units, null, false);
+        final EthereumTransfer transfer = transfer(request.nonce, output, request.price);
+        fees.allow(request.price.total(), null, List.of());
+        return transfer.sign(keys.deposits().descend(0, request.account).secret())
+                .raw();
+    }
+
+    /** The file's next one, unless the chain is further: the file may be new, or others may know the key. */
+    private long nonce(final PaymentRequest request) throws Refusal {
+        final long next = file.nextNonce(settings.name(), request.wallet);
+        if (next > 0 && request.nonce > next + MAX_SKIPPED) {
+            throw new Refusal("the node says that wallet " + wallet(request.wallet) + " is at nonce " + request.nonce
+                    + ", but the vault at " + next);
+        }
+        return Math.max(request.nonce, next);
+    }
+
+    private Payment sign(
+            final Payment before, final int wallet, final long nonce, final Output output, final Price price)
+            throws Refusal {
+        final Output nothing = nothing(wallet);
+        final EthereumTransfer transfer = transfer(nonce, output.leftOut() ? nothing : output, price);
+        fees.allow(price.total(), before, List.of(output));
+        final EthereumTransfer.Signed signed =
+                transfer.sign(keys.payouts().descend(0, wallet).secret());
+        return new Payment(
+                before == null ? file.nextNumber(clock.time()) : before.number(),
+                settings.name(),
+                wallet,
+                nonce,
+                List.of(),
+                List.of(output),
+                Signer.ids(before, signed.id()),
+                signed.raw(),
+                price,
+                price.total(),
+                clock.time());
+    }
+
+    private EthereumTransfer transfer(final long nonce, final Output output, final Price price) throws Refusal {
+        if (nonce < 0
+                || output.units().signum() < 0
+                || output.units().bitLength() > MAX_UNITS_BITS
+                || price.gas() <= 0
+                || price.priorityFee().signum() < 0
+                || price.maxFee().compareTo(price.priorityFee()) < 0) {
+            throw new Refusal("no node would take this nonce, amount or price");
+        }
+        return new EthereumTransfer(
+                settings.chainId(), nonce, price, output.address(), asset(output.asset()), output.units());
+    }
+
+    private Output nothing(final int wallet) throws Refusal {
+        return new Output(wallet(wallet), settings.coin().asset(), BigInteger.ZERO, null, false);
+    }
+
+    private NetworkAsset asset(final String name) throws Refusal {
+        return settings.assetsAndCoin().stream()
+                .filter(asset -> asset.asset().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new Refusal(settings.name() + " has no " + name));
+    }
+
+    private String wallet(final int wallet) throws Refusal {
+        if (wallet < 0 || wallet >= own.wallets().size()) {
+            throw new Refusal("there is no wallet " + wallet);
+        }
+        return own.wallets().get(wallet);
+    }
+}

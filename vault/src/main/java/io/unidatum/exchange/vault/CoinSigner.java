@@ -1,0 +1,161 @@
+package io.unidatum.exchange.vault;
+
+import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.network.Payment;
+import io.unidatum.exchange.network.Payment.Output;
+import io.unidatum.exchange.network.Payment.Spent;
+import io.unidatum.exchange.network.PaymentRequest;
+import io.unidatum.exchange.network.Price;
+import io.unidatum.exchange.network.address.Addresses;
+import io.unidatum.exchange.network.bitcoin.BitcoinChain;
+import io.unidatum.exchange.network.bitcoin.BitcoinTransfer;
+import io.unidatum.exchange.network.keys.Bip32Key;
+import io.unidatum.exchange.network.keys.NetworkKeys;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.agrona.concurrent.EpochClock;
+
+/** Signs on Bitcoin, where each version of a payment spends all the coins of those before. */
+final class CoinSigner implements Signer {
+    /** What is less is worth nothing: spending it would cost as much. */
+    private static final long DUST = 1_000;
+
+    private static final long REPLACEMENT_RATE = 2;
+    private static final long MAX_RATE = 1_000_000;
+    private static final long ALL_BITCOINS = 21_000_000L * 100_000_000L;
+    private static final int MAX_COINS = 1_000;
+    private static final int MAX_CHANGE = 8;
+    private static final Pattern COIN = Pattern.compile("[0-9a-f]{64}:(0|[1-9]\\d{0,8})");
+
+    private final NetworkSettings settings;
+    private final NetworkKeys keys;
+    private final BitcoinChain chain;
+    private final Addresses own;
+    private final FeeLimits fees;
+    private final SignedFile file;
+    private final EpochClock clock;
+
+    CoinSigner(
+            final NetworkSettings settings,
+            final NetworkKeys keys,
+            final FeeLimits fees,
+            final SignedFile file,
+            final EpochClock clock) {
+        this.settings = settings;
+        this.keys = keys;
+        chain = BitcoinChain.of(settings.chain());
+        own = new Addresses(settings);
+        this.fees = fees;
+        this.file = file;
+        this.clock = clock;
+    }
+
+    @Override
+    public Payment pay(final List<Output> outputs, final PaymentRequest request) throws Refusal {
+        return raise(null, outputs, request);
+    }
+
+    @Override
+    public Payment move(final PaymentRequest request) throws Refusal {
+        if (!own.all().contains(String.valueOf(request.recipient)) || !isAmount(request.units)) {
+            throw new Refusal("coins are moved only to the wallet or the cold address");
+        }
+        return pay(
+                List.of(new Output(request.recipient, settings.coin().asset(), request.units, null, false)), request);
+    }
+
+    @Override
+    public Payment raise(final Payment before, final List<Output> outputs, final PaymentRequest request)
+            throws Refusal {
+        final List<Spent> coins = coins(before, request);
+        final List<BitcoinTransfer.Output> paid = outputs.stream()
+                .filter(output -> !output.leftOut())
+                .map(output -> new BitcoinTransfer.Output(
+                        output.address(), output.units().longValueExact()))
+                .collect(Collectors.toCollection(ArrayList::new));
+        final long rest = coins.stream().mapToLong(Spent::units).sum()
+                - paid.stream().mapToLong(BitcoinTransfer.Output::units).sum();
+        final String wallet = own.wallets().get(0);
+        final long rate = request.price.maxFee().longValue();
+        int size = 0;
+        long least = 0;
+        long each = 0;
+        int parts = request.change + 1;
+        while (each < DUST && parts > 0) {
+            parts--;
+            final List<String> recipients = new ArrayList<>(Collections.nCopies(parts, wallet));
+            paid.forEach(output -> recipients.add(output.address()));
+            size = BitcoinTransfer.size(coins.size(), recipients, chain);
+            // Nodes take a replacement only if it pays for itself beyond what they had before.
+            least = Math.max(rate * size, before == null ? 0 : before.fee().longValue() + size * REPLACEMENT_RATE);
+            each = parts == 0 ? 0 : (rest - least) / parts;
+        }
+        paid.addAll(Collections.nCopies(parts, new BitcoinTransfer.Output(wallet, each)));
+        if (rest < least || paid.isEmpty()) {
+            throw new Refusal("the coins do not cover the payment and its fee");
+        }
+        final long fee = rest - parts * each;
+        fees.allow(BigInteger.valueOf(fee), before, outputs);
+        final BitcoinTransfer.Signed signed = BitcoinTransfer.sign(
+                coins.stream()
+                        .map(coin -> new BitcoinTransfer.Input(
+                                coin.id(), coin.units(), key(coin).secret()))
+                        .toList(),
+                paid,
+                chain);
+        return new Payment(
+                before == null ? file.nextNumber(clock.time()) : before.number(),
+                settings.name(),
+                0,
+                0,
+                coins,
+                outputs,
+                Signer.ids(before, signed.id()),
+                signed.raw(),
+                new Price(size, BigInteger.valueOf(fee / size), BigInteger.ZERO),
+                BigInteger.valueOf(fee),
+                clock.time());
+    }
+
+    /**
+     * A signature says how much its own coin has, but not how much the others have. So a coin keeps its payment and its
+     * worth: otherwise two lies would add up to one transaction that gives everything away as a fee.
+     */
+    private List<Spent> coins(final Payment before, final PaymentRequest request) throws Refusal {
+        final List<Spent> coins = new ArrayList<>(before == null ? List.of() : before.coins());
+        for (final Spent coin : request.coins) {
+            if (!COIN.matcher(String.valueOf(coin.id())).matches()
+                    || !isAmount(BigInteger.valueOf(coin.units()))
+                    || coin.account() < 0
+                    || coins.size() == MAX_COINS) {
+                throw new Refusal("these are no coins to pay with");
+            }
+            if (file.isSpent(coin.id())
+                    || coins.stream().anyMatch(other -> other.id().equals(coin.id()))) {
+                throw new Refusal("coin " + coin.id() + " is spent already");
+            }
+            coins.add(coin);
+        }
+        if (request.price.maxFee().signum() <= 0
+                || request.price.maxFee().compareTo(BigInteger.valueOf(MAX_RATE)) > 0
+                || request.change < 1
+                || request.change > MAX_CHANGE) {
+            throw new Refusal("no node would take this fee or change");
+        }
+        return coins;
+    }
+
+    private static boolean isAmount(final BigInteger units) {
+        return units.signum() > 0 && units.compareTo(BigInteger.valueOf(ALL_BITCOINS)) <= 0;
+    }
+
+    private Bip32Key key(final Spent coin) {
+        return coin.account() == 0
+                ? keys.payouts().descend(0, 0)
+                : keys.deposits().descend(0, coin.account());
+    }
+}

@@ -1,0 +1,96 @@
+package io.unidatum.exchange.vault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.network.Payment;
+import io.unidatum.exchange.network.Payment.Spent;
+import io.unidatum.exchange.network.PaymentRequest;
+import io.unidatum.exchange.network.Price;
+import io.unidatum.exchange.network.TestNetwork;
+import java.math.BigInteger;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What is signed on Bitcoin, and for whom. */
+class CoinSignerTest extends VaultHarness {
+    private static final String OUTSIDE = TestNetwork.bitcoinAddress(2);
+
+    @Override
+    List<NetworkSettings> networks() {
+        return List.of(TestNetwork.bitcoin(NODE, ""));
+    }
+
+    @BeforeEach
+    void requestTwo() {
+        request(1, "BTC", ONE, OUTSIDE);
+        request(2, "BTC", 2 * ONE, OUTSIDE);
+    }
+
+    @Test
+    void shouldKeepWithdrawalsInTheirPaymentAndThePaymentAtItsCoins() throws Exception {
+        final Payment first = vault.pay(asking(5, List.of(coin(0, 5)), 1L, 2L, 2L));
+        assertThat(first.outputs()).hasSize(2);
+        // After a crash somebody asks again, with other coins.
+        restart();
+        assertThat(vault.pay(asking(5, List.of(coin(1, 5)), 2L))).isEqualTo(first);
+
+        final Payment raised = raise(first, 50, List.of(coin(1, 5)));
+        assertThat(raised.coins()).containsExactly(coin(0, 5), coin(1, 5));
+        assertThat(raised.ids()).hasSize(2).containsAll(first.ids());
+        assertThat(raised.fee()).isGreaterThan(first.fee().multiply(BigInteger.TEN));
+
+        // An ended withdrawal leaves, and the replacement still pays more than what it replaces.
+        journal.remove(2L);
+        final Payment smaller = raise(first, 1, List.of());
+        assertThat(smaller.outputs()).extracting(Payment.Output::leftOut).containsExactly(false, true);
+        assertThat(smaller.price().gas()).isLessThan(raised.price().gas());
+        assertThat(smaller.fee()).isGreaterThan(raised.fee());
+    }
+
+    @Test
+    void shouldPayOnlyWhatIsOpenAndWithinTheLimit() throws Exception {
+        request(3, "BTC", 8 * ONE, OUTSIDE);
+        assertThat(vault.pay(asking(5, List.of(coin(0, 20)), 1L, 2L, 3L, 4L)).outputs())
+                .hasSize(2);
+        assertRefused(asking(5, List.of(coin(1, 20)), 3L), "10 BTC, would leave within an hour");
+        assertRefused(asking(5, List.of(coin(1, 20)), 4L), "no open withdrawal 4");
+    }
+
+    @Test
+    void shouldNotBeLiedToAboutCoins() throws Exception {
+        final Payment first = vault.pay(asking(5, List.of(coin(0, 5), coin(1, 1)), 1L));
+        assertThatThrownBy(() -> raise(first, 5, List.of(coin(1, 5)))).hasMessageContaining("is spent already");
+        assertRefused(asking(5, List.of(coin(1, 5)), 2L), "is spent already");
+        assertRefused(asking(5, List.of(new Spent("AB".repeat(32) + ":1", 0, 5 * ONE)), 2L), "no coins");
+        assertRefused(asking(5, List.of(new Spent("ab".repeat(32) + ":01", 0, 5 * ONE)), 2L), "no coins");
+        assertRefused(asking(5, List.of(coin(2, 1)), 2L), "do not cover");
+        assertRefused(asking(10_000, List.of(coin(2, 5)), 2L), "fee_limit");
+        final PaymentRequest move = asking(5, List.of(coin(2, 5)));
+        move.recipient = OUTSIDE;
+        move.units = BigInteger.valueOf(ONE);
+        assertThatThrownBy(() -> vault.move(move)).hasMessageContaining("only to the wallet or the cold address");
+    }
+
+    private void assertRefused(final PaymentRequest request, final String why) {
+        assertThatThrownBy(() -> vault.pay(request)).hasMessageContaining(why);
+    }
+
+    private Payment raise(final Payment payment, final long rate, final List<Spent> coins) throws Exception {
+        final PaymentRequest request = asking(rate, coins);
+        request.number = payment.number();
+        return vault.raise(request);
+    }
+
+    private PaymentRequest asking(final long rate, final List<Spent> coins, final Long... withdrawals) {
+        final PaymentRequest request = asking(new Price(0, BigInteger.valueOf(rate), BigInteger.ZERO), withdrawals);
+        request.coins = coins;
+        return request;
+    }
+
+    private static Spent coin(final int number, final long units) {
+        return new Spent("ab".repeat(32) + ":" + number, 0, units * ONE);
+    }
+}
