@@ -953,6 +953,7 @@
                 <include>deploy/packages/test*</include>
                 <include>deploy/image/bin/*</include>
                 <include>launcher/src/main/distribution/bin/*</include>
+                <include>networks/test-chains</include>
                 <include>tools/clients/run-clients</include>
               </includes>
               <excludes>

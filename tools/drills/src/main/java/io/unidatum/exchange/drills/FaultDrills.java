@@ -94,6 +94,14 @@ public final class FaultDrills implements TaskCatalogue {
                 "kills ledger adapter, PostgreSQL and DeCoin node under load; then ledger and chain must agree",
                 LedgerDrill::run,
                 DrillSettings.lines("MINUTES     how long to inject faults; default: " + LedgerDrill.MINUTES)));
+        drills.add(drill(
+                "chains",
+                "ether and tokens come and go while ledger, vault, nodes and the chain itself fail",
+                ChainsDrill::run,
+                List.of(
+                        "PAYMENTS  number of deposits, and of withdrawals; default: " + ChainsDrill.PAYMENTS,
+                        SEED,
+                        FOLDER)));
         final List<Task> all = List.copyOf(drills);
         drills.add(drill(
                 "all",

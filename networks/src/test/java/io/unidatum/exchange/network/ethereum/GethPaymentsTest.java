@@ -1,0 +1,52 @@
+package io.unidatum.exchange.network.ethereum;
+
+import static org.awaitility.Awaitility.await;
+
+import io.unidatum.exchange.devnet.ethereum.EthereumDevnet;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Geth is what most of Ethereum runs; {@code make test-chains} builds it and sets {@code GETH} to it. */
+@EnabledIfEnvironmentVariable(named = "GETH", matches = ".+")
+class GethPaymentsTest extends PaymentsTest {
+    @TempDir
+    Path folder;
+
+    private Process process;
+
+    @Override
+    EthereumDevnet launch() throws IOException {
+        final int port;
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = socket.getLocalPort();
+        }
+        process = new ProcessBuilder(
+                        System.getenv("GETH"),
+                        "--dev",
+                        "--dev.period=1",
+                        "--datadir=" + folder,
+                        "--http",
+                        "--http.addr=127.0.0.1",
+                        "--http.port=" + port,
+                        "--http.api=eth,debug,txpool,net,web3",
+                        "--authrpc.port=0",
+                        "--ipcdisable")
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("log").toFile())
+                .start();
+        final EthereumDevnet geth = EthereumDevnet.at(URI.create("http://127.0.0.1:" + port));
+        await().atMost(Duration.ofSeconds(30)).until(geth::isReady);
+        return geth;
+    }
+
+    @Override
+    void stop() throws InterruptedException {
+        process.destroyForcibly().waitFor();
+    }
+}

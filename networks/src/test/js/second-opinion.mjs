@@ -1,0 +1,45 @@
+// Takes a line of JSON each, and says what other people's libraries find in a transaction, or how they sign it.
+import * as bitcoin from "bitcoinjs-lib";
+import { HDNodeWallet, SigningKey, Transaction } from "ethers";
+import { createInterface } from "node:readline";
+import * as ecc from "tiny-secp256k1";
+
+bitcoin.initEccLib(ecc);
+
+function ofEthereum({ raw }) {
+  const read = Transaction.from(raw);
+  return [read.hash, read.from, read.to, read.value, read.data, read.nonce, read.chainId, read.gasLimit, read.maxFeePerGas];
+}
+
+function ofBitcoin({ raw, spent }) {
+  const read = bitcoin.Transaction.fromHex(raw);
+  const network = bitcoin.networks.regtest;
+  const areSigned = read.ins.every((input, i) => {
+    const [signature, key] = input.witness;
+    const { signature: bytes, hashType } = bitcoin.script.signature.decode(signature);
+    const script = bitcoin.payments.p2pkh({ pubkey: key, network }).output;
+    return ecc.verify(read.hashForWitnessV0(i, script, BigInt(spent[i]), hashType), key, bytes, true);
+  });
+  const outputs = read.outs.map((out) => `${bitcoin.address.fromOutputScript(out.script, network)} ${out.value}`);
+  return [read.getId(), areSigned, read.virtualSize(), ...outputs];
+}
+
+function signEthereum({ unsigned, secret }) {
+  const read = Transaction.from(unsigned);
+  read.signature = new SigningKey(`0x${secret}`).sign(read.unsignedHash);
+  return [read.serialized];
+}
+
+function signBitcoin({ psbt, secret }) {
+  const key = Buffer.from(secret, "hex");
+  const signer = { publicKey: ecc.pointFromScalar(key, true), sign: (hash) => ecc.sign(hash, key) };
+  return [bitcoin.Psbt.fromBase64(psbt).signAllInputs(signer).finalizeAllInputs().extractTransaction().toHex()];
+}
+
+const derive = ({ key, path }) => [HDNodeWallet.fromExtendedKey(key).derivePath(path).address];
+const BY_FIELD = { key: derive, psbt: signBitcoin, unsigned: signEthereum, spent: ofBitcoin, raw: ofEthereum };
+
+for await (const line of createInterface({ input: process.stdin })) {
+  const asked = JSON.parse(line);
+  console.log(BY_FIELD[Object.keys(BY_FIELD).find((field) => field in asked)](asked).join(" "));
+}

@@ -1,0 +1,215 @@
+package io.unidatum.exchange.drills;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.devnet.ethereum.EthereumDevnet;
+import io.unidatum.exchange.drills.exchange.Await;
+import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.FaultyNode;
+import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.drills.judge.ChainJudge;
+import io.unidatum.exchange.drills.judge.Verdict;
+import io.unidatum.exchange.drills.load.ChainLoad;
+import io.unidatum.exchange.drills.load.ChainLoad.Transfer;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+/**
+ * Ether and tokens come and go while everything on their way fails: nobody may be credited or paid twice, or not at all.
+ */
+final class ChainsDrill {
+    static final int PAYMENTS = 1_000;
+
+    private static final int CONFIRMATIONS = 8;
+    private static final int MOST_REPLACED = 5;
+    private static final int REPLACE_AFTER_S = 5;
+    private static final Duration HEALED = Duration.ofSeconds(60);
+    private static final Duration SETTLED = Duration.ofMinutes(5);
+    private static final int NODE_FAULT_S = 5;
+    private static final int QUIET_DEPOSITS = 20;
+    private static final long POLL_MS = 5;
+    private static final long CREDITED_WITHIN_MS = 1_000;
+
+    private final RunningExchange exchange;
+    private final EthereumDevnet node;
+    private final List<FaultyNode> nodes;
+    private final Database database;
+    private final Random random;
+    private final Console console;
+
+    private ChainsDrill(final DrillTargets targets, final List<FaultyNode> nodes, final Console console) {
+        exchange = targets.exchange();
+        node = exchange.ethereum().orElseThrow();
+        this.nodes = nodes;
+        database = new Database(exchange);
+        random = new Random(targets.seed());
+        this.console = console;
+    }
+
+    static int run(final String name) throws Exception {
+        if (EthereumDevnet.program(null).isEmpty()) {
+            new Console(name).line("skipped: there is no anvil: npm install -g " + EthereumDevnet.PACKAGE);
+            return DrillRun.SKIPPED;
+        }
+        final int payments = Math.toIntExact(DrillSettings.number("PAYMENTS", PAYMENTS, 1));
+        return new DrillRun(name, Map.of("RECONCILE_INTERVAL_S", "0")).play((targets, folder, console) -> {
+            final EthereumDevnet node = targets.exchange().ethereum().orElseThrow();
+            try (FaultyNode first = new FaultyNode(node);
+                    FaultyNode second = new FaultyNode(node)) {
+                return new ChainsDrill(targets, List.of(first, second), console).run(payments);
+            }
+        });
+    }
+
+    private boolean run(final int payments) throws Exception {
+        prepare();
+        final long sequence = database.sequence();
+        final ChainLoad load = new ChainLoad(exchange, node, payments);
+        final ExecutorService thread = Executors.newSingleThreadExecutor();
+        final List<Integer> kinds =
+                new ArrayList<>(IntStream.range(0, 10).boxed().toList());
+        int faults = 0;
+        try {
+            final Future<?> done = thread.submit(load);
+            while (!done.isDone()) {
+                Collections.shuffle(kinds, random);
+                for (final int kind : kinds) {
+                    TimeUnit.SECONDS.sleep(1 + random.nextInt(4));
+                    fail(kind);
+                    faults++;
+                }
+            }
+            done.get();
+        } finally {
+            thread.shutdownNow();
+        }
+        console.line(sendAgain(load) + " deposits were dropped by the chain and sent again");
+        final Verdict verdict = new Verdict();
+        new ChainJudge(exchange, node, SETTLED).judge(load, sequence, verdict);
+        final List<Long> delaysMs = creditDelays();
+        verdict.check(
+                "a deposit is credited within 1 s of the block that makes it certain",
+                delaysMs.stream()
+                        .filter(ms -> ms > CREDITED_WITHIN_MS)
+                        .map(ms -> ms + " ms")
+                        .toList());
+        console.figure("faults", faults, "faults");
+        console.figure(
+                "raised",
+                database.number("SELECT count(*) FROM network_payouts WHERE cardinality(transaction_ids) > 1"),
+                "withdrawals");
+        console.figure("lost", verdict.lost(), "payments");
+        console.figure("doubled", verdict.doubled(), "payments");
+        console.figure("credited_after_median", delaysMs.get(QUIET_DEPOSITS / 2), "ms");
+        console.figure("credited_after_worst", delaysMs.get(QUIET_DEPOSITS - 1), "ms");
+        return console.verdict(verdict, "Everybody was credited and paid once.");
+    }
+
+    /** The ledger adapter gets two nodes, and the chain a block every second. */
+    private void prepare() throws IOException {
+        final ObjectMapper mapper = new ObjectMapper();
+        final JsonNode networks = mapper.readTree(exchange.networksFile().toFile());
+        final ObjectNode network = (ObjectNode) networks.get(0);
+        network.put("confirmations", CONFIRMATIONS).put("replace_after_s", REPLACE_AFTER_S);
+        network.putArray("nodes").add(nodes.get(0).url()).add(nodes.get(1).url());
+        mapper.writeValue(exchange.networksFile().toFile(), networks);
+        node.mine(CONFIRMATIONS);
+        node.call("evm_setAutomine", false);
+        node.call("evm_setIntervalMining", 1);
+        kill("ledger");
+    }
+
+    private void fail(final int kind) throws IOException, InterruptedException {
+        switch (kind) {
+            case 0 -> kill("ledger");
+            case 1 -> kill("vault");
+            case 2 -> kill(exchange.cluster().leader(HEALED));
+            case 3, 4 -> {
+                final int blocks = 2 + random.nextInt(MOST_REPLACED - 1);
+                console.line("the chain replaces its newest " + blocks + " blocks, and forgets what waits");
+                node.call("anvil_reorg", blocks, List.of());
+                node.call("anvil_dropAllTransactions");
+            }
+            case 5 -> {
+                console.line("gas is ten times dearer");
+                final BigInteger price =
+                        new BigInteger(node.call("eth_gasPrice").asText().substring(2), 16);
+                node.call(
+                        "anvil_setNextBlockBaseFeePerGas",
+                        "0x" + price.multiply(BigInteger.TEN).toString(16));
+            }
+            default -> {
+                final int which = random.nextInt(nodes.size());
+                final FaultyNode.Fault fault = FaultyNode.Fault.values()[kind - 6];
+                console.line(
+                        "node " + which + " " + fault.name().toLowerCase(Locale.ROOT) + " for " + NODE_FAULT_S + " s");
+                nodes.get(which).fault(fault);
+                TimeUnit.SECONDS.sleep(NODE_FAULT_S);
+                nodes.get(which).fault(null);
+            }
+        }
+    }
+
+    private void kill(final String process) {
+        console.line("kill -9 of " + process);
+        final long pid = exchange.processes().pid(process);
+        exchange.processes().kill(process);
+        exchange.processes().awaitRestart(process, pid, HEALED);
+    }
+
+    /** As customers do whose transactions the chain has dropped. */
+    private int sendAgain(final ChainLoad load) throws IOException {
+        node.call("anvil_dropAllTransactions");
+        final List<Transfer> missing = new ArrayList<>(load.transfers());
+        missing.removeAll(Set.copyOf(load.onChain().values()));
+        for (final Transfer transfer : missing) {
+            load.deposit(transfer);
+        }
+        Await.until("the chain has all deposits", SETTLED, () -> load.onChain()
+                .values()
+                .containsAll(missing));
+        return missing.size();
+    }
+
+    /** How long it takes, without faults, from the block that makes a deposit certain until it is in the books. */
+    private List<Long> creditDelays() throws Exception {
+        Await.until(
+                "all deposits are swept",
+                SETTLED,
+                () -> database.number(
+                                "SELECT count(*) FROM network_deposits WHERE state = 'credited' AND swept_height IS NULL")
+                        == 0);
+        node.call("evm_setIntervalMining", 0);
+        final ChainLoad load = new ChainLoad(exchange, node, QUIET_DEPOSITS);
+        final List<Long> delaysMs = new ArrayList<>();
+        for (final Transfer deposit : load.transfers()) {
+            final long before = database.number("SELECT count(*) FROM deposits");
+            load.deposit(deposit);
+            node.mine(CONFIRMATIONS - 1);
+            TimeUnit.MILLISECONDS.sleep(CREDITED_WITHIN_MS + random.nextInt(500));
+            node.mine(1);
+            final long beginNs = System.nanoTime();
+            while (database.number("SELECT count(*) FROM deposits") == before
+                    && System.nanoTime() - beginNs < HEALED.toNanos()) {
+                TimeUnit.MILLISECONDS.sleep(POLL_MS);
+            }
+            delaysMs.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs));
+        }
+        delaysMs.sort(null);
+        return delaysMs;
+    }
+}

@@ -1,0 +1,131 @@
+package io.unidatum.exchange.drills.load;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.devnet.ethereum.EthereumDevnet;
+import io.unidatum.exchange.drills.exchange.Await;
+import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.drills.exchange.Trader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
+/**
+ * Customers who deposit and withdraw ether and tokens in turn, each time another amount. They ask again until they have
+ * an answer.
+ */
+public final class ChainLoad implements Callable<Void> {
+    private static final int FIRST_ACCOUNT = 1001;
+    private static final int ACCOUNTS = 100;
+    private static final BigInteger OUTSIDE = new BigInteger("5eed000000000000000000000000000000000000", 16);
+    private static final long SMALLEST = 100_000_000;
+    private static final long STEP = 100;
+    private static final long PAUSE_MS = 150;
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+
+    private final RunningExchange exchange;
+    private final EthereumDevnet node;
+    private final List<Transfer> transfers = new ArrayList<>();
+    private final Map<String, Transfer> deposits = new HashMap<>();
+    private final Map<Long, String> addresses = new HashMap<>();
+
+    /**
+     * What an account deposits, and withdraws to an address that nobody else uses.
+     *
+     * @param amount units of 10<sup>-8</sup>.
+     */
+    public record Transfer(long account, String asset, long amount, String outside) {
+        public boolean isEther() {
+            return "ETH".equals(asset);
+        }
+
+        /** The amount as the network counts it. */
+        public BigInteger units() {
+            return BigDecimal.valueOf(amount, 8)
+                    .movePointRight(isEther() ? 18 : 6)
+                    .toBigIntegerExact();
+        }
+    }
+
+    public ChainLoad(final RunningExchange exchange, final EthereumDevnet node, final int count) {
+        this.exchange = exchange;
+        this.node = node;
+        for (int i = 0; i < count; i++) {
+            transfers.add(new Transfer(
+                    FIRST_ACCOUNT + i / 2 % ACCOUNTS,
+                    i % 2 == 0 ? "ETH" : "USD",
+                    SMALLEST + STEP * i,
+                    "0x" + OUTSIDE.add(BigInteger.valueOf(i)).toString(16)));
+        }
+    }
+
+    public List<Transfer> transfers() {
+        return transfers;
+    }
+
+    /** The deposits that the chain has now, by transaction. */
+    public Map<String, Transfer> onChain() throws IOException {
+        final Map<String, Transfer> there = new HashMap<>();
+        for (final Map.Entry<String, Transfer> each : deposits.entrySet()) {
+            if (node.call("eth_getTransactionReceipt", each.getKey()).hasNonNull("blockNumber")) {
+                there.put(each.getKey(), each.getValue());
+            }
+        }
+        return there;
+    }
+
+    @Override
+    public Void call() throws IOException, InterruptedException {
+        for (final Transfer transfer : transfers) {
+            deposit(transfer);
+            withdraw(transfer);
+            TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
+        }
+        return null;
+    }
+
+    /** Sends a deposit, for the first time or because the chain has dropped it. */
+    public void deposit(final Transfer transfer) throws IOException {
+        final String address = addresses.computeIfAbsent(transfer.account(), account -> ask(() ->
+                        exchange.trader(account).get("/api/v1/account/deposit-address?asset=ETH"))
+                .text("address"));
+        deposits.put(
+                transfer.isEther() ? node.pay(address, transfer.units()) : node.mint(address, transfer.units()),
+                transfer);
+    }
+
+    private void withdraw(final Transfer transfer) {
+        final ObjectNode body = JsonNodeFactory.instance
+                .objectNode()
+                .put("asset", transfer.asset())
+                .put("amount", BigDecimal.valueOf(transfer.amount(), 8).toPlainString())
+                .put("address", transfer.outside());
+        ask(() -> exchange.trader(transfer.account()).post("/api/v1/account/withdrawals", body, transfer.outside()));
+    }
+
+    private static Trader.Answer ask(final Supplier<Trader.Answer> question) {
+        final AtomicReference<Trader.Answer> answer = new AtomicReference<>();
+        final List<String> problems = Await.problems("a request is answered", PATIENCE, () -> {
+            try {
+                answer.set(question.get());
+            } catch (final UncheckedIOException ex) {
+                return false;
+            }
+            return answer.get().status() / 100 == 2;
+        });
+        if (!problems.isEmpty()) {
+            throw new IllegalStateException(problems + ": " + answer.get());
+        }
+        return answer.get();
+    }
+}
