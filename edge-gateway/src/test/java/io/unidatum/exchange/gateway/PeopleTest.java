@@ -293,6 +293,34 @@ class PeopleTest extends PeopleExchange {
     }
 
     @Test
+    @Order(7)
+    void shouldKnowAnAddressOfTheBookHoweverItIsWritten() throws SQLException {
+        final Person kim = signUp("kim.book@example.com");
+        final String ether = "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed";
+        final String bech32 = "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4";
+        final String older = "1BvBMSEYstWetqTFn5Au4m4GFg7xJaNVN2";
+        kim.here().put("/api/v1/people/addresses", "{\"on\":true}");
+        for (final String address : List.of(ether.toLowerCase(Locale.ROOT), bech32.toUpperCase(Locale.ROOT), older)) {
+            kim.here()
+                    .post(
+                            "/api/v1/people/addresses",
+                            "{\"label\":\"x\",\"asset\":\"X\",\"address\":\"" + address + "\"}");
+        }
+        final String obstacles = "SELECT count(people.withdrawal_obstacle(%s, 'X', '%s', now() + interval '1 hour'))";
+
+        for (final String known : List.of(ether, ether + "on42161", bech32, older)) {
+            assertThat(number(obstacles.formatted(kim.account(), known)))
+                    .as(known)
+                    .isZero();
+        }
+        for (final String other : List.of(ether.replace("5a", "6a"), ether + "0", older.toLowerCase(Locale.ROOT))) {
+            assertThat(number(obstacles.formatted(kim.account(), other)))
+                    .as(other)
+                    .isOne();
+        }
+    }
+
+    @Test
     @Order(8)
     void shouldLogInWithAPasskeyAndNeedItBesideThePassword() {
         final Person ivy = signUp("ivy@example.com");
@@ -393,7 +421,7 @@ class PeopleTest extends PeopleExchange {
         signUp("zoe@example.com");
         execute("UPDATE people.person SET email = 'zoe@bücher.example', email_key = 'zoe@bücher.example'"
                 + " WHERE email_key = 'zoe@example.com'");
-        execute("DELETE FROM people.flyway_schema_history WHERE version IN ('6', '7')");
+        execute("DELETE FROM people.flyway_schema_history WHERE version::int >= 6");
         final SupportRequests support = new SupportRequests(postgres.getPostgresDatabase());
         final long account = support.find("ned@example.com").get(0).account();
         try (MailServer server = new MailServer()) {
