@@ -467,6 +467,7 @@ paths:
                 asset: {type: string}
                 amount: {$ref: "#/components/schemas/Amount"}
                 address: {type: string}
+                network: {type: string, description: "Needed only for an asset that has several; GET /api/v1/market/assets names them"}
                 max_fee: {$ref: "#/components/schemas/Amount"}
       responses: {"201": {$ref: "#/components/responses/Withdrawal"}, default: {$ref: "#/components/responses/Error"}}
   /api/v1/account/withdrawals/{id}:
@@ -1522,7 +1523,7 @@ components:
         fee: {type: string, description: Charged on top of the amount; absent if the gateway does not know yet}
         address: {type: string}
         status: {type: string, enum: [pending, sent, completed, failed]}
-        network: {type: string, nullable: true, description: "On which it is paid"}
+        network: {type: string, nullable: true, description: "On which it is paid; its chain if the gateway does not know the name; null if it has none, or that cannot be told"}
         transaction_id: {type: string, nullable: true}
         transaction_url: {type: string, description: "Where its network's explorer shows it, if the operator has named one"}
         reason: {type: string, nullable: true}
@@ -1548,7 +1549,7 @@ components:
         amount: {type: string}
         address: {type: string}
         status: {type: string, enum: [pending, credited, unclaimed]}
-        confirmations: {type: integer, format: int64}
+        confirmations: {type: integer, format: int64, description: "0 while it is in no block: it may then disappear again"}
         required_confirmations: {type: integer, nullable: true, description: "null: once the network calls the block final"}
         seen_at: {type: string, format: date-time}
         credited_at: {type: string, format: date-time, nullable: true}
@@ -1566,6 +1567,10 @@ components:
         confirmations: {$ref: "#/components/schemas/DepositConfirmations"}
         contract: {type: string, nullable: true, description: "Of a token; null for the network's own coin"}
         explorer: {type: string, nullable: true, description: "Link to a transaction, with {id} in its place"}
+        chain: {type: string, description: "Such as eip155:1 or bitcoin:main; absent for DeCoin, like the next three"}
+        decimals: {type: integer, description: "Of the asset on this network"}
+        deposits: {type: boolean, description: "false if the operator has stopped them"}
+        withdrawals: {type: boolean, description: "Whether the exchange itself pays them there now"}
         qr:
           type: object
           description: "The address as an SVG path in a square of size units, with qr=true"
@@ -1613,7 +1618,7 @@ components:
         deposit_addresses: {type: boolean, description: Whether accounts have deposit addresses for the asset}
         networks:
           type: array
-          description: Where the asset can be paid in
+          description: Where the asset comes and goes
           items:
             type: object
             required: [network]
@@ -1623,6 +1628,10 @@ components:
               confirmations: {$ref: "#/components/schemas/DepositConfirmations"}
               contract: {type: string, nullable: true}
               explorer: {type: string, nullable: true}
+              chain: {type: string, description: "Such as eip155:1 or bitcoin:main; absent for DeCoin, like the next three"}
+              decimals: {type: integer, description: "Of the asset on this network"}
+              deposits: {type: boolean, description: "false if the operator has stopped them"}
+              withdrawals: {type: boolean, description: "Whether the exchange itself pays them there now"}
         withdrawals:
           type: object
           required: [enabled]

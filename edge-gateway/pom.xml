@@ -26,6 +26,10 @@
       <artifactId>order-book</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.unidatum.exchange</groupId>
+      <artifactId>networks</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
     </dependency>

@@ -9,6 +9,8 @@ import io.unidatum.exchange.gateway.binary.BinaryVerticle;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.fix.session.FixContext;
 import io.unidatum.exchange.gateway.fix.session.FixPurpose;
+import io.unidatum.exchange.gateway.funds.KnownNetworks;
+import io.unidatum.exchange.gateway.funds.LedgerClient;
 import io.unidatum.exchange.gateway.health.HealthMetrics;
 import io.unidatum.exchange.gateway.health.HealthMonitor;
 import io.unidatum.exchange.gateway.health.HealthPolling;
@@ -37,6 +39,7 @@ import io.unidatum.exchange.runtime.trace.Tracing;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -49,6 +52,7 @@ import org.slf4j.LoggerFactory;
 public final class EdgeGateway implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(EdgeGateway.class);
     private static final long READER_REST_NS = TimeUnit.MICROSECONDS.toNanos(300);
+    private static final Duration LEDGER_TIMEOUT = Duration.ofSeconds(3);
 
     private final GatewayContext ctx;
     private final StartedParts parts;
@@ -148,7 +152,9 @@ public final class EdgeGateway implements AutoCloseable {
                 trading.orders(),
                 trading.commands(),
                 trading.rateLimit());
-        startWebSocket(vertx, core, views, trading);
+        final LedgerClient ledger = new LedgerClient(vertx, ctx.neighbours.ledgerStatusUrls, LEDGER_TIMEOUT);
+        final KnownNetworks networks = KnownNetworks.follow(vertx, ledger);
+        startWebSocket(vertx, core, views, trading, networks);
         startBinary(vertx, views, trading, metrics);
         fix.open(vertx, parts, views, trading, hub, webSocket::loop);
         startFeeds(driver, views, hub);
@@ -158,7 +164,8 @@ public final class EdgeGateway implements AutoCloseable {
         HealthMetrics.register(metrics, monitor);
         final RestApi api = new RestApi(ctx, vertx, parts, monitor, new RequestMetrics(metrics));
         api.openInside();
-        rest = api.open(trading, api.endpoints(core, startSpotApi(core, views)), load, tracing, webSocket);
+        rest = api.open(
+                trading, api.endpoints(core, ledger, networks, startSpotApi(core, views)), load, tracing, webSocket);
         parts.keep(load.drain(), drain -> drain.await(ctx.limits.drainTime));
         LOGGER.info(
                 "event=gateway_started rest={}:{} websocket={}:{} binary={} development_mode={}",
@@ -196,9 +203,15 @@ public final class EdgeGateway implements AutoCloseable {
         return ctx.binary.isServed(ctx.testAccounts, ctx.bindHost);
     }
 
-    private void startWebSocket(final Vertx vertx, final Core core, final Views views, final Trading trading) {
-        final AccountStreams streams = new AccountStreams(
-                views.feed(), messages -> webSocket.loop().runOnContext(done -> webSocket.onAccountMessages(messages)));
+    private void startWebSocket(
+            final Vertx vertx,
+            final Core core,
+            final Views views,
+            final Trading trading,
+            final KnownNetworks networks) {
+        final AccountStreams streams = new AccountStreams(views.feed(), networks::now, messages -> webSocket
+                .loop()
+                .runOnContext(done -> webSocket.onAccountMessages(messages)));
         final CandleStreams candles = new CandleStreams(core.history(), core.markets());
         core.markets().hub().listen(candles);
         webSocket = new WebSocketVerticle(

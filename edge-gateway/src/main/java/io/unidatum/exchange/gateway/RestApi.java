@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway;
 
 import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.funds.KnownNetworks;
 import io.unidatum.exchange.gateway.funds.LedgerClient;
 import io.unidatum.exchange.gateway.health.HealthMonitor;
 import io.unidatum.exchange.gateway.people.PeopleClient;
@@ -24,7 +25,6 @@ import java.util.function.Consumer;
 /** Everything that a gateway serves over HTTP: the API, its documentation, the pages; and the port for the inside. */
 final class RestApi {
     private static final Duration DEADLINE_MARGIN = Duration.ofSeconds(4);
-    private static final Duration LEDGER_TIMEOUT = Duration.ofSeconds(3);
 
     private final GatewayContext ctx;
     private final Vertx vertx;
@@ -47,12 +47,9 @@ final class RestApi {
     }
 
     /** Brings the endpoints together, and another API that is served beside them. */
-    Endpoints endpoints(final Core core, final MountedApi other) {
-        return new Endpoints(
-                core,
-                new LedgerClient(vertx, ctx.neighbours.ledgerStatusUrls, LEDGER_TIMEOUT),
-                new HealthEndpoint(monitor::report, ctx.tls.isPresent()),
-                other);
+    Endpoints endpoints(
+            final Core core, final LedgerClient ledger, final KnownNetworks networks, final MountedApi other) {
+        return new Endpoints(core, ledger, networks, new HealthEndpoint(monitor::report, ctx.tls.isPresent()), other);
     }
 
     /** Opens the port for operators and metrics, which REST's port serves itself if it has no certificate. */

@@ -346,6 +346,9 @@ class FundsOverRestTest {
     private static StatusServer launch(final int port) throws IOException {
         final StatusServer server =
                 StatusServer.launch("127.0.0.1", port, "ledger-adapter", () -> Map.of("status", "UP"));
+        server.serve(
+                "/internal/networks",
+                request -> JsonAnswer.ok(Map.of("networks", List.of(Map.of("network", "decoin", "asset", "DEC")))));
         ENDPOINTS.forEach(
                 path -> server.serve(path, request -> ANSWERS.get(path).answer(request)));
         return server;

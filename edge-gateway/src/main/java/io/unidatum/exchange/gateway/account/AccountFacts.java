@@ -14,6 +14,7 @@ import io.unidatum.exchange.client.view.PositionView;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.Times;
+import io.unidatum.exchange.gateway.view.AssetNetworks;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.gateway.view.ReadModel;
 import io.unidatum.exchange.protocol.Position;
@@ -148,15 +149,15 @@ public final class AccountFacts {
     }
 
     /** The withdrawals that are held, as clients see them. */
-    public ArrayNode openWithdrawals() {
+    public ArrayNode openWithdrawals(final AssetNetworks networks) {
         final ArrayNode list = Json.array();
-        account().openWithdrawals().forEach(withdrawal -> list.add(FundFacts.withdrawal(view, withdrawal)));
+        account().openWithdrawals().forEach(withdrawal -> list.add(FundFacts.withdrawal(view, withdrawal, networks)));
         return list;
     }
 
     /** A withdrawal as clients see it; null if it is not known any more, or not yet. */
-    public ObjectNode withdrawal(final long withdrawalId) {
-        return FundFacts.withdrawal(view, account().withdrawal(withdrawalId));
+    public ObjectNode withdrawal(final long withdrawalId, final AssetNetworks networks) {
+        return FundFacts.withdrawal(view, account().withdrawal(withdrawalId), networks);
     }
 
     /** The limits that the cluster holds the account to; null is none of its own. */

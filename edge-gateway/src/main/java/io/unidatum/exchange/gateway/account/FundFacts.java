@@ -9,11 +9,11 @@ import io.unidatum.exchange.client.view.WithdrawalView;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.Times;
+import io.unidatum.exchange.gateway.view.AssetNetworks;
 import io.unidatum.exchange.gateway.view.ReadModel;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
 /** Assets, deposits and withdrawals as clients see them. Stateless. */
 public final class FundFacts {
@@ -24,23 +24,21 @@ public final class FundFacts {
      *
      * @param minSequence that the view must have reached.
      * @param wait how long it may take to get there.
-     * @param networks on which an asset of a name is paid in.
      */
     public static CompletableFuture<ArrayNode> assets(
-            final ReadModel readModel,
-            final long minSequence,
-            final Duration wait,
-            final Function<String, ArrayNode> networks) {
+            final ReadModel readModel, final long minSequence, final Duration wait, final AssetNetworks networks) {
         return readModel.ask(0, minSequence, wait, view -> {
             final ArrayNode list = Json.array();
-            view.assets().forEach(asset -> list.add(asset(view, asset, networks.apply(asset.name()))));
+            view.assets().forEach(asset -> list.add(asset(view, asset, networks)));
             return list;
         });
     }
 
-    private static ObjectNode asset(final ExchangeView view, final AssetView asset, final ArrayNode networks) {
-        final ObjectNode json = Json.object().put("asset", asset.name()).put("deposit_addresses", !networks.isEmpty());
-        json.set("networks", networks);
+    private static ObjectNode asset(final ExchangeView view, final AssetView asset, final AssetNetworks networks) {
+        final ObjectNode json = Json.object()
+                .put("asset", asset.name())
+                .put("deposit_addresses", networks.takesDeposits(asset.name(), null));
+        json.set("networks", networks.toJson(asset.name()));
         final WithdrawalRulesView rules = view.withdrawalRules(asset.assetId());
         final ObjectNode withdrawals = json.putObject("withdrawals");
         withdrawals.put("enabled", rules != null && rules.enabled());
@@ -52,19 +50,23 @@ public final class FundFacts {
     }
 
     /** A withdrawal as clients see it; null if there is none. */
-    static ObjectNode withdrawal(final ExchangeView view, final WithdrawalView withdrawal) {
+    static ObjectNode withdrawal(
+            final ExchangeView view, final WithdrawalView withdrawal, final AssetNetworks networks) {
         if (withdrawal == null) {
             return null;
         }
+        final String asset = view.asset(withdrawal.assetId()).name();
+        final AssetNetworks.Target target = networks.target(asset, withdrawal.address());
         return Json.object()
                 .put("withdrawal_id", Long.toUnsignedString(withdrawal.withdrawalId()))
                 .put("account", Long.toUnsignedString(withdrawal.account()))
-                .put("asset", view.asset(withdrawal.assetId()).name())
+                .put("asset", asset)
                 .put("amount", Amounts.text(withdrawal.amount()))
                 .put("fee", Amounts.text(withdrawal.fee()))
-                .put("address", withdrawal.address())
+                .put("address", target.address())
+                .put("network", target.network())
                 .put("status", status(withdrawal.state()))
-                .put("transaction_id", withdrawal.transactionId().isEmpty() ? null : withdrawal.transactionId())
+                .put("transaction_id", target.transaction(withdrawal.transactionId()))
                 .put("reason", withdrawal.reason().isEmpty() ? null : withdrawal.reason())
                 .put("requested_at", time(withdrawal.requestedTime()))
                 .put("ended_at", time(withdrawal.endedTime()))

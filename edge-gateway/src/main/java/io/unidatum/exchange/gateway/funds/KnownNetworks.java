@@ -1,54 +1,52 @@
 package io.unidatum.exchange.gateway.funds;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.unidatum.exchange.gateway.api.Json;
-import java.time.Duration;
+import io.unidatum.exchange.gateway.view.AssetNetworks;
+import io.vertx.core.Vertx;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * On which networks assets are paid in, as the ledger adapter said last: it changes only when an operator changes it.
- * Thread safe.
+ * The assets' networks, as the ledger adapter said last. They are asked for in the background, so that an adapter that
+ * is away holds up no withdrawal. Thread safe.
  */
-public final class DepositNetworks {
-    private static final long FRESH_NS = Duration.ofSeconds(10).toNanos();
+public final class KnownNetworks {
+    private static final long ASK_EVERY_MS = 2_000;
 
     private final LedgerClient ledger;
-    private final AtomicLong askedNs = new AtomicLong(System.nanoTime() - FRESH_NS);
-    private volatile JsonNode known =
-            Json.array().add(Json.object().put("network", "decoin").put("asset", "DEC"));
+    private volatile AssetNetworks known = AssetNetworks.UNHEARD;
+    private CompletableFuture<AssetNetworks> question = CompletableFuture.completedFuture(known);
 
-    public DepositNetworks(final LedgerClient ledger) {
+    private KnownNetworks(final LedgerClient ledger) {
         this.ledger = ledger;
     }
 
-    /** What holds on each network of each asset; never fails. To be read only. */
-    public CompletableFuture<JsonNode> all() {
-        final long lastNs = askedNs.get();
-        final long nowNs = System.nanoTime();
-        if (nowNs - lastNs < FRESH_NS || !askedNs.compareAndSet(lastNs, nowNs)) {
-            return CompletableFuture.completedFuture(known);
-        }
-        return ledger.get("/internal/networks")
-                .thenApply(answer -> {
-                    known = answer.path("networks");
-                    return known;
-                })
-                .exceptionally(failure -> known);
+    /** Begins to ask, until Vert.x is closed. */
+    public static KnownNetworks follow(final Vertx vertx, final LedgerClient ledger) {
+        final KnownNetworks networks = new KnownNetworks(ledger);
+        networks.ask();
+        vertx.setPeriodic(ASK_EVERY_MS, timer -> networks.ask());
+        return networks;
     }
 
-    /** The networks of one asset among {@link #all}, as clients see them. */
-    public static ArrayNode of(final JsonNode all, final String asset) {
-        final ArrayNode list = Json.array();
-        for (final JsonNode each : all) {
-            if (asset.equals(each.path("asset").asText())) {
-                final ObjectNode network = each.deepCopy();
-                network.remove("asset");
-                list.add(network);
-            }
+    /** For those who cannot wait. */
+    public AssetNetworks now() {
+        return known;
+    }
+
+    /** Waits for the adapter only if it has never answered; never fails. */
+    public CompletableFuture<AssetNetworks> get() {
+        return known == AssetNetworks.UNHEARD ? ask() : CompletableFuture.completedFuture(known);
+    }
+
+    /** Whoever comes while a question is under way shares its answer. */
+    private synchronized CompletableFuture<AssetNetworks> ask() {
+        if (question.isDone()) {
+            question = ledger.get("/internal/networks").handle((answer, failure) -> {
+                if (failure == null) {
+                    known = new AssetNetworks(answer.path("networks"));
+                }
+                return known;
+            });
         }
-        return list;
+        return question;
     }
 }

@@ -56,7 +56,7 @@ public final class BodyFields {
     public static final KnownNames KILL_SWITCH = KnownNames.of("reason");
 
     /** Of a withdrawal. */
-    public static final KnownNames WITHDRAWAL = KnownNames.of("asset", "amount", "address", "max_fee");
+    public static final KnownNames WITHDRAWAL = KnownNames.of("asset", "amount", "address", "network", "max_fee");
 
     static final KnownNames BATCHED_CANCEL = KnownNames.of("op", "order_id", "client_order_id");
     static final KnownNames BATCHED_AMENDMENT =

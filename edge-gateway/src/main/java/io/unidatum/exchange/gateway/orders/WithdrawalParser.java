@@ -3,8 +3,15 @@ package io.unidatum.exchange.gateway.orders;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.view.AssetNetworks;
+import io.unidatum.exchange.gateway.view.AssetNetworks.Network;
+import io.unidatum.exchange.network.address.Destination;
+import io.unidatum.exchange.protocol.Decimal8;
+import java.math.BigDecimal;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Reads requests for withdrawals. Stateless. */
 public final class WithdrawalParser {
@@ -20,9 +27,10 @@ public final class WithdrawalParser {
     /**
      * Reads a request.
      *
-     * @throws io.unidatum.exchange.gateway.api.ApiException 400 if something is missing, not known or wrong.
+     * @throws io.unidatum.exchange.gateway.api.ApiException 400 if something is missing, not known or wrong, 422 if
+     *     its network pays no withdrawals, 503 if it names a network and they are not known.
      */
-    public static WithdrawalRequest parse(final ObjectNode json) {
+    public static WithdrawalRequest parse(final ObjectNode json, final AssetNetworks networks) {
         BodyFields.WITHDRAWAL.refuseOthers(json);
         final String asset = assetName(Fields.requiredText(json, "asset"));
         final long amount = Fields.requiredAmount(json, "amount", INVALID_AMOUNT);
@@ -32,7 +40,30 @@ public final class WithdrawalParser {
         if (maxFee < 0) {
             throw ApiError.badRequest(INVALID_AMOUNT, "max_fee must be 0 or more");
         }
-        return new WithdrawalRequest(asset, amount, maxFee, address(asset, Fields.requiredText(json, "address")));
+        final String address = Fields.requiredText(json, "address");
+        final String named = Fields.text(json, "network");
+        if (named != null) {
+            networks.requireHeard();
+        }
+        final List<Network> choices = networks.of(asset);
+        final Network network = choose(asset, named, choices);
+        if (network == null || network.chain() == null) {
+            return new WithdrawalRequest(asset, amount, maxFee, address(asset, address));
+        }
+        if (BigDecimal.valueOf(amount, Decimal8.DECIMALS).stripTrailingZeros().scale() > network.decimals()) {
+            throw ApiError.badRequest(
+                    INVALID_AMOUNT,
+                    asset + " has " + network.decimals() + " decimals on " + network.name() + ": round the amount");
+        }
+        final String canonical = network.canonical(address.strip())
+                .orElseThrow(() -> ApiError.badRequest(
+                        INVALID_ADDRESS,
+                        "this is not an address on " + network.name() + ", or it is mistyped: copy the whole address"));
+        return new WithdrawalRequest(
+                asset,
+                amount,
+                maxFee,
+                new Destination(canonical, choices.size() > 1 ? network.chain() : null).stored());
     }
 
     /**
@@ -42,6 +73,36 @@ public final class WithdrawalParser {
      */
     public static String assetName(final String text) {
         return text.toUpperCase(Locale.ROOT);
+    }
+
+    /** Null if the request names none and need not. */
+    private static Network choose(final String asset, final String named, final List<Network> all) {
+        // Among several, only a chain can be told to whoever pays.
+        final List<Network> choices = all.stream()
+                .filter(network -> all.size() == 1 || network.chain() != null)
+                .toList();
+        final String names = choices.stream().map(Network::name).collect(Collectors.joining(" or "));
+        if (named == null && choices.size() > 1) {
+            throw ApiError.badRequest("MISSING_FIELD", asset + " has several networks, so give network: " + names);
+        }
+        if (named == null) {
+            return choices.isEmpty() ? null : choices.get(0);
+        }
+        final Network network = choices.stream()
+                .filter(choice -> choice.name().equalsIgnoreCase(named))
+                .findFirst()
+                .orElseThrow(() -> ApiError.badRequest(
+                        "INVALID_FIELD",
+                        choices.isEmpty()
+                                ? asset + " has no network to choose here: leave network out"
+                                : "network must be " + names + " for " + asset));
+        // An operator may pay a lone network by hand.
+        if (choices.size() > 1 && !network.isPaid()) {
+            throw new ApiError(
+                            422, "WITHDRAWALS_DISABLED", asset + " cannot be withdrawn on " + network.name() + " now")
+                    .exception();
+        }
+        return network;
     }
 
     private static String address(final String asset, final String address) {

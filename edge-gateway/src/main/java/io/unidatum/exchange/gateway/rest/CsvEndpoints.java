@@ -2,11 +2,13 @@ package io.unidatum.exchange.gateway.rest;
 
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.funds.KnownNetworks;
 import io.unidatum.exchange.gateway.history.FillFilter;
 import io.unidatum.exchange.gateway.history.FundRow;
 import io.unidatum.exchange.gateway.history.LedgerEntry;
 import io.unidatum.exchange.gateway.history.Page;
 import io.unidatum.exchange.gateway.history.TradingHistory;
+import io.unidatum.exchange.gateway.view.AssetNetworks;
 import io.unidatum.exchange.gateway.view.Fill;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.gateway.view.Span;
@@ -26,9 +28,11 @@ final class CsvEndpoints {
     static final String[] PARAMETERS = {"from", "to", "zone"};
 
     private final Core core;
+    private final KnownNetworks networks;
 
-    CsvEndpoints(final Core core) {
+    CsvEndpoints(final Core core, final KnownNetworks networks) {
         this.core = core;
+        this.networks = networks;
     }
 
     CompletableFuture<Reply> statement(final ApiRequest request) {
@@ -86,23 +90,29 @@ final class CsvEndpoints {
 
     CompletableFuture<Reply> withdrawals(final ApiRequest request) {
         final long account = request.reader().account();
-        return download(
-                request,
-                "withdrawals.csv",
-                "requested,utc_requested,asset,amount,fee,status,address,transaction_id,reason,withdrawal_id,"
-                        + "ended,utc_ended",
-                span -> core.ledger().withdrawals(account, span),
-                FundRow::cursor,
-                (csv, row) -> csv.time(row.timeNs())
-                        .text(row.asset())
-                        .amount(row.amount())
-                        .amount(row.fee())
-                        .text(row.status())
-                        .text(row.address())
-                        .text(row.transactionId())
-                        .text(row.reason())
-                        .text(row.id())
-                        .time(row.endedNs()));
+        return networks.get()
+                .thenCompose(known -> download(
+                        request,
+                        "withdrawals.csv",
+                        "requested,utc_requested,asset,amount,fee,status,address,transaction_id,reason,withdrawal_id,"
+                                + "ended,utc_ended,network",
+                        span -> core.ledger().withdrawals(account, span),
+                        FundRow::cursor,
+                        (csv, row) -> withdrawal(csv, row, known.target(row.asset(), row.address()))));
+    }
+
+    private static void withdrawal(final CsvText csv, final FundRow row, final AssetNetworks.Target target) {
+        csv.time(row.timeNs())
+                .text(row.asset())
+                .amount(row.amount())
+                .amount(row.fee())
+                .text(row.status())
+                .text(target.address())
+                .text(target.transaction(row.transactionId()))
+                .text(row.reason())
+                .text(row.id())
+                .time(row.endedNs())
+                .text(target.network());
     }
 
     private static <T> CompletableFuture<Reply> download(

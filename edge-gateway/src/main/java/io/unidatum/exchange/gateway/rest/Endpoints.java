@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway.rest;
 
 import io.unidatum.exchange.gateway.api.KnownNames;
 import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.funds.KnownNetworks;
 import io.unidatum.exchange.gateway.funds.LedgerClient;
 import io.unidatum.exchange.gateway.orders.BodyFields;
 import io.vertx.core.http.HttpMethod;
@@ -18,19 +19,23 @@ public final class Endpoints {
 
     /** Constructs them beside another API, null for none. */
     public Endpoints(
-            final Core core, final LedgerClient ledger, final HealthEndpoint health, final MountedApi translation) {
+            final Core core,
+            final LedgerClient ledger,
+            final KnownNetworks networks,
+            final HealthEndpoint health,
+            final MountedApi translation) {
         this.translation = translation;
         get("/health", health::health);
         get("/api/v1/time", TimeEndpoint::time);
         get("/api/v1/ping", TimeEndpoint::ping);
         final RiskEndpoints risk = new RiskEndpoints(core);
         final HistoryEndpoints history = new HistoryEndpoints(core);
-        final FundEndpoints funds = new FundEndpoints(core, ledger);
+        final FundEndpoints funds = new FundEndpoints(core, ledger, networks);
         get("/api/v1/candles", history::candles, "symbol", "interval", "from", "to", "limit");
         addOrders(new OrderEndpoints(core));
         addQuotes(risk);
         addAccount(new AccountEndpoints(core), risk, history);
-        addFiles(new CsvEndpoints(core));
+        addFiles(new CsvEndpoints(core, networks));
         addFunds(funds);
         get("/api/v1/market/assets", funds::assets, MIN_SEQUENCE);
         addMarkets(new MarketEndpoints(core), history);

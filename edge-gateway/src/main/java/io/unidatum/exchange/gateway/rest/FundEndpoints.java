@@ -11,13 +11,15 @@ import io.unidatum.exchange.gateway.auth.Access;
 import io.unidatum.exchange.gateway.auth.Caller;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.funds.AccountLedger;
-import io.unidatum.exchange.gateway.funds.DepositNetworks;
+import io.unidatum.exchange.gateway.funds.KnownNetworks;
 import io.unidatum.exchange.gateway.funds.LedgerClient;
 import io.unidatum.exchange.gateway.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.orders.Receipt;
 import io.unidatum.exchange.gateway.orders.WithdrawalParser;
 import io.unidatum.exchange.gateway.orders.WithdrawalRequest;
+import io.unidatum.exchange.gateway.view.AssetNetworks;
 import io.unidatum.exchange.runtime.QrCodes;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
@@ -32,50 +34,51 @@ final class FundEndpoints {
 
     private final Core core;
     private final AccountLedger ledger;
-    private final DepositNetworks networks;
+    private final KnownNetworks networks;
 
-    FundEndpoints(final Core core, final LedgerClient client) {
+    FundEndpoints(final Core core, final LedgerClient client, final KnownNetworks networks) {
         this.core = core;
         this.ledger = new AccountLedger(client, core.readModel(), core.readWait());
-        networks = new DepositNetworks(client);
+        this.networks = networks;
     }
 
     CompletableFuture<Reply> assets(final ApiRequest request) {
-        return networks.all()
-                .thenCompose(all -> FundFacts.assets(
-                        core.readModel(),
-                        request.minSequence(),
-                        core.readWait(),
-                        asset -> DepositNetworks.of(all, asset)))
+        return networks.get()
+                .thenCompose(known -> FundFacts.assets(core.readModel(), request.minSequence(), core.readWait(), known))
                 .thenApply(assets -> Reply.ok(Json.object().set("assets", assets)));
     }
 
     CompletableFuture<Reply> withdraw(final ApiRequest request) {
         final CommandOrigin origin = request.origin(Access.WITHDRAW);
-        final WithdrawalRequest withdrawal = WithdrawalParser.parse(request.json());
-        return core.readModel()
-                .asset(origin.account(), withdrawal.asset(), core.readWait())
-                .thenCompose(assetId -> core.commands().withdraw(origin, assetId, withdrawal))
-                .thenCompose(receipt -> created(origin.account(), withdrawal, receipt));
+        final ObjectNode body = request.json();
+        return networks.get().thenCompose(known -> {
+            final WithdrawalRequest withdrawal = WithdrawalParser.parse(body, known);
+            return core.readModel()
+                    .asset(origin.account(), withdrawal.asset(), core.readWait())
+                    .thenCompose(assetId -> core.commands().withdraw(origin, assetId, withdrawal))
+                    .thenCompose(receipt -> created(origin.account(), withdrawal, receipt));
+        });
     }
 
     /** The cluster holds the amount now: that is told even if the read model does not get there in time. */
     private CompletableFuture<Reply> created(
             final long account, final WithdrawalRequest withdrawal, final Receipt receipt) {
-        return core.account(account, receipt.sequence(), facts -> facts.withdrawal(receipt.id()))
+        return core.account(account, receipt.sequence(), facts -> facts.withdrawal(receipt.id(), networks.now()))
                 .exceptionally(failure -> null)
                 .thenApply(json -> new Reply(
                         201, json == null ? pending(account, withdrawal, receipt) : json, receipt.replayed(), 0));
     }
 
     /** As far as the outcome tells: without the fee. */
-    private static ObjectNode pending(final long account, final WithdrawalRequest withdrawal, final Receipt receipt) {
+    private ObjectNode pending(final long account, final WithdrawalRequest withdrawal, final Receipt receipt) {
+        final AssetNetworks.Target target = networks.now().target(withdrawal.asset(), withdrawal.address());
         return Json.object()
                 .put("withdrawal_id", Long.toUnsignedString(receipt.id()))
                 .put("account", Long.toUnsignedString(account))
                 .put("asset", withdrawal.asset())
                 .put("amount", Amounts.text(withdrawal.amount()))
-                .put("address", withdrawal.address())
+                .put("address", target.address())
+                .put("network", target.network())
                 .put("status", "pending")
                 .put("requested_at", Times.text(receipt.timeNs()))
                 .put("sequence", receipt.sequence());
@@ -127,7 +130,7 @@ final class FundEndpoints {
         if (before != null && !DEPOSIT_ID.matcher(before).matches()) {
             throw ApiError.badRequest("INVALID_PARAMETER", "before must be the deposit_id of a deposit");
         }
-        return page(request, caller, list(request, caller, "/internal/deposits", before), "deposits", "transaction_id");
+        return page(request, caller, list(request, caller, "/internal/deposits", before), "deposits", "deposit_id");
     }
 
     CompletableFuture<Reply> depositAddress(final ApiRequest request) {
@@ -137,7 +140,8 @@ final class FundEndpoints {
             throw ApiError.badRequest("MISSING_FIELD", "give the asset: ?asset=DEC");
         }
         final String name = WithdrawalParser.assetName(asset);
-        final String network = request.query("network");
+        final String named = request.query("network");
+        final String network = named == null ? null : named.toLowerCase(Locale.ROOT);
         if (network != null && !NETWORK.matcher(network).matches()) {
             throw ApiError.badRequest("INVALID_PARAMETER", "network must be one of those in /api/v1/market/assets");
         }
@@ -146,13 +150,15 @@ final class FundEndpoints {
                     account.requireAsset(name);
                     return null;
                 })
-                .thenCompose(known -> networks.all())
-                .thenCompose(all -> {
-                    if (DepositNetworks.of(all, name).isEmpty()) {
+                .thenCompose(exists -> networks.get())
+                .thenCompose(known -> {
+                    if (!known.takesDeposits(name, network)) {
+                        known.requireHeard();
                         throw new ApiError(
                                         422,
                                         "DEPOSITS_DISABLED",
-                                        name + " has no chain here: contact the exchange's operator for deposits")
+                                        name + " has no deposit address" + (network == null ? "" : " on " + network)
+                                                + " here: contact the exchange's operator for deposits")
                                 .exception();
                     }
                     return ledger.depositAddress(caller.account(), name, network);

@@ -12,6 +12,7 @@ import io.unidatum.exchange.gateway.account.Funding;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.Times;
+import io.unidatum.exchange.gateway.view.AssetNetworks;
 import io.unidatum.exchange.gateway.view.Fill;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.gateway.view.ReadModel;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Writes what happens to accounts as messages, each frame's together, and keeps them for clients that were cut off. On
@@ -40,6 +42,7 @@ public final class AccountStreams implements AccountListener {
 
     private final RecentMessages recent = new RecentMessages(KEPT_SIZE);
     private final AccountFeed feed;
+    private final Supplier<AssetNetworks> networks;
     private List<Message> frame = new ArrayList<>();
     private final Consumer<List<Message>> sink;
 
@@ -56,8 +59,10 @@ public final class AccountStreams implements AccountListener {
     }
 
     /** Constructs with who takes what a journal frame caused, on the view's thread, without blocking. */
-    public AccountStreams(final AccountFeed feed, final Consumer<List<Message>> sink) {
+    public AccountStreams(
+            final AccountFeed feed, final Supplier<AssetNetworks> networks, final Consumer<List<Message>> sink) {
         this.feed = feed;
+        this.networks = networks;
         this.sink = sink;
     }
 
@@ -146,7 +151,7 @@ public final class AccountStreams implements AccountListener {
             add("deposit", funding.account(), funding.sequence(), FundFacts.deposit(funding));
         } else {
             final long id = Long.parseUnsignedLong(funding.id());
-            final ObjectNode withdrawal = feed.account(funding.account()).withdrawal(id);
+            final ObjectNode withdrawal = feed.account(funding.account()).withdrawal(id, networks.get());
             add("withdrawal", funding.account(), funding.sequence(), withdrawal);
         }
     }
@@ -178,7 +183,7 @@ public final class AccountStreams implements AccountListener {
         }
     }
 
-    private static Message snapshot(final AccountFacts account, final String warning) {
+    private Message snapshot(final AccountFacts account, final String warning) {
         final ObjectNode json = Json.object();
         json.put("type", "account").put("channel", "account").put("snapshot", true);
         json.put("account", Long.toUnsignedString(account.id()));
@@ -202,7 +207,7 @@ public final class AccountStreams implements AccountListener {
         if (!texts.isEmpty()) {
             json.put("more_orders", texts.size());
         }
-        json.set("withdrawals", account.openWithdrawals());
+        json.set("withdrawals", account.openWithdrawals(networks.get()));
         if (warning != null) {
             json.put("warning", warning);
         }

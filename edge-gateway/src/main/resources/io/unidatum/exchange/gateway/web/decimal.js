@@ -1,7 +1,7 @@
 // Money is whole units of 10^-8 in BigInt, as in the exchange itself. No amount ever becomes a floating-point number.
 
 export const ONE = 100_000_000n;
-const DECIMALS = 8;
+export const DECIMALS = 8;
 
 /** Units of an amount as the exchange writes it: "100.5" is 10050000000n. */
 export function units(text) {

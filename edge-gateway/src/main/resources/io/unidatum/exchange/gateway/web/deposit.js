@@ -7,15 +7,18 @@ import { dialog } from './keyboard.js';
 export async function deposit(asset, api) {
   const place = h('div', { class: 'deposit' });
   const show = async (network) => {
+    // Another network's address must not stay under this one's name if there is no answer.
+    place.replaceChildren();
     const on = network ? `&network=${network}` : '';
     place.replaceChildren(...drawn(asset, await api.get(`/api/v1/account/deposit-address?asset=${asset}&qr=true${on}`)));
   };
   const choose = ({ target }) => show(target.value).catch((error) => notify(error.message, 'error'));
   try {
-    const { networks = [] } = (await api.get('/api/v1/market/assets')).assets.find((one) => one.asset === asset);
+    const { networks: all = [] } = (await api.get('/api/v1/market/assets')).assets.find((one) => one.asset === asset);
+    const networks = all.filter(({ deposits }) => deposits !== false);
     await show(networks[0]?.network);
     dialog(`Deposit ${asset}`, networks.length > 1 && h('div', { class: 'field' }, h('label', { for: 'deposit-network' }, 'Network'),
-      h('div', { class: 'control' }, h('select', { id: 'deposit-network', onchange: choose }, ...networks.map(({ network }) => h('option', {}, network))))), place);
+      h('div', { class: 'control' }, h('select', { id: 'deposit-network', onchange: choose }, ...networks.map(({ network }) => h('option', { value: network }, network))))), place);
   } catch (error) {
     notify(error.message, 'error');
   }

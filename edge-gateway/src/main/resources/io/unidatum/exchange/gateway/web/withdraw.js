@@ -1,7 +1,7 @@
 // The dialog that sends money out: it says what was understood, and asks once before the money is gone.
 
 import { allowedAddresses } from './address-book.js';
-import { editable, read, show, text, units } from './decimal.js';
+import { DECIMALS, editable, read, show, text, units } from './decimal.js';
 import { h, notify, write } from './dom.js';
 import { confirmed, dialog } from './keyboard.js';
 import { people } from './people.js';
@@ -12,14 +12,19 @@ const allowedFor = (person, asset) => (person
   ? allowedAddresses((method, path) => people(method, path, undefined, person), asset).catch(() => null) : null);
 
 export async function withdraw(asset, { api, account, session, news }) {
-  let rules;
+  let facts;
   try {
-    rules = (await api.get('/api/v1/market/assets')).assets.find((known) => known.asset === asset).withdrawals;
+    facts = (await api.get('/api/v1/market/assets')).assets.find((known) => known.asset === asset);
   } catch (error) {
     notify(error.message, 'error');
     return;
   }
-  if (!rules.enabled) {
+  const rules = facts.withdrawals;
+  // DEC leaves on DeCoin alone, which is no choice.
+  const chains = (facts.networks ?? []).filter(({ chain }) => chain && asset !== 'DEC');
+  // An operator may pay a lone network by hand.
+  const networks = chains.filter(({ withdrawals }) => withdrawals || chains.length === 1);
+  if (!rules.enabled || (chains.length > 0 && networks.length === 0)) {
     notify(`${asset} withdrawals are closed at the moment.`, 'error');
     return;
   }
@@ -30,6 +35,10 @@ export async function withdraw(asset, { api, account, session, news }) {
   }
   const rest = account.available(asset) - units(rules.fee);
   const most = text(rest > 0n ? rest : 0n);
+  const chosen = () => (networks.length > 1 ? networks.find(({ network }) => network === form.elements.network.value) : networks[0]);
+  /** A token may have fewer decimals than a balance. Until a network is chosen, the fewest count. */
+  const decimals = () => Math.min(DECIMALS, ...(chosen() ? [chosen()] : networks).map((network) => network.decimals));
+  const payable = (amount) => amount - (amount % 10n ** BigInt(DECIMALS - decimals()));
   const problem = h('p', { class: 'error', role: 'alert' });
   const submit = h('button', { class: 'submit sell' });
 
@@ -40,6 +49,9 @@ export async function withdraw(asset, { api, account, session, news }) {
     }
     if (amount < units(rules.minimum)) {
       throw new Error(`The smallest withdrawal is ${show(rules.minimum)} ${asset}.`);
+    }
+    if (chosen() && amount !== payable(amount)) {
+      throw new Error(`${asset} has ${decimals()} decimals on ${chosen().network}.`);
     }
     return text(amount);
   };
@@ -63,9 +75,13 @@ export async function withdraw(asset, { api, account, session, news }) {
       if (!address) {
         throw new Error('Enter the address that the money goes to.');
       }
-      if (await confirmed(`Send ${show(amount)} ${asset}?`, `Send ${show(amount)} ${asset}`, `To ${address}`,
+      const network = chosen()?.network;
+      if (networks.length > 0 && !network) {
+        throw new Error('Choose the network that the recipient expects.');
+      }
+      if (await confirmed(`Send ${show(amount)} ${asset}?`, `Send ${show(amount)} ${asset}`, `To ${address}${network ? ` on ${network}` : ''}`,
         `With the fee of ${show(rules.fee)} ${asset}, ${show(text(units(amount) + units(rules.fee)))} ${asset} leave your balance. Nobody can bring them back.`)) {
-        const withdrawal = await api.post('/api/v1/account/withdrawals', { asset, amount, address, max_fee: rules.fee });
+        const withdrawal = await api.post('/api/v1/account/withdrawals', { asset, amount, address, network, max_fee: rules.fee });
         box.close();
         news.takeMoney({ withdrawal });
         account.askFunds();
@@ -82,15 +98,19 @@ export async function withdraw(asset, { api, account, session, news }) {
     return h('div', { class: 'field' }, h('label', { for: control.id }, label), h('div', { class: 'control' }, control, beside));
   };
   const takeAll = () => {
-    form.elements.amount.value = editable(most);
+    form.elements.amount.value = editable(text(payable(units(most))));
     say();
   };
   const form = h('form', { onsubmit: send, oninput: say, novalidate: true, autocomplete: 'off' },
+    // None is chosen beforehand: the same address exists on each, and what goes to the wrong one may be lost.
+    networks.length > 1 && field('network', 'Network', h('select', { onchange: say }, h('option', { value: '' }, 'Choose…'),
+      ...networks.map(({ network }) => h('option', { value: network }, network)))),
     field('amount', `Amount (at most ${show(most)})`, h('input', { inputmode: 'decimal' }), h('button', { type: 'button', onclick: takeAll }, 'Max')),
     field('address', 'Address', allowed
       ? h('select', {}, ...allowed.map(({ label, address }) => h('option', { value: address }, `${label}: ${address}`)))
       : h('input', { spellcheck: 'false' })),
-    h('p', { class: 'hint' }, `The fee of ${show(rules.fee)} ${asset} is added. The minimum is ${show(rules.minimum)}. Funds sent to a wrong address are lost.`),
+    h('p', { class: 'hint' }, networks.length === 1 && `It is sent on the network ${networks[0].network}. `,
+      `The fee of ${show(rules.fee)} ${asset} is added. The minimum is ${show(rules.minimum)}. Funds sent to a wrong address are lost.`),
     problem, submit);
   say();
   const box = dialog(`Withdraw ${asset}`, form);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.view.AssetNetworks;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
@@ -58,7 +59,8 @@ class WithdrawalParserTest {
     }
 
     private static WithdrawalRequest parse(final String json) {
-        return WithdrawalParser.parse(Json.parseObject(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8)));
+        return WithdrawalParser.parse(
+                Json.parseObject(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8)), AssetNetworks.UNHEARD);
     }
 
     private static void refused(final String code, final String json) {

@@ -77,6 +77,6 @@ class OpenApiTest {
 
     private static Endpoints endpoints() {
         final Core core = new Core(null, null, null, null, null, null, null, null, null, null, null, null);
-        return new Endpoints(core, null, new HealthEndpoint(() -> null, false), null);
+        return new Endpoints(core, null, null, new HealthEndpoint(() -> null, false), null);
     }
 }

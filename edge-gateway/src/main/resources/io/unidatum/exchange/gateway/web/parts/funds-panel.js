@@ -38,7 +38,7 @@ export class FundsPanel extends Part {
     ].sort((a, b) => (a.at < b.at ? 1 : -1));
     this.movesTable.hidden = moves.length === 0;
     reconcile(this.moves, moves, ({ key }) => key, () => h('tr', {}, ...MOVES.map((name) => h('td', { 'data-name': name }, h('a', { target: '_blank', rel: 'noreferrer' })))), (row, move) => {
-      [time(move.at), move.what, `${show(move.amount)} ${move.asset}`, stateOf(move), move.address ?? '–']
+      [time(move.at), move.what, `${show(move.amount)} ${move.asset}${move.network ? ` on ${move.network}` : ''}`, stateOf(move), move.address ?? '–']
         .forEach((value, index) => write(row.cells[index].firstChild, value));
       // Without an address of its own it is only text.
       row.cells[MOVES.indexOf('Status')].firstChild.toggleAttribute('href', Boolean(move.transaction_url));
@@ -72,6 +72,14 @@ export class FundsPanel extends Part {
 }
 
 function stateOf(move) {
-  const confirmations = move.status === 'pending' && move.required_confirmations ? `, ${move.confirmations} of ${move.required_confirmations} confirmations` : '';
-  return `${move.status}${confirmations}${move.reason ? `: ${move.reason}` : ''}`;
+  if (move.reason) {
+    return `${move.status}: ${move.reason}`;
+  }
+  if (move.status !== 'pending' || move.confirmations === undefined) {
+    return move.status;
+  }
+  if (move.required_confirmations) {
+    return `pending, ${move.confirmations} of ${move.required_confirmations} confirmations`;
+  }
+  return move.confirmations ? 'pending until the network calls it final' : 'pending, in no block yet';
 }
