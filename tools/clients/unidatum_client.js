@@ -70,6 +70,8 @@ async function overRest(client) {
   assert.strictEqual((await client.fetchStatus()).status, "ok");
   assert.ok(Math.abs((await client.fetchTime()) - Date.now()) < 5000);
   assert.ok((await client.fetchDepositAddress("DEC")).address.startsWith("DEC"));
+  assert.strictEqual(client.currency("DEC").networks.decoin.deposit, true);
+  assert.strictEqual((await client.fetchDepositAddress("DEC", { network: "decoin" })).network, "decoin");
   await client.fetchDeposits();
   await client.fetchWithdrawals();
   await client.cancelAllOrdersAfter(60_000);

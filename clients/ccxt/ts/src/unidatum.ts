@@ -329,9 +329,40 @@ export default class unidatum extends Exchange {
                 'limits': {
                     'withdraw': { 'min': this.safeNumber (withdrawals, 'minimum'), 'max': this.safeNumber (withdrawals, 'daily_limit') },
                 },
-                'networks': {},
+                'networks': this.parseAssetNetworks (asset, code),
                 'info': asset,
             });
+        }
+        return result;
+    }
+
+    parseAssetNetworks (asset: Dict, code: string): Dict {
+        const rules = this.safeDict (asset, 'withdrawals', {});
+        const entries = this.safeList (asset, 'networks', []);
+        const count = entries.length;
+        const result: Dict = {};
+        for (let i = 0; i < count; i++) {
+            const entry = entries[i];
+            const id = this.safeString (entry, 'network');
+            const network = this.networkIdToCode (id, code);
+            const deposit = this.safeBool (entry, 'deposits', true);
+            // an operator may pay a lone network by hand
+            const withdraw = this.safeBool (rules, 'enabled') && ((count === 1) || this.safeBool (entry, 'withdrawals', true));
+            const decimals = Math.min (this.safeInteger (entry, 'decimals', 8), 8);
+            result[network] = {
+                'id': id,
+                'network': network,
+                'active': deposit || withdraw,
+                'deposit': deposit,
+                'withdraw': withdraw,
+                'fee': this.safeNumber (rules, 'fee'),
+                'precision': this.parseNumber (this.parsePrecision (this.numberToString (decimals))),
+                'limits': {
+                    'deposit': { 'min': this.safeNumber (entry, 'minimum'), 'max': undefined },
+                    'withdraw': { 'min': this.safeNumber (rules, 'minimum'), 'max': this.safeNumber (rules, 'daily_limit') },
+                },
+                'info': entry,
+            };
         }
         return result;
     }
@@ -1079,16 +1110,22 @@ export default class unidatum extends Exchange {
      * @description fetch the deposit address for a currency associated with this account
      * @param {string} code unified currency code
      * @param {object} [params] extra parameters specific to the exchange API endpoint
+     * @param {string} [params.network] needed if the currency has several
      * @returns {object} an [address structure]{@link https://docs.ccxt.com/#/?id=address-structure}
      */
     async fetchDepositAddress (code: string, params = {}): Promise<DepositAddress> {
         await this.loadMarkets ();
         const currency = this.currency (code);
-        const response = await this.privateGetApiV1AccountDepositAddress (this.extend ({ 'asset': currency['id'] }, params));
+        const request: Dict = { 'asset': currency['id'] };
+        const [ network, rest ] = this.handleNetworkCodeAndParams (params);
+        if (network !== undefined) {
+            request['network'] = this.networkCodeToId (network, code);
+        }
+        const response = await this.privateGetApiV1AccountDepositAddress (this.extend (request, rest));
         return {
             'info': response,
             'currency': currency['code'],
-            'network': undefined,
+            'network': this.networkIdToCode (this.safeString (response, 'network'), code),
             'address': this.safeString (response, 'address'),
             'tag': undefined,
         };
@@ -1157,18 +1194,23 @@ export default class unidatum extends Exchange {
      * @param {float} amount what arrives at the address, the fee comes on top
      * @param {string} address the address to withdraw to
      * @param {object} [params] extra parameters specific to the exchange API endpoint
+     * @param {string} [params.network] needed if the currency has several
      * @param {float} [params.max_fee] refuse it if the fee is higher
      * @returns {object} a [transaction structure]{@link https://docs.ccxt.com/#/?id=transaction-structure}
      */
     async withdraw (code: string, amount: number, address: string, params: Dict = {}): Promise<Transaction> {
         await this.loadMarkets ();
         const currency = this.currency (code);
+        const [ network, rest ] = this.handleNetworkCodeAndParams (params);
         const request: Dict = {
             'asset': currency['id'],
-            'amount': this.currencyToPrecision (code, amount),
+            'amount': this.currencyToPrecision (code, amount, network),
             'address': address,
         };
-        const response = await this.privatePostApiV1AccountWithdrawals (this.extend (request, params));
+        if (network !== undefined) {
+            request['network'] = this.networkCodeToId (network, code);
+        }
+        const response = await this.privatePostApiV1AccountWithdrawals (this.extend (request, rest));
         return this.parseTransaction (response, currency);
     }
 
@@ -1187,11 +1229,11 @@ export default class unidatum extends Exchange {
         const status = this.safeString (transaction, 'status');
         return {
             'info': transaction,
-            'id': (withdrawalId === undefined) ? hash : withdrawalId,
+            'id': this.safeStringN (transaction, [ 'withdrawal_id', 'deposit_id', 'transaction_id' ]),
             'txid': hash,
             'type': (withdrawalId === undefined) ? 'deposit' : 'withdrawal',
             'currency': code,
-            'network': undefined,
+            'network': this.networkIdToCode (this.safeString (transaction, 'network'), code),
             'amount': this.safeNumber (transaction, 'amount'),
             'status': this.safeString (statuses, status, status),
             'timestamp': timestamp,
