@@ -158,6 +158,8 @@ x-ledger-settings: &ledger-settings
   RECONCILE_INTERVAL_S:
   LEDGER_TAKEOVER_MS:
   CHECK_URL:
+  VAULT_URL:
+  VAULT_SECRET:
 
 x-observability: &observability
   profiles: [observability]
@@ -447,6 +449,27 @@ services:
       public: {}
       inner: {ipv4_address: "${INNER_NETWORK:-172.30.80}.41"}
 
+  # Where NETWORKS_FILE is set: signs the payments on its networks, and reaches nothing outside.
+  vault:
+    <<: *process
+    profiles: [vault]
+    command: vault
+    depends_on:
+      setup: {condition: service_completed_successfully}
+    environment:
+      <<: *settings
+      HEALTH_PORT: 9091
+      OWN_HOST: ${INNER_NETWORK:-172.30.80}.46
+      VAULT_SECRET:
+      # Not among the secrets, which the container 'secrets' sees.
+      VAULT_SEED_FILE: /data/vault.seed
+    shm_size: ${ADAPTER_SHM_SIZE:-512m}
+    deploy: *adapter-deploy
+    healthcheck: *healthcheck
+    networks: {inner: {ipv4_address: "${INNER_NETWORK:-172.30.80}.46"}}
+    # The first has the seed and what was signed: no other container mounts it, and a restore leaves it as it is.
+    volumes: ["vault:/data", "vault-secrets:/data/secrets:ro"]
+
   postgres: &postgres
     image: ${POSTGRES_IMAGE:-postgres:15-bookworm}
     user: postgres
@@ -734,6 +757,7 @@ volumes:
   sentinel-2: {}
   decoin-gate: {}
   decoin-node: {}
+  vault: {}
   desk: {}
   prometheus: {}
   alertmanager: {}
@@ -743,6 +767,7 @@ volumes:
   gateway-secrets: {}
   ledger-secrets: {}
   gate-secrets: {}
+  vault-secrets: {}
   node-secrets: {}
   market-data-secrets: {}
   accounts-secrets: {}

@@ -70,6 +70,7 @@ services:
   decoin-gate: *process
   decoin-ledger: *process
   decoin-ledger-2: *process
+  vault: *process
   postgres: *postgres
   postgres-standby: *postgres
   load-balancer:

@@ -21,6 +21,7 @@ RUN apt-get update \
     # their images) read their passwords as members of a group.
     && install --directory --owner=exchange --group=exchange --mode=700 /data /data/secrets /data/desk /secrets/operator \
         /secrets/gateway /secrets/ledger /secrets/gate /secrets/node /secrets/market-data /secrets/accounts \
+        /secrets/vault \
     && install --directory --owner=exchange --group=999 --mode=2750 /secrets/postgres /secrets/redis
 COPY --from=jars /libraries /opt/exchange/lib
 COPY launcher/target/exchange/bin /opt/exchange/bin
