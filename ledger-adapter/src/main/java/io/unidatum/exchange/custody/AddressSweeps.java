@@ -7,7 +7,6 @@ import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.PaymentRequest;
 import io.unidatum.exchange.network.Price;
 import io.unidatum.exchange.network.ethereum.EthereumPayments;
-import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -20,8 +19,11 @@ import java.util.concurrent.TimeUnit;
  * gets ether for its fee first. Not thread safe.
  */
 final class AddressSweeps {
-    /** In one round. */
-    private static final int PAGE = 64;
+    /** In one step. */
+    private static final int PAGE = 8;
+
+    /** Rollups take a fee besides gas, which no estimate tells: this part of {@code fee_limit} is left for it. */
+    private static final BigInteger PARTS_OF_LIMIT = BigInteger.valueOf(1_000);
 
     private static final String UNSWEPT = """
             SELECT account_id, asset FROM network_deposits
@@ -35,7 +37,8 @@ final class AddressSweeps {
 
     private static final String SWEPT = """
             UPDATE network_deposits SET swept_height = s.height FROM (SELECT ?::text AS name, ?::bigint AS height) s
-            WHERE network = s.name AND account_id = ? AND asset = ? AND state = 'credited' AND swept_height IS NULL""";
+            WHERE network = s.name AND account_id = ? AND asset = ? AND state = 'credited' AND swept_height IS NULL
+              AND block_height <= ?""";
 
     private static final Unswept FIRST = new Unswept(0, "");
 
@@ -60,7 +63,12 @@ final class AddressSweeps {
         this.node = node;
     }
 
-    /** One round; each goes on where the last one ended, so that an address that is frozen holds up no other. */
+    /** Whether some addresses have not had their turn in this round. */
+    boolean isUnderWay() {
+        return !last.equals(FIRST);
+    }
+
+    /** Each step goes on where the last one ended, so that an address that is frozen holds up no other. */
     void doWork(final Head head, final Fees fees) throws SQLException, NodeException {
         final List<Unswept> page = session.list(
                 UNSWEPT, row -> new Unswept(row.getInt(1), row.getString(2)), (long) last.account(), last.asset());
@@ -80,8 +88,15 @@ final class AddressSweeps {
             throws SQLException, NodeException {
         final String address = session.own().deposit(account);
         final long nonce = node.nonce(address, head.height());
-        sent.computeIfPresent(account, (key, before) -> before.nonce() < nonce ? null : before);
         final Sent before = sent.get(account);
+        if (before != null && before.nonce() < nonce) {
+            // What it has left of the fee stays: otherwise the next one would take away the fee of a token.
+            sent.remove(account);
+            if (before.isWhole()) {
+                session.change(SWEPT, head.height(), (long) account, before.asset(), before.height());
+            }
+            return null;
+        }
         final long nowMs = System.currentTimeMillis();
         if (before != null && nowMs - before.timeMs() < TimeUnit.SECONDS.toMillis(settings.replaceAfterS())
                 || payments.unmined().stream()
@@ -103,18 +118,20 @@ final class AddressSweeps {
                 return ex.getMessage();
             }
         }
+        final BigInteger fee =
+                request.price.total().add(settings.feeLimitUnits().divide(PARTS_OF_LIMIT));
         if (asset.contract() == null) {
-            request.units = request.units.subtract(request.price.total());
+            request.units = request.units.subtract(fee);
         }
         // What is left of a fee is not worth another one: the next deposit brings it along.
         if (request.units.signum() <= 0
                 || asset.contract() == null && request.units.compareTo(request.price.total()) < 0) {
             if (before == null && movable(account, asset, head).compareTo(asset.units(asset.minimum())) < 0) {
-                session.change(SWEPT, head.height(), (long) account, asset.asset());
+                session.change(SWEPT, head.height(), (long) account, asset.asset(), head.height());
             }
             return null;
         }
-        final BigInteger missing = request.price.total().subtract(movable(account, settings.coin(), head));
+        final BigInteger missing = fee.subtract(movable(account, settings.coin(), head));
         if (asset.contract() != null && missing.signum() > 0) {
             // Half as much again, in case the price rises meanwhile.
             return fees.send(
@@ -122,20 +139,36 @@ final class AddressSweeps {
         }
         final String obstacle = payments.sweep(request);
         if (obstacle == null) {
-            sent.put(account, new Sent(nonce, request.price, nowMs));
+            sent.put(
+                    account,
+                    new Sent(
+                            nonce,
+                            asset.asset(),
+                            request.price,
+                            nowMs,
+                            head.height(),
+                            before == null && stays(account, asset).signum() == 0));
         }
         return obstacle;
     }
 
     private BigInteger movable(final int account, final NetworkAsset asset, final Head head)
             throws SQLException, NodeException {
-        final BigDecimal stays = session.list(STAYS, row -> row.getBigDecimal(1), (long) account, asset.asset())
-                .get(0);
         return node.balance(session.own().deposit(account), asset, head.height())
-                .subtract(stays.toBigInteger());
+                .subtract(stays(account, asset));
+    }
+
+    private BigInteger stays(final int account, final NetworkAsset asset) throws SQLException {
+        return session.list(STAYS, row -> row.getBigDecimal(1).toBigInteger(), (long) account, asset.asset())
+                .get(0);
     }
 
     private record Unswept(int account, String asset) {}
 
-    private record Sent(long nonce, Price price, long timeMs) {}
+    /**
+     * A sweep that is on its way.
+     *
+     * @param isWhole whether it is certain to take all deposits up to {@code height}.
+     */
+    private record Sent(long nonce, String asset, Price price, long timeMs, long height, boolean isWhole) {}
 }

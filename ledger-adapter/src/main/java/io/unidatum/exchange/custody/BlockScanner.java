@@ -30,9 +30,11 @@ final class BlockScanner {
     private static final int MAX_REPLACED = 1_000;
 
     private static final String DISAGREE = "disagree";
+    private static final String BEHIND = "behind";
     private static final String SCAN = "SELECT first_hash, next_height FROM network_scans WHERE network = ?";
     private static final String BLOCK = """
-            INSERT INTO network_blocks VALUES (?, ?, ?) ON CONFLICT (network, height) DO UPDATE SET hash = excluded.hash""";
+            INSERT INTO network_blocks VALUES (?, ?, ?)
+            ON CONFLICT (network, height) DO UPDATE SET hash = excluded.hash""";
     private static final String ADVANCE = """
             UPDATE network_scans SET next_height = ?, updated_at = clock_timestamp()
             WHERE network = ? AND next_height = ?""";
@@ -86,6 +88,11 @@ final class BlockScanner {
             read++;
         }
         upToDate = nextHeight > head.height() && isSame(head);
+        if (head.height() - nextHeight > MAX_BLOCKS) {
+            session.waits(BEHIND, head.height() - nextHeight + " blocks have not been read yet");
+        } else {
+            session.troubles().over(BEHIND);
+        }
         return read;
     }
 
@@ -106,8 +113,9 @@ final class BlockScanner {
     }
 
     private boolean readNext() throws SQLException, NodeException {
-        final List<Block> versions = session.nodes().blocks(nextHeight);
+        final List<Block> versions = session.nodes().blocks(nextHeight, false);
         if (versions.isEmpty()) {
+            session.waits(DISAGREE, "the nodes disagree about block " + nextHeight + ": one of them lacks it");
             return false;
         }
         final String parent = hashes.get(nextHeight - 1);

@@ -19,7 +19,8 @@ final class CoinRecords {
 
     private static final String MADE = """
             INSERT INTO network_coins (network, coin_id, address, account_id, units, is_mined, block_height)
-            VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (network, coin_id) DO UPDATE SET block_height = excluded.block_height""";
+            VALUES (?, ?, ?, ?, ?, ?, ?)
+            ON CONFLICT (network, coin_id) DO UPDATE SET block_height = excluded.block_height""";
     private static final String SPENT = """
             UPDATE network_coins SET spent_height = ? WHERE network = ? AND coin_id = ANY (?)
             RETURNING coin_id, address, account_id, units""";

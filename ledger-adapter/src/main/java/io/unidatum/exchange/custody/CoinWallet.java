@@ -63,7 +63,7 @@ final class CoinWallet implements Wallets {
         asset = session.settings().coin();
         this.payments = payments;
         this.due = due;
-        node = new BitcoinPayments(session.settings().nodes().get(0));
+        node = new BitcoinPayments(session.settings());
     }
 
     @Override
@@ -79,8 +79,11 @@ final class CoinWallet implements Wallets {
         long units = 0;
         for (final Due withdrawal : withdrawals) {
             final List<Spent> more = select(free, units + withdrawal.units().longValue(), payable.size() + 1, rate);
+            final long fee = rate * (REST + (long) OUTPUT * (payable.size() + 1) + (long) INPUT * more.size());
             if (more.isEmpty()) {
                 due.waits(withdrawal, "the wallet has too few coins that are certain", nowMs);
+            } else if (fee > session.settings().feeLimitUnits().longValue()) {
+                due.waits(withdrawal, "it would cost more than fee_limit", nowMs);
             } else {
                 payable.add(withdrawal);
                 units += withdrawal.units().longValue();
@@ -123,12 +126,13 @@ final class CoinWallet implements Wallets {
         final List<Spent> free = free(head);
         final BigInteger sum =
                 BigInteger.valueOf(free.stream().mapToLong(Spent::units).sum());
-        final long tooMuch = Wallets.tooMuch(session, asset, sum).longValue();
+        final long tooMuch = due.tooMuch(asset, sum).longValue();
         if (tooMuch > 0) {
             final long rate = node.feeRate();
+            final long affordable = (session.settings().feeLimitUnits().longValue() / rate - REST - OUTPUT) / INPUT;
             // As much of it as one transaction can take.
             final long most = free.stream()
-                            .limit(MAX_COINS)
+                            .limit(Math.min(MAX_COINS, Math.max(0, affordable)))
                             .mapToLong(coin -> Math.max(0, coin.units() - rate * INPUT))
                             .sum()
                     - rate * (REST + OUTPUT);
@@ -147,7 +151,10 @@ final class CoinWallet implements Wallets {
     private String sign(final String action, final PaymentRequest request, final List<Spent> coins, final long rate)
             throws SQLException, NodeException {
         for (final Spent coin : coins) {
-            if (node.worth(coin.id()) != coin.units()) {
+            final String address = coin.account() == 0
+                    ? session.own().wallets().get(0)
+                    : session.own().deposit(coin.account());
+            if (node.worth(coin.id(), address) != coin.units()) {
                 return "the node does not have coin " + coin.id() + " as PostgreSQL does";
             }
         }

@@ -22,7 +22,8 @@ import javax.sql.DataSource;
 public final class ColdReturn {
     private static final String COINS = """
             SELECT coin_id, units FROM network_coins
-            WHERE network = ? AND account_id = ? AND spent_height IS NULL AND NOT is_mined ORDER BY units DESC LIMIT 500""";
+            WHERE network = ? AND account_id = ? AND spent_height IS NULL AND NOT is_mined
+            ORDER BY units DESC LIMIT 500""";
 
     /** Bytes that each coin takes besides, in case it needs several signatures. */
     private static final int MORE_SIGNATURES = 40;
@@ -83,7 +84,7 @@ public final class ColdReturn {
         final String digits = signed.replaceAll("\\s", "").replaceFirst("^0[xX]", "");
         if (!digits.matches("[0-9a-fA-F]+") || digits.startsWith("70736274")) {
             throw new IllegalArgumentException(
-                    "this is no transaction in hex: have the wallet program finalize a PSBT, and export the transaction");
+                    "this is no transaction in hex: finalize a PSBT in the wallet program, and export it as one");
         }
         final String refusal = new Nodes(settings).post(settings.isBitcoin() ? digits : "0x" + digits);
         if (refusal != null) {
@@ -93,14 +94,14 @@ public final class ColdReturn {
 
     private String ofCoins(final long units, final DataSource database) throws NodeException, SQLException {
         final BitcoinChain chain = BitcoinChain.of(settings.chain());
-        final BitcoinPayments node = new BitcoinPayments(settings.nodes().get(0));
+        final BitcoinPayments node = new BitcoinPayments(settings);
         final long rate = node.feeRate();
         final List<BitcoinTransfer.Input> inputs = new ArrayList<>();
         long sum = 0;
         for (final String coin : new Database(database)
                 .transact(connection ->
                         Sql.list(connection, COINS, row -> row.getString(1), settings.name(), CoinRecords.COLD))) {
-            final long worth = node.worth(coin);
+            final long worth = node.worth(coin, own.cold());
             if (worth > 0) {
                 inputs.add(new BitcoinTransfer.Input(coin, worth, null));
                 sum += worth;

@@ -50,6 +50,9 @@ public final class Custody implements LedgerCompanion {
             if (context.routes.stream().anyMatch(route -> network.asset(route.asset()) != null)) {
                 throw new IllegalArgumentException(network.name() + " cannot have DEC while DeCoin pays it");
             }
+            if (network.payoutKey() != null && context.vaultUrl == null) {
+                throw new IllegalArgumentException(network.name() + " has a payout_key: set VAULT_URL");
+            }
             watches.add(new NetworkWatch(network, context, committed));
         }
         paidHere.addAll(context.vaultAssets());
@@ -81,10 +84,14 @@ public final class Custody implements LedgerCompanion {
         endpoints.start(new Database(dataSource));
         if (gateway != null) {
             custodian.start(new CustodianBooks(
-                    gateway, new Database(dataSource), paidHere, creditedHere(), context.commandTimeoutMs));
+                    context.guard(gateway),
+                    new Database(dataSource),
+                    paidHere,
+                    creditedHere(),
+                    context.commandTimeoutMs));
         }
-        final ClusterCommands refusals =
-                new ClusterCommands(gateway, executor, context.retryMs, context.commandTimeoutMs, () -> {}, () -> {});
+        final ClusterCommands refusals = new ClusterCommands(
+                context.guard(gateway), executor, context.retryMs, context.commandTimeoutMs, () -> {}, () -> {});
         run(new OtherChecks(context, refusals, dataSource, terms));
         for (final NetworkWatch watch : watches) {
             watch.start(dataSource, terms, gateway);

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.custody;
 
+import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.runtime.OperatorChecks;
@@ -17,8 +18,7 @@ public final class CustodyContext {
 
     @Setting(
             name = "VAULT_URL",
-            text = "The vault that signs payments on the networks of NETWORKS_FILE; not set: an operator pays "
-                    + "withdrawals")
+            text = "The vault that signs payments on the networks of NETWORKS_FILE that have a payout_key")
     public URI vaultUrl;
 
     public String vaultSecret = "";
@@ -52,21 +52,23 @@ public final class CustodyContext {
     /** How often deposits are brought from their addresses, and what waits is tried again. */
     public long roundMs = 10_000;
 
-    /** How long a trouble is told after it was last found: some rounds, by when one that is still there is found again. */
+    /** How long a trouble is told after it was last found: some rounds, in which it is found again. */
     public long troubleMs = 30_000;
 
     /** How long a read waits for the sequence that it is to see. */
     public long readWaitMs = 2_000;
 
-    /** Whether the exchange pays withdrawals on a network itself. */
-    boolean pays(final NetworkSettings network) {
-        return vaultUrl != null && network.payoutKey() != null;
+    /** The cluster for everybody but the networks' own threads. */
+    public CommandGateway guard(final CommandGateway cluster) {
+        return cluster == null || vaultAssets().isEmpty()
+                ? cluster
+                : new GuardedRefunds(cluster, new VaultClient(vaultUrl, vaultSecret));
     }
 
     /** The assets whose withdrawals the vault signs. */
     Set<String> vaultAssets() {
         return networks.stream()
-                .filter(this::pays)
+                .filter(network -> network.payoutKey() != null)
                 .flatMap(network -> network.assets().stream())
                 .map(NetworkAsset::asset)
                 .collect(Collectors.toSet());

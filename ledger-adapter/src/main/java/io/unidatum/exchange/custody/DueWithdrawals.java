@@ -4,10 +4,13 @@ import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.address.Destination;
+import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.postgres.Sql;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,8 +21,11 @@ import java.util.stream.Collectors;
 
 /** The withdrawals that a network has to pay. One that has to wait holds up no other. Not thread safe. */
 final class DueWithdrawals {
-    /** In one step, and on Bitcoin in one transaction. */
-    private static final int PAGE = 200;
+    /** In one step, so that deposits do not wait long for their turn. */
+    private static final int PAGE = 16;
+
+    /** On Bitcoin, in one transaction. */
+    private static final int BATCH = 200;
 
     /** What Bitcoin's nodes do not pass on, because it costs more to spend than it is worth. */
     private static final long SMALLEST_COIN = 546;
@@ -37,6 +43,7 @@ final class DueWithdrawals {
     private final OpenPayments payments;
     private final PaymentEnds ends;
     private final Map<Long, Long> notBeforeMs = new HashMap<>();
+    private final Map<String, BigDecimal> owed = new HashMap<>();
     private final Set<Long> waiting = new HashSet<>();
 
     DueWithdrawals(final NetworkSession session, final OpenPayments payments, final PaymentEnds ends) {
@@ -76,14 +83,35 @@ final class DueWithdrawals {
         waiting.stream().filter(id -> !ids.contains(id)).forEach(id -> session.troubles()
                 .over("withdrawal " + id));
         waiting.retainAll(ids);
-        notBeforeMs.entrySet().removeIf(entry -> entry.getValue() <= nowMs || !ids.contains(entry.getKey()));
+        notBeforeMs.keySet().retainAll(ids);
+        // Those that were never tried come first, then those that have waited longest for their turn.
+        rows.sort(Comparator.comparing(row -> notBeforeMs.getOrDefault(row.id(), Long.MIN_VALUE)));
+        owed.clear();
         final List<Due> due = new ArrayList<>();
         for (final Row row : rows) {
-            if (due.size() < PAGE && !notBeforeMs.containsKey(row.id())) {
+            if (!isPaidHere(row)) {
+                continue;
+            }
+            owed.merge(row.asset(), BigDecimal.valueOf(row.amount(), Decimal8.DECIMALS), BigDecimal::add);
+            if (due.size() < (settings.isBitcoin() ? BATCH : PAGE)
+                    && notBeforeMs.getOrDefault(row.id(), nowMs) <= nowMs) {
                 take(row, nowMs).ifPresent(due::add);
             }
         }
         return due;
+    }
+
+    /**
+     * What goes to the cold address of what the wallets have: nothing that withdrawals wait for, and otherwise down to
+     * half of the maximum, so that not each deposit costs a fee.
+     */
+    BigInteger tooMuch(final NetworkAsset asset, final BigInteger units) {
+        if (asset.hotMaximum() == null || session.own().cold() == null) {
+            return BigInteger.ZERO;
+        }
+        final BigInteger maximum = asset.units(asset.hotMaximum());
+        final BigInteger spare = units.subtract(asset.units(owed.getOrDefault(asset.asset(), BigDecimal.ZERO)));
+        return spare.compareTo(maximum) > 0 ? spare.subtract(maximum.shiftRight(1)) : BigInteger.ZERO;
     }
 
     /** Has it tried again in the next round. */
@@ -110,21 +138,24 @@ final class DueWithdrawals {
         session.waits("withdrawal " + id, "withdrawal " + id + message);
     }
 
+    private boolean isPaidHere(final Row row) {
+        return session.name()
+                .equals(Destination.parse(row.address())
+                        .among(session.context().networks, row.asset())
+                        .name());
+    }
+
     private Optional<Due> take(final Row row, final long nowMs) throws SQLException, NodeException {
         final NetworkSettings settings = session.settings();
         final Destination destination = Destination.parse(row.address());
-        if (!settings.name()
-                .equals(destination
-                        .among(session.context().networks, row.asset())
-                        .name())) {
-            return Optional.empty();
-        }
         final NetworkAsset asset = settings.asset(row.asset());
         final String recipient = destination.on(settings).orElse(null);
         final BigInteger units = asset.units(row.amount()).orElse(null);
         final String obstacle;
         if (row.refusal() != null) {
             obstacle = row.refusal();
+        } else if (payments.isReleased(row.id())) {
+            obstacle = "it could not be paid when it was first tried";
         } else if (recipient == null) {
             obstacle = "not an address of " + settings.name();
         } else if (units == null) {

@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -26,6 +27,7 @@ final class HotWallets implements Wallets {
     /** A recipient that takes more gas than this many ordinary payments has the exchange pay for work of its own. */
     private static final int MAX_GAS_FACTOR = 10;
 
+    private static final long ORDINARY_GAS = 200_000;
     private static final int MAX_FILLED = 16;
 
     private final NetworkSession session;
@@ -58,11 +60,16 @@ final class HotWallets implements Wallets {
                 due.waits(withdrawal, obstacle, nowMs);
             }
         }
+        if (sweeps.isUnderWay()) {
+            sweep(head);
+        }
     }
 
     @Override
     public boolean isOvertaken(final Payment payment, final Head head) throws NodeException {
-        return nonce(payment.wallet(), head) > payment.nonce();
+        // The nonce may be that of a chain that has replaced the one that was read.
+        return nonce(payment.wallet(), head) > payment.nonce()
+                && session.nodes().first().hash(head.height()).equals(Optional.of(head.hash()));
     }
 
     @Override
@@ -86,12 +93,7 @@ final class HotWallets implements Wallets {
         for (int wallet = 0; wallet < wallets.size(); wallet++) {
             fillGaps(wallet, head);
         }
-        sweeps.doWork(head, (account, units) -> {
-            final int wallet = choose(settings.coin(), units, head);
-            return wallet < 0
-                    ? "no wallet has enough of the coin that fees are paid in"
-                    : move(wallet, account, session.own().deposit(account), settings.coin(), units, head);
-        });
+        sweep(head);
         final Map<String, String> balances = new TreeMap<>();
         for (final NetworkAsset asset : settings.assetsAndCoin()) {
             BigInteger sum = BigInteger.ZERO;
@@ -100,7 +102,7 @@ final class HotWallets implements Wallets {
             }
             balances.put(asset.asset(), asset.text(sum));
             final int richest = richest(asset, -1, head);
-            final BigInteger units = Wallets.tooMuch(session, asset, sum).min(spare(richest, asset, head));
+            final BigInteger units = due.tooMuch(asset, sum).min(spare(richest, asset, head));
             if (units.signum() > 0) {
                 final String obstacle = hasFees(richest, head)
                         ? move(richest, 0, session.own().cold(), asset, units, head)
@@ -113,6 +115,15 @@ final class HotWallets implements Wallets {
         return balances;
     }
 
+    private void sweep(final Head head) throws SQLException, NodeException {
+        sweeps.doWork(head, (account, units) -> {
+            final int wallet = choose(settings.coin(), units, head);
+            return wallet < 0
+                    ? "no wallet has enough of the coin that fees are paid in"
+                    : move(wallet, account, session.own().deposit(account), settings.coin(), units, head);
+        });
+    }
+
     /** Returns why it cannot be paid yet; null if it was, or never will be. */
     private String pay(final Due withdrawal, final Head head, final long nowMs) throws SQLException, NodeException {
         final NetworkAsset asset = withdrawal.asset();
@@ -123,27 +134,30 @@ final class HotWallets implements Wallets {
         final String sender = wallets.get(wallet);
         final PaymentRequest request = request(wallet, head);
         request.withdrawals = List.of(withdrawal.id());
-        final long usualGas;
-        try {
-            // If this fails, the wallet or the token is frozen: that is not the customer's fault.
-            usualGas = node.price(sender, sender, asset, withdrawal.units()).gas();
-        } catch (final NodeException ex) {
-            return ex.getMessage();
-        }
+        String never = null;
         try {
             request.price = node.price(sender, withdrawal.address(), asset, withdrawal.units());
         } catch (final NodeException ex) {
             if (!ex.isRefusal()) {
                 return ex.getMessage();
             }
-            due.fail(withdrawal.id(), withdrawal.account(), "the network refuses to pay this address", nowMs);
-            return null;
+            never = "the network refuses to pay this address";
         }
-        if (request.price.gas() > usualGas * MAX_GAS_FACTOR) {
-            due.fail(withdrawal.id(), withdrawal.account(), "paying this address takes too much gas", nowMs);
-            return null;
+        if (never != null || request.price.gas() > ORDINARY_GAS) {
+            try {
+                // If this fails, too, the wallet or the token is frozen: that is not the customer's fault.
+                final long usual =
+                        node.price(sender, sender, asset, withdrawal.units()).gas();
+                never = request.price.gas() > usual * MAX_GAS_FACTOR ? "paying this address takes too much gas" : never;
+            } catch (final NodeException ex) {
+                return ex.getMessage();
+            }
         }
-        return payments.sign("pay", request);
+        if (never == null) {
+            return payments.sign("pay", request);
+        }
+        due.fail(withdrawal.id(), withdrawal.account(), never, nowMs);
+        return null;
     }
 
     /** Of the wallets that can pay, the one with the fewest payments on their way; -1 if none can. */

@@ -26,6 +26,9 @@ final class NetworkAddresses {
               AND NOT EXISTS (SELECT FROM network_addresses n WHERE n.network = ? AND n.account_id = a.account_id)
             ORDER BY account_id LIMIT 1000""";
 
+    private static final String NEXT =
+            "SELECT account_id FROM accounts WHERE account_id BETWEEN ? AND 2147483647 ORDER BY 1 LIMIT 50";
+
     private final String name;
     private final Addresses own;
     private final Troubles troubles;
@@ -66,6 +69,20 @@ final class NetworkAddresses {
             handOut(connection, Math.toIntExact(account));
         }
         return accounts.size();
+    }
+
+    /**
+     * Derives the addresses of some accounts anew: a row with another address would match no deposit.
+     *
+     * @return the account to go on behind next time.
+     */
+    long audit(final Connection connection, final long after) throws SQLException {
+        final List<Long> accounts =
+                Sql.list(connection, NEXT, row -> row.getLong(1), Math.max(after + 1, ReservedAccounts.FIRST_CUSTOMER));
+        for (final long account : accounts) {
+            handOut(connection, Math.toIntExact(account));
+        }
+        return accounts.isEmpty() ? 0 : accounts.get(accounts.size() - 1);
     }
 
     /** Accounts by deposit address, for those of the addresses that are some. */

@@ -5,6 +5,7 @@ import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;
 import io.unidatum.exchange.ledger.cluster.RequestId;
 import io.unidatum.exchange.network.Arrival;
+import io.unidatum.exchange.network.Block;
 import io.unidatum.exchange.network.Confirmations;
 import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.NetworkAsset;
@@ -23,6 +24,7 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -165,12 +167,20 @@ final class NetworkCredits {
         if (asset == null || !isCertain(deposit, asset, head) || !isAccepted(deposit, asset)) {
             return 0;
         }
-        final String doubt = doubt(deposit, asset);
-        if (doubt != null) {
-            session.alarm(deposit.id(), "deposit " + deposit.id() + " is not credited: " + doubt);
-            doubtedUntilMs.put(deposit.id(), nowMs + session.context().roundMs);
+        doubtedUntilMs.put(deposit.id(), nowMs + session.context().roundMs);
+        try {
+            final String doubt = doubt(deposit, asset);
+            if (doubt != null) {
+                session.alarm(deposit.id(), "deposit " + deposit.id() + " is not credited: " + doubt);
+                return 0;
+            }
+        } catch (final NodeException ex) {
+            // A node that has forgotten this block can still tell of the next ones.
+            session.waits(deposit.id(), "deposit " + deposit.id() + " waits: " + ex.getMessage());
             return 0;
         }
+        doubtedUntilMs.remove(deposit.id());
+        session.troubles().over(deposit.id());
         return commands.send(
                 deposit.id(),
                 AdapterCommands.deposit(
@@ -222,8 +232,9 @@ final class NetworkCredits {
                 || !deposit.id().equals(HexFormat.of().formatHex(DepositRecords.id(settings, arrival)))) {
             return "its account or its id is wrong: somebody has changed PostgreSQL";
         }
-        return session.nodes()
-                        .confirm(deposit.height(), block -> block.arrivals().contains(arrival))
+        final Predicate<Block> hasIt = block -> block.arrivals().contains(arrival);
+        return session.nodes().confirm(deposit.height(), true, hasIt)
+                        || session.nodes().confirm(deposit.height(), false, hasIt)
                 ? null
                 : "block " + deposit.height() + " of one of the nodes does not have it";
     }

@@ -23,6 +23,7 @@ import java.util.function.Consumer;
 /** Finds out whether the nodes of a network do what the exchange relies on. Only reads; blocks. */
 public final class NetworkTrial {
     private static final int BLOCKS = 5;
+    private static final int OLD_BLOCKS = 1_000;
     private static final long SLOW_MS = 2_000;
 
     private final NetworkSettings settings;
@@ -107,6 +108,14 @@ public final class NetworkTrial {
                 what,
                 "its newest blocks can be read" + (settings.hasTraces() ? " with their traces" : "") + ": " + arrivals
                         + " payments, at most " + slowestMs + " ms for a block");
+        try {
+            node.block(Math.max(0, head.height() - OLD_BLOCKS));
+        } catch (final NodeException ex) {
+            tell(
+                    Verdict.BEWARE,
+                    what,
+                    "cannot tell of older blocks, so deposits would wait after a pause: " + ex.getMessage());
+        }
     }
 
     /** Wrong decimals would credit a millionth, or a million times as much. */

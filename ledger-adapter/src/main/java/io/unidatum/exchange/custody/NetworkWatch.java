@@ -52,6 +52,8 @@ final class NetworkWatch implements Agent {
     private Payouts payouts;
     private long nextMs = Long.MIN_VALUE;
     private long nextPayoutMs = Long.MIN_VALUE;
+    private long nextAuditMs = Long.MIN_VALUE;
+    private long audited;
     private boolean hasNews;
     private volatile Map<String, Object> health = Map.of("status", "DOWN", "message", "PostgreSQL is not there yet");
 
@@ -63,7 +65,7 @@ final class NetworkWatch implements Agent {
         nodes = new Nodes(settings);
         troubles = new Troubles(settings.name());
         addresses = new NetworkAddresses(settings, troubles);
-        vault = context.pays(settings) ? new VaultClient(context.vaultUrl, context.vaultSecret) : null;
+        vault = settings.payoutKey() != null ? new VaultClient(context.vaultUrl, context.vaultSecret) : null;
         executor = CommandThreads.create(roleName());
     }
 
@@ -160,6 +162,10 @@ final class NetworkWatch implements Agent {
                 hasNews = false;
             }
             work += pay(head, nowMs);
+        }
+        if (nowMs >= nextAuditMs) {
+            nextAuditMs = nowMs + context.roundMs;
+            audited = session.database().look(connection -> addresses.audit(connection, audited));
         }
         final Map<String, Object> facts = facts("UP", null);
         facts.put("height", head.height());

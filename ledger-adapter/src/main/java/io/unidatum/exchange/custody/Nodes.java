@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 /** The nodes of a network, of which none is believed alone. Not thread safe. */
 final class Nodes {
     private final List<Network> all;
-    private final Map<Long, List<Block>> read = new HashMap<>();
+    private final Map<List<Object>, List<Block>> read = new HashMap<>();
 
     Nodes(final NetworkSettings settings) {
         all = NetworkFile.open(settings);
@@ -46,23 +46,28 @@ final class Nodes {
         return head;
     }
 
-    /** A block as each node has it; none if one of them lacks it. */
-    List<Block> blocks(final long height) throws NodeException {
-        final List<Block> blocks = new ArrayList<>();
-        for (final Network node : all) {
-            node.block(height).ifPresent(blocks::add);
+    /**
+     * A block as each node has it; none if one of them lacks it.
+     *
+     * @param isPlain whether {@link Network#plainBlock} is enough.
+     */
+    List<Block> blocks(final long height, final boolean isPlain) throws NodeException {
+        final List<Object> key = List.of(height, isPlain);
+        if (!read.containsKey(key)) {
+            final List<Block> blocks = new ArrayList<>();
+            for (final Network node : all) {
+                (isPlain ? node.plainBlock(height) : node.block(height)).ifPresent(blocks::add);
+            }
+            // Callers go block by block, and blocks are large.
+            read.keySet().removeIf(other -> !other.get(0).equals(height));
+            read.put(key, blocks.size() == all.size() ? blocks : List.of());
         }
-        return blocks.size() == all.size() ? blocks : List.of();
+        return read.get(key);
     }
 
     /** Whether something holds for a block by the word of every node. */
-    boolean confirm(final long height, final Predicate<Block> fact) throws NodeException {
-        if (!read.containsKey(height)) {
-            // Callers go block by block, and blocks are large.
-            read.clear();
-            read.put(height, blocks(height));
-        }
-        final List<Block> blocks = read.get(height);
+    boolean confirm(final long height, final boolean isPlain, final Predicate<Block> fact) throws NodeException {
+        final List<Block> blocks = blocks(height, isPlain);
         return !blocks.isEmpty() && blocks.stream().allMatch(fact);
     }
 

@@ -1,15 +1,20 @@
 package io.unidatum.exchange.custody;
 
 import io.unidatum.exchange.network.Head;
+import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.Payment;
 import io.unidatum.exchange.network.PaymentRequest;
+import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -29,6 +34,7 @@ final class OpenPayments {
     private static final String MINED = """
             SELECT transaction_id, block_height FROM network_flows
             WHERE network = ? AND transaction_id = ANY (?) AND cost IS NOT NULL AND block_height <= ?""";
+    private static final String FROM = "SELECT payments_from FROM network_scans WHERE network = ?";
     private static final String DONE = """
             UPDATE network_scans SET payments_from = d.number FROM (SELECT ?::text AS name, ?::bigint AS number) d
             WHERE network = d.name""";
@@ -38,6 +44,7 @@ final class OpenPayments {
     private final TreeMap<Long, Payment> open = new TreeMap<>();
     private final Map<String, Mined> mined = new HashMap<>();
     private final Map<Long, String> notTaken = new HashMap<>();
+    private final Set<Long> released = new HashSet<>();
     private long next;
     private long recorded;
     private boolean isComplete;
@@ -48,8 +55,7 @@ final class OpenPayments {
     OpenPayments(final NetworkSession session, final VaultClient vault) throws SQLException {
         this.session = session;
         this.vault = vault;
-        next = session.list("SELECT payments_from FROM network_scans WHERE network = ?", row -> row.getLong(1))
-                .get(0);
+        next = session.list(FROM, row -> row.getLong(1)).get(0);
         recorded = next;
     }
 
@@ -59,16 +65,13 @@ final class OpenPayments {
      * @param askVault whether to ask for new ones, too; that happens anyway after an answer may have been lost.
      */
     void look(final Head head, final boolean askVault) throws SQLException, NodeException {
-        isComplete &= !askVault;
-        while (!isComplete) {
-            final PaymentRequest request = request();
-            request.number = next;
-            final List<Payment> page = vault.ask("payments", request, Payment.class);
-            for (final Payment payment : page) {
+        if (askVault || !isComplete) {
+            isComplete = false;
+            for (final Payment payment : list(session.name(), next)) {
                 keep(payment);
                 next = payment.number() + 1;
             }
-            isComplete = page.isEmpty();
+            isComplete = true;
         }
         final String[] ids = open.values().stream()
                 .flatMap(payment -> payment.ids().stream())
@@ -133,6 +136,10 @@ final class OpenPayments {
             isComplete &= ex.isRefusal();
             return refusal(ex);
         }
+        if (!payment.exists()) {
+            released.add(payment.withdrawals().get(0).id());
+            return null;
+        }
         keep(payment);
         post(payment);
         LOGGER.info(
@@ -161,7 +168,7 @@ final class OpenPayments {
         final PaymentRequest request = request();
         request.number = withdrawal;
         try {
-            final List<Payment> signed = vault.ask("signed-for", request, Payment.class);
+            final List<Payment> signed = vault.ask("release", request, Payment.class);
             if (!signed.isEmpty() && signed.get(0).network().equals(session.name())) {
                 keep(signed.get(0));
             }
@@ -171,6 +178,33 @@ final class OpenPayments {
         } catch (final NodeException ex) {
             return refusal(ex);
         }
+    }
+
+    /** Whether the vault has just said that it will never pay a withdrawal: its refund was begun, and has not ended. */
+    boolean isReleased(final long withdrawal) {
+        return released.remove(withdrawal);
+    }
+
+    /** What other networks' payments pay, as far as these are not certain and in the books. */
+    List<Payment.Withdrawal> ofOtherNetworks() throws SQLException, NodeException {
+        final List<Payment.Withdrawal> withdrawals = new ArrayList<>();
+        for (final NetworkSettings other : session.context().networks) {
+            if (other.payoutKey() != null && !other.name().equals(session.name())) {
+                final long from = session.database().look(connection -> Sql.number(connection, FROM, other.name()));
+                list(other.name(), from).forEach(payment -> withdrawals.addAll(payment.withdrawals()));
+            }
+        }
+        return withdrawals;
+    }
+
+    private List<Payment> list(final String network, final long from) throws SQLException, NodeException {
+        final PaymentRequest request = request();
+        request.network = network;
+        final List<Payment> all = new ArrayList<>();
+        do {
+            request.number = all.isEmpty() ? from : all.get(all.size() - 1).number() + 1;
+        } while (all.addAll(vault.ask("payments", request, Payment.class)));
+        return all;
     }
 
     void post(final Payment payment) {

@@ -42,6 +42,7 @@ final class PaymentEnds {
             SELECT w.withdrawal_id, asked.ms, w.state
             FROM unnest(?::bigint[], ?::bigint[]) asked (id, ms) JOIN withdrawals w ON w.withdrawal_id = asked.id
             WHERE abs(extract(epoch FROM w.requested_at) * 1000 - asked.ms) < 2""";
+    private static final String NOT_TAKEN_OFF = "SELECT count(*) FROM network_forgotten WHERE NOT is_taken_off";
     private static final String FORGET = """
             INSERT INTO network_forgotten (network, transaction_id, withdrawal_id, account_id, asset, amount)
             VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING""";
@@ -49,7 +50,8 @@ final class PaymentEnds {
     private final NetworkSession session;
     private final OpenPayments payments;
     private final ClusterCommands commands;
-    private final Map<List<Long>, Integer> states = new HashMap<>();
+    private Map<List<Long>, Integer> states = Map.of();
+    private boolean areOthersKnown;
 
     PaymentEnds(final NetworkSession session, final OpenPayments payments, final ClusterCommands commands) {
         this.session = session;
@@ -63,7 +65,7 @@ final class PaymentEnds {
             session.waits("ends", commands.trouble());
             commands.trouble(null);
         }
-        readBooks();
+        states = states(withdrawals());
         final Map<Payment, Mined> mined = new HashMap<>();
         payments.all().forEach(payment -> payments.mined(payment).ifPresent(each -> mined.put(payment, each)));
         final List<Payment> byBlock = new ArrayList<>(mined.keySet());
@@ -87,14 +89,15 @@ final class PaymentEnds {
     }
 
     /** Whether something may have been paid that is still in somebody's balance, on whichever network. */
-    boolean lackPayments() throws SQLException {
-        return payments.all().stream()
-                        .flatMap(payment -> payment.withdrawals().stream())
-                        .anyMatch(withdrawal -> state(withdrawal) == FORGOTTEN)
-                || session.database()
-                                .transact(connection -> Sql.number(
-                                        connection, "SELECT count(*) FROM network_forgotten WHERE NOT is_taken_off"))
-                        > 0;
+    boolean lackPayments() throws SQLException, NodeException {
+        // Only a restore makes the books forget, and the adapter starts anew after one.
+        if (!areOthersKnown) {
+            final List<Payment.Withdrawal> others = payments.ofOtherNetworks();
+            areOthersKnown = states(others).size() == others.size();
+        }
+        return !areOthersKnown
+                || withdrawals().stream().anyMatch(withdrawal -> state(withdrawal) == FORGOTTEN)
+                || session.database().transact(connection -> Sql.number(connection, NOT_TAKEN_OFF)) > 0;
     }
 
     /** Gives the money back. */
@@ -103,21 +106,25 @@ final class PaymentEnds {
         send(id, AdapterCommands.failWithdrawal(account, id, reason), "fail-withdrawal", nowMs);
     }
 
-    private void readBooks() throws SQLException {
-        final List<List<Long>> keys = payments.all().stream()
+    private List<Payment.Withdrawal> withdrawals() {
+        return payments.all().stream()
                 .flatMap(payment -> payment.withdrawals().stream())
-                .map(PaymentEnds::key)
                 .toList();
-        states.clear();
-        if (!keys.isEmpty()) {
+    }
+
+    /** Of those that the books have. */
+    private Map<List<Long>, Integer> states(final List<Payment.Withdrawal> withdrawals) throws SQLException {
+        final Map<List<Long>, Integer> found = new HashMap<>();
+        if (!withdrawals.isEmpty()) {
             session.database()
                     .look(connection -> Sql.list(
                             connection,
                             BOOKS,
-                            row -> states.put(List.of(row.getLong(1), row.getLong(2)), row.getInt(3)),
-                            keys.stream().map(key -> key.get(0)).toArray(Long[]::new),
-                            keys.stream().map(key -> key.get(1)).toArray(Long[]::new)));
+                            row -> found.put(List.of(row.getLong(1), row.getLong(2)), row.getInt(3)),
+                            withdrawals.stream().map(each -> key(each).get(0)).toArray(Long[]::new),
+                            withdrawals.stream().map(each -> key(each).get(1)).toArray(Long[]::new)));
         }
+        return found;
     }
 
     /** Returns whether there is nothing more to do for it. */
@@ -138,8 +145,9 @@ final class PaymentEnds {
         }
         final String id = mined.transaction();
         final Predicate<Block> pays = block -> block.pays(id, output.address(), output.asset());
-        final boolean isPaid = session.nodes().confirm(mined.height(), pays);
-        if (!isPaid && !session.nodes().confirm(mined.height(), pays.negate().and(block -> block.has(id)))) {
+        final boolean isPaid = session.nodes().confirm(mined.height(), true, pays);
+        if (!isPaid
+                && !session.nodes().confirm(mined.height(), true, pays.negate().and(block -> block.has(id)))) {
             session.waits(id, "the nodes do not confirm what " + id + " did in block " + mined.height());
             return false;
         }

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.custody;
 
+import io.unidatum.exchange.custody.DueWithdrawals.Due;
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;
 import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.NetworkAsset;
@@ -9,6 +10,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -58,7 +60,7 @@ final class Payouts {
         nextMs = nowMs + session.context().pollMs;
         final boolean isRound = nowMs >= nextRoundMs;
         payments.look(head, isRound);
-        final int work = ends.doWork(head, nowMs);
+        int work = ends.doWork(head, nowMs);
         if (isRound) {
             nextRoundMs = nowMs + session.context().roundMs;
             for (final Payment payment : payments.unmined()) {
@@ -71,7 +73,9 @@ final class Payouts {
                     "no withdrawal is paid, since the books lack some that were: run exchange settlement adopt");
         } else if (session.settings().withdrawals()) {
             session.troubles().over(FORGOTTEN);
-            wallets.pay(due.next(nowMs), head, nowMs);
+            final List<Due> next = due.next(nowMs);
+            wallets.pay(next, head, nowMs);
+            work += session.settings().isBitcoin() ? 0 : next.size();
         }
         if (isRound && session.settings().withdrawals()) {
             facts.put("wallets", wallets.tend(head));

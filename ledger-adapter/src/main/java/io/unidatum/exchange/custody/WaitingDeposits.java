@@ -19,7 +19,8 @@ final class WaitingDeposits {
     private static final int MAX_READ = 200;
 
     private static final String GONE = """
-            UPDATE network_deposits SET state = 'gone' WHERE network = ? AND state = 'waiting' AND transaction_id = ?""";
+            UPDATE network_deposits SET state = 'gone'
+            WHERE network = ? AND state = 'waiting' AND transaction_id = ?""";
 
     private final NetworkSession session;
     private final Deque<String> unread = new ArrayDeque<>();

@@ -2,10 +2,8 @@ package io.unidatum.exchange.custody;
 
 import io.unidatum.exchange.custody.DueWithdrawals.Due;
 import io.unidatum.exchange.network.Head;
-import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.Payment;
-import java.math.BigInteger;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -28,13 +26,4 @@ interface Wallets {
 
     /** Keeps the wallets able to pay and stores what is too much; returns what they can pay, by asset. */
     Map<String, String> tend(Head head) throws SQLException, NodeException;
-
-    /** What goes to the cold address of what the wallets have: down to half, so that not each deposit costs a fee. */
-    static BigInteger tooMuch(final NetworkSession session, final NetworkAsset asset, final BigInteger units) {
-        if (asset.hotMaximum() == null || session.own().cold() == null) {
-            return BigInteger.ZERO;
-        }
-        final BigInteger maximum = asset.units(asset.hotMaximum());
-        return units.compareTo(maximum) > 0 ? units.subtract(maximum.shiftRight(1)) : BigInteger.ZERO;
-    }
 }

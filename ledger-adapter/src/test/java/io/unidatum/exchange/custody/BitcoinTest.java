@@ -144,6 +144,12 @@ class BitcoinTest extends NetworkHarness {
         execute("UPDATE network_coins SET units = units + 1");
         withdraw(BTC, ONE, OUTSIDE);
         runUntilItSays("the node does not have coin");
+        execute("UPDATE network_coins SET units = units - 1, account_id = 1001");
+        execute("INSERT INTO network_deposits (deposit_id, network, transaction_id, address, account_id, asset, units,"
+                + " amount, state) SELECT sha256('x'), network, split_part(coin_id, ':', 1), address, account_id,"
+                + " 'BTC', 1, 1, 'credited' FROM network_coins");
+        restart();
+        runUntilItSays("the node does not have coin");
         assertThat(text(SENT)).isEqualTo("0");
     }
 

@@ -9,6 +9,7 @@ import io.unidatum.exchange.network.TestNetwork;
 import io.unidatum.exchange.network.ethereum.EthereumAddress;
 import io.unidatum.exchange.network.ethereum.EthereumPayments;
 import io.unidatum.exchange.network.ethereum.EthereumTransfer;
+import io.unidatum.exchange.network.file.NetworkFile;
 import io.unidatum.exchange.network.keys.Bip32Key;
 import io.unidatum.exchange.network.keys.NetworkKeys;
 import java.io.IOException;
@@ -34,6 +35,46 @@ class HotWalletsTest extends PayingHarness {
         assertReconciled();
         assertThat(exchange.deposits()).isEqualTo(2);
         assertThat(reconcile(true).text()).contains("= ledger 30 + reserve 40 - costs 0.000");
+    }
+
+    /** What is left of a dear fee is more than the smallest deposit, and must not be swept again and again. */
+    @Test
+    void shouldSweepEtherAndTokensOfOneAddressWhileGasIsDear() throws Exception {
+        settings = NetworkFile.parse(
+                        TestNetwork.text(List.of(anvil.url()), usual()).replace("\"0.01\"", "\"0.001\""))
+                .get(0);
+        restart();
+        anvil.pay(address(ALICE), ETHER);
+        anvil.mint(address(ALICE), BigInteger.valueOf(5_000_000));
+        runUntil(
+                () -> {
+                    anvil.call("anvil_setNextBlockBaseFeePerGas", "0x" + Long.toHexString(300_000_000_000L));
+                    anvil.mine(1);
+                    return text("SELECT count(*) FROM network_deposits WHERE swept_height > 0");
+                },
+                "2");
+        assertThat(anvil.balance(address(ALICE), true)).isZero();
+        assertThat(anvil.call("eth_getTransactionCount", address(ALICE), "latest")
+                        .asText())
+                .isEqualTo("0x2");
+    }
+
+    @Test
+    void shouldNotStoreWhatAWithdrawalWaitsFor() throws Exception {
+        withdraw(ETH, 75 * ONE, OUTSIDE);
+        runUntilItSays("the wallets have too little of it");
+        anvil.pay(wallets.get(0), ether(40));
+        mineUntil(STATES, "2");
+        assertThat(anvil.balance(COLD, false)).isZero();
+    }
+
+    /** As a token does that takes a fee, or changes balances. */
+    @Test
+    void shouldFindThatATokenHasLessThanItsEventsSay() throws Exception {
+        anvil.call(
+                "anvil_setStorageAt", EthereumDevnet.TOKEN, slot(wallets.get(0)), "0x%064x".formatted(19_999_000_000L));
+        anvil.mine(1);
+        assertThat(reconcile(false).text()).contains("DIFFERENCE networks", "USD on ethereum", "missing 1\n");
     }
 
     @Test

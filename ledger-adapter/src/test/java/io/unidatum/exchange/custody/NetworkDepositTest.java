@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.unidatum.exchange.network.Arrival;
 import io.unidatum.exchange.network.LyingNode;
 import io.unidatum.exchange.network.TestNetwork;
+import io.unidatum.exchange.network.address.Addresses;
 import io.unidatum.exchange.network.file.NetworkFile;
 import io.unidatum.exchange.runtime.OperatorChecks;
 import java.math.BigInteger;
@@ -17,6 +18,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -134,8 +136,8 @@ class NetworkDepositTest extends EthereumHarness {
         anvil.mine(3);
         runUntil(STATES, "credited");
         final String copy = "INSERT INTO network_deposits (deposit_id, network, transaction_id, address, account_id,"
-                + " asset, units, amount, block_height, state) SELECT %s, network, %s, address, account_id, asset, units,"
-                + " amount, block_height, 'due' FROM network_deposits WHERE state = 'credited'";
+                + " asset, units, amount, block_height, state) SELECT %s, network, %s, address, account_id,"
+                + " asset, units, amount, block_height, 'due' FROM network_deposits WHERE state = 'credited'";
         execute(copy.formatted("sha256('x')", "transaction_id"));
         runUntilItSays("its account or its id is wrong");
 
@@ -184,6 +186,76 @@ class NetworkDepositTest extends EthereumHarness {
         runUntil(STATES, "credited credited");
         assertThat(exchange.deposits()).isEqualTo(2);
         assertReconciled();
+    }
+
+    /** Most nodes cannot trace a block that is an hour old. */
+    @Test
+    void shouldCreditWhatANodeCanStillTellOf() throws Exception {
+        try (LyingNode node = new LyingNode(anvil)) {
+            restart("", node.url());
+            anvil.pay(address(ALICE), FINNEY);
+            anvil.send(null, FINNEY, "5f5f5f5f" + "47" + "73" + address(ALICE).substring(2) + "5af1");
+            anvil.mine(2);
+            runUntil(STATES, "small small");
+            anvil.pay(address(ALICE), ETHER);
+            runUntil(STATES, "small small seen");
+            node.lie("debug_.*", ".+", "{\"error\":{\"message\":\"historical state is not available\"}}");
+            anvil.mine(2);
+            runUntil(STATES, "credited due credited");
+            runUntilItSays("historical state is not available");
+        }
+    }
+
+    @Test
+    void shouldReadABlockWhoseTraceIsTooMuchForANode() throws Exception {
+        try (LyingNode node = new LyingNode(anvil)) {
+            restart("", node.url());
+            node.lie(
+                    "debug_.*",
+                    ".*" + OUTSIDE.toLowerCase(Locale.ROOT) + ".*",
+                    "{\"error\":{\"message\":\"execution timeout\"}}");
+            anvil.call("evm_setAutomine", false);
+            anvil.pay(OUTSIDE, ETHER);
+            anvil.send(null, ETHER, "5f5f5f5f" + "47" + "73" + address(ALICE).substring(2) + "5af1");
+            anvil.mine(3);
+            runUntil(() -> balance(ALICE, ETH), ONE);
+        }
+    }
+
+    /** No node here has validators. */
+    @Test
+    void shouldCreditWhatAValidatorWithdraws() throws Exception {
+        try (LyingNode node = new LyingNode(anvil)) {
+            restart("", node.url());
+            node.lie(
+                    "eth_getBlockByNumber",
+                    "(\"number\":\"0x1\".*\"withdrawals\":\\[)",
+                    "$1{\"index\":\"0x7\",\"address\":\"" + address(ALICE) + "\",\"amount\":\"0x3b9aca00\"}");
+            anvil.mine(3);
+            runUntil(() -> balance(ALICE, ETH), ONE);
+            assertThat(text("SELECT transaction_id FROM network_deposits")).isEqualTo("validator-withdrawal-7");
+        }
+    }
+
+    @Test
+    void shouldTellOfAGapInTheBlocksAndOfAnotherChain() throws Exception {
+        try (LyingNode node = new LyingNode(anvil)) {
+            restart("", node.url());
+            node.lie("eth_getBlockByNumber", ".*\"number\":\"0x1\".*", "{\"result\":null}");
+            anvil.mine(3);
+            runUntilItSays("about block 1: one of them lacks it");
+            node.lie("eth_getBlockByNumber", "\"hash\":\"0x", "\"hash\":\"0x1");
+            restart();
+            runUntilItSays("this is another chain than before");
+        }
+    }
+
+    @Test
+    void shouldFindARowWhoseAddressWasChanged() throws Exception {
+        execute("UPDATE network_addresses SET address = 'x' WHERE account_id = " + BOB);
+        runUntilItSays("a wrong deposit address for account 1002");
+        assertThat(text("SELECT address FROM network_addresses WHERE account_id = " + BOB))
+                .isEqualTo(new Addresses(settings).deposit((int) BOB));
     }
 
     @ParameterizedTest

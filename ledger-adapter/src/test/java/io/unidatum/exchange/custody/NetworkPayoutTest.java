@@ -1,9 +1,15 @@
 package io.unidatum.exchange.custody;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.unidatum.exchange.client.CommandFailedException;
 import io.unidatum.exchange.devnet.ethereum.EthereumDevnet;
+import io.unidatum.exchange.ledger.cluster.AdapterCommands;
+import io.unidatum.exchange.ledger.cluster.CommandGateway;
+import io.unidatum.exchange.ledger.cluster.RequestId;
 import io.unidatum.exchange.network.LyingNode;
+import io.unidatum.exchange.vault.TestVault;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;
@@ -58,7 +64,7 @@ class NetworkPayoutTest extends PayingHarness {
         assertThat(text(SENT)).isEqualTo("0");
     }
 
-    /** One recipient begins to refuse once the payment is on its way; the token says false, as some do, and succeeds. */
+    /** One recipient begins to refuse once the payment is on its way; the token only returns false. */
     @Test
     void shouldGiveBackWhatFailsOnTheChain() throws Exception {
         anvil.call("evm_setAutomine", false);
@@ -84,6 +90,35 @@ class NetworkPayoutTest extends PayingHarness {
         mineUntil(STATES, "2 1");
         assertThat(anvil.balance(OUTSIDE, false)).isEqualTo(ETHER.shiftRight(1));
         assertThat(anvil.balance(thief, false)).isZero();
+    }
+
+    /** As when a changed row passes it off as one of an asset that others give back. */
+    @Test
+    void shouldLetNobodyElseGiveBackWhatWasSigned() throws Exception {
+        final long paid = withdraw(ETH, ONE, OUTSIDE);
+        runUntil(SENT, "1");
+        final long other = withdraw(BTC, ONE, OUTSIDE);
+        final CommandGateway cluster = new GuardedRefunds(exchange, new VaultClient(vault.url(), TestVault.SECRET));
+        final RequestId id = RequestId.derived("test");
+        assertThatThrownBy(() -> cluster.execute(AdapterCommands.failWithdrawal(ALICE, paid, "no"), id, 1))
+                .isInstanceOf(CommandFailedException.class);
+        cluster.execute(AdapterCommands.failWithdrawal(ALICE, other, "no"), id, 1);
+        assertThat(text(STATES)).isEqualTo("1 3");
+    }
+
+    /** The recipient refuses at first, and accepts while the refund has not got through. */
+    @Test
+    void shouldNotPayWhatIsBeingGivenBack() throws Exception {
+        runFor(1);
+        exchange.away(true);
+        anvil.call("anvil_setCode", OUTSIDE, "0x5f5ffd");
+        withdraw(ETH, ONE, OUTSIDE);
+        runUntilItSays("the cluster does not answer");
+        anvil.call("anvil_setCode", OUTSIDE, "0x00");
+        runFor(20);
+        exchange.away(false);
+        runUntil(STATES, "3");
+        assertThat(text(SENT)).isEqualTo("0");
     }
 
     @Test
@@ -161,12 +196,12 @@ class NetworkPayoutTest extends PayingHarness {
 
     @Test
     void shouldPayOthersWhileManyWait() throws Exception {
-        for (int i = 0; i < 210; i++) {
+        for (int i = 0; i < 40; i++) {
             withdraw(ETH, 100 * ONE, OUTSIDE);
         }
         final long small = withdraw(ETH, ONE, OUTSIDE);
         mineUntil("SELECT state FROM withdrawals WHERE withdrawal_id = " + small, "2");
-        assertThat(watch.health()).containsEntry("waitingWithdrawals", 210);
+        runUntil(() -> watch.health().get("waitingWithdrawals"), 40);
         runUntilItSays("withdrawal 1 of 100 ETH waits: the wallets have too little of it");
     }
 

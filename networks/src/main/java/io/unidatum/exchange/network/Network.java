@@ -25,6 +25,11 @@ public interface Network {
     /** A block; empty if the chain is not that long. */
     Optional<Block> block(long height) throws NodeException;
 
+    /** A block without what takes a node's old states to tell, which most nodes forget within an hour. */
+    default Optional<Block> plainBlock(final long height) throws NodeException {
+        return block(height);
+    }
+
     /** The ids of transactions that wait for a block; none where blocks come so quickly that nobody misses them. */
     default Set<String> waiting() throws NodeException {
         return Set.of();

@@ -54,6 +54,17 @@ public record Payment(
      */
     public record Spent(String id, int account, long units) {}
 
+    /** What stands in the place of a withdrawal's payment once its money may be given back. */
+    public static Payment none(final long number, final Withdrawal withdrawal) {
+        final Output nothing = new Output("", "", BigInteger.ZERO, withdrawal, true);
+        return new Payment(number, "", 0, 0, List.of(), List.of(nothing), List.of(), "", null, BigInteger.ZERO, number);
+    }
+
+    /** Whether anything was signed. */
+    public boolean exists() {
+        return !ids.isEmpty();
+    }
+
     /** The withdrawals that any of its versions pays. */
     public List<Withdrawal> withdrawals() {
         return outputs.stream().map(Output::withdrawal).filter(Objects::nonNull).toList();

@@ -45,9 +45,9 @@ public final class LyingNode implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     }
 
-    /** From now on replaces a pattern in the answers of a method. */
+    /** From now on replaces a pattern in the answers of the methods that match. */
     public void lie(final String about, final String pattern, final String replacement) {
-        lie = (method, answer) -> method.equals(about) ? answer.replaceAll(pattern, replacement) : answer;
+        lie = (method, answer) -> method.matches(about) ? answer.replaceAll(pattern, replacement) : answer;
     }
 
     public void beHonest() {

@@ -7,13 +7,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.StatefulRedisConnection;
+import io.unidatum.exchange.devnet.ethereum.EthereumDevnet;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.Database;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.exchange.Trader;
+import io.unidatum.exchange.drills.judge.ChainJudge;
+import io.unidatum.exchange.drills.judge.Verdict;
+import io.unidatum.exchange.drills.load.ChainLoad;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -116,6 +121,21 @@ class WholeSystemTest {
                     && decoin.path("pending_transfers").asInt(-1) == 0
                     && decoin.at("/settlement/journalSequence").asLong() >= tradeSequence;
         });
+    }
+
+    @Test
+    @Order(2)
+    void shouldCreditAndPayEtherAndTokensThroughTheVault() throws Exception {
+        Assumptions.assumeTrue(
+                exchange.ethereum().isPresent() || System.getenv("CI") != null, "anvil is not installed");
+        final EthereumDevnet node = exchange.ethereum().orElseThrow();
+        final long sequence = new Database(exchange).sequence();
+        final ChainLoad load = new ChainLoad(exchange, node, 2);
+        load.call();
+        Await.until("the chain has the deposits", SOON, () -> load.onChain().size() == 2);
+        final Verdict verdict = new Verdict();
+        new ChainJudge(exchange, node, SOON).judge(load, sequence, verdict);
+        assertThat(verdict.violations()).isEmpty();
     }
 
     @Test

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.EpochClock;
 
 /**
- * What fees may take. The journal bounds the number of withdrawals, but nothing else bounds that of transactions between
- * the exchange's own addresses: whoever has the vault's secret could burn the wallets in fees. Not thread safe.
+ * What fees may take. The journal bounds the number of withdrawals, but not that of transactions between the
+ * exchange's own addresses: whoever has the vault's secret could burn the wallets in fees. Not thread safe.
  */
 final class FeeLimits {
     private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);

@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
-/** The payments that were signed, a line of JSON for each version, on the disk before anybody sees it. Not thread safe. */
+/** What was signed, a line of JSON for each version, on the disk before anybody sees it. Not thread safe. */
 final class SignedFile implements AutoCloseable {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 

@@ -69,7 +69,7 @@ final class Vault {
     }
 
     /**
-     * Pays those of the withdrawals that may be paid now. If one of them was signed for before, answers with that.
+     * Pays those of the withdrawals that may be paid now. If one was signed for or released before, answers with that.
      *
      * @throws Refusal if none of them may be paid.
      */
@@ -82,7 +82,7 @@ final class Vault {
                 final Optional<Payment> before = rules.signedFor(id);
                 if (before.isEmpty()) {
                     outputs.add(rules.output(request.network, id, outputs));
-                } else if (before.get().network().equals(request.network)) {
+                } else if (!before.get().exists() || before.get().network().equals(request.network)) {
                     return before.get();
                 } else {
                     throw new Refusal(
@@ -99,13 +99,21 @@ final class Vault {
     }
 
     /**
-     * Makes sure that a withdrawal's money can be given back.
+     * Promises never to pay a withdrawal, so that its money can be given back.
      *
-     * @return its payment, if there is one: then it cannot.
+     * @return its payment, if there is one already: then it cannot.
      * @throws Refusal if the vault cannot tell.
      */
-    synchronized Optional<Payment> signedFor(final long withdrawal) throws Refusal {
-        return rules.signedFor(withdrawal);
+    synchronized Optional<Payment> release(final long id) throws Refusal, IOException {
+        final Optional<Payment.Withdrawal> withdrawal = rules.payable(id);
+        if (withdrawal.isEmpty()) {
+            return Optional.empty();
+        }
+        final Optional<Payment> payment = rules.signedFor(id);
+        if (payment.isEmpty()) {
+            file.add(Payment.none(file.nextNumber(clock.time()), withdrawal.get()));
+        }
+        return payment.filter(Payment::exists);
     }
 
     /** Sends something to another of the exchange's own addresses. */

@@ -41,6 +41,18 @@ final class WithdrawalRules {
         return open != null && open.withdrawal().equals(withdrawal);
     }
 
+    /**
+     * An open withdrawal; empty if it is not, and never was, for this vault to pay.
+     *
+     * @throws Refusal if it is not open: the vault may only not have read that far.
+     */
+    Optional<Payment.Withdrawal> payable(final long id) throws Refusal {
+        return Optional.of(open(id))
+                .filter(open -> Destination.parse(open.address()).among(networks, open.asset()) != null
+                        || file.find(open.withdrawal()).isPresent())
+                .map(OpenWithdrawal::withdrawal);
+    }
+
     /** The open withdrawals for which certainly nothing was signed. */
     Set<Payment.Withdrawal> unsigned() {
         return journal.values().stream()

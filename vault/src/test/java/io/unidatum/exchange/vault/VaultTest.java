@@ -67,7 +67,7 @@ class VaultTest extends VaultHarness {
         nowMs--;
         request(6, "ETH", ONE, OUTSIDE);
         assertRefused(6, "older than the vault's file");
-        assertThatThrownBy(() -> vault.signedFor(6)).hasMessageContaining("older than the vault's file");
+        assertThatThrownBy(() -> vault.release(6)).hasMessageContaining("older than the vault's file");
         assertThat(vault.size()).isZero();
     }
 
@@ -81,6 +81,23 @@ class VaultTest extends VaultHarness {
         assertRefused(1, "is paid on second");
     }
 
+    /** The refund may still be on its way when somebody asks again. */
+    @Test
+    void shouldNeverPayWhatItHasReleasedNorReleaseWhatItHasPaid() throws Exception {
+        request(1, "ETH", ONE, OUTSIDE);
+        request(2, "ETH", ONE, OUTSIDE);
+        request(3, "EUR", ONE, OUTSIDE);
+        assertThat(vault.release(1)).isEmpty();
+        restart();
+        assertThat(vault.pay(asking(PRICE, 1L)).exists()).isFalse();
+        final Payment paid = vault.pay(asking(PRICE, 2L));
+        assertThat(paid.nonce()).isZero();
+        assertThat(vault.release(2)).contains(paid);
+        assertThat(vault.release(3)).isEmpty();
+        assertThatThrownBy(() -> vault.release(4)).hasMessageContaining("no open withdrawal 4");
+        assertThat(vault.payments(asking(PRICE))).containsExactly(paid);
+    }
+
     /** Nodes that were restored give an id again. */
     @Test
     void shouldNotTakeANewWithdrawalForOneWithTheSameId() throws Exception {
@@ -88,7 +105,6 @@ class VaultTest extends VaultHarness {
         final Payment forgotten = vault.pay(asking(PRICE, 1L));
         nowMs++;
         request(1, "ETH", ONE, OUTSIDE);
-        assertThat(vault.signedFor(1)).isEmpty();
         assertThat(vault.pay(asking(PRICE, 1L)).nonce()).isEqualTo(forgotten.nonce() + 1);
     }
 

@@ -81,6 +81,9 @@ final class AdoptCommand implements Callable<Integer>, LooksAtRunning {
         try (OperatorClient client = OperatorClient.connect(data, operator, cluster, network)) {
             final boolean areNetworksDone = takeOffOnNetworks(client, order);
             final PreviousLedger old = new PreviousLedger(postgres.connections(data, "exchange-adopt", before));
+            if (!dryRun) {
+                old.skipAccounts(postgres.connections(data, "exchange-adopt"));
+            }
             if (!decoin.isOn()) {
                 return dryRun || raiseIds(client, old.lastIds()) && areNetworksDone ? 0 : 1;
             }

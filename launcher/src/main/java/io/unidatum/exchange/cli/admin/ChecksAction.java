@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "checks",
         description = {
-            "Lists new customers, deposits and open withdrawals with the decisions on them, or decides on one that waits.",
+            "Lists new customers, deposits and open withdrawals with their decisions, or decides on one that waits.",
             "Needs access to PostgreSQL, but no key."
         },
         footer = {

@@ -93,6 +93,7 @@ public final class LedgerCommand implements Callable<Integer> {
         ctx.postgresRootCertFile = postgres.rootCertFile(data);
         final CustodyContext custody = custody();
         if (decoin.isOn()) {
+            ledger.funds.guard = custody::guard;
             final Funds funds = funds();
             ctx.companions.add(settlement(funds));
             ctx.companions.add(funds);

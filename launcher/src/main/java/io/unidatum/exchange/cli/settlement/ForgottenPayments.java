@@ -10,7 +10,8 @@ import javax.sql.DataSource;
 public record ForgottenPayments(DataSource database) {
     private static final String OPEN = """
             SELECT transaction_id, withdrawal_id, account_id, asset_id, asset, amount
-            FROM network_forgotten JOIN assets ON name = asset WHERE NOT is_taken_off ORDER BY withdrawal_id""";
+            FROM network_forgotten JOIN assets ON name = asset
+            WHERE NOT is_taken_off AND amount > 0 ORDER BY withdrawal_id""";
     private static final int DIGITS_IN_REASON = 16;
 
     /**

@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.util.Optional;
 import javax.sql.DataSource;
 
-/** The books of before a restore, where they have been kept. Reads only. */
+/** The books of before a restore, where they have been kept. */
 public final class PreviousLedger {
     private static final String NO_SUCH_DATABASE = "3D000";
     private static final String ACCOUNT =
@@ -16,6 +16,10 @@ public final class PreviousLedger {
     private static final String LAST_IDS = "SELECT coalesce((SELECT max(order_id) FROM orders), 0),"
             + " coalesce((SELECT max(trade_id) FROM trades), 0),"
             + " coalesce((SELECT max(withdrawal_id) FROM withdrawals), 0)";
+
+    private static final String SKIP = """
+            SELECT setval('people.account_number', greatest(?, last_value + CASE WHEN ? = 0 THEN 100000 ELSE 0 END))
+            FROM people.account_number""";
 
     private final DataSource database;
 
@@ -47,6 +51,26 @@ public final class PreviousLedger {
      */
     public Optional<Long> accountOf(final LostPayment payment) throws SQLException {
         return ask(ACCOUNT, row -> row.getLong(1), payment.withdrawalId(), payment.address(), payment.amount());
+    }
+
+    /**
+     * Keeps new customers from getting the numbers of accounts that a restore has lost, and with them their deposit
+     * addresses. Without such books, 100,000 numbers are skipped.
+     *
+     * @param restored the books of today.
+     * @throws SQLException if they cannot be changed.
+     */
+    public void skipAccounts(final DataSource restored) throws SQLException {
+        final long last = ask(
+                        "SELECT coalesce(max(account_id), 0) FROM accounts WHERE account_id <= 2147483647",
+                        row -> row.getLong(1))
+                .orElse(0L);
+        try (Connection connection = restored.getConnection()) {
+            if (Sql.find(
+                    connection, "SELECT to_regclass('people.account_number') IS NOT NULL", row -> row.getBoolean(1))) {
+                Sql.number(connection, SKIP, last, last);
+            }
+        }
     }
 
     private <T> Optional<T> ask(final String sql, final Sql.Row<T> answer, final Object... values) throws SQLException {

@@ -53,7 +53,7 @@ public final class Funds implements LedgerCompanion, FundsWork.Factory, DepositR
 
     @Override
     public void cluster(final CommandGateway cluster) {
-        gateway = cluster;
+        gateway = context.guard.apply(cluster);
     }
 
     /** Nothing runs but what settlement asks for. */

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.settlement.funds;
 
+import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.network.keys.MasterSeed;
 import io.unidatum.exchange.runtime.OperatorChecks;
 import io.unidatum.exchange.runtime.settings.Checks;
@@ -9,6 +10,7 @@ import io.unidatum.exchange.settlement.decoin.LocalTransferSigner;
 import io.unidatum.exchange.settlement.decoin.TransferSigner;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.UnaryOperator;
 
 /** What {@link Funds} need to know of deposits, sweeps and payouts. Not to be changed afterwards. */
 public final class FundsContext {
@@ -66,6 +68,9 @@ public final class FundsContext {
 
     /** The operator's own checks of withdrawals, asked before one is paid. */
     public OperatorChecks checks = OperatorChecks.none();
+
+    /** What stands between DEC's withdrawals and the cluster. */
+    public UnaryOperator<CommandGateway> guard = UnaryOperator.identity();
 
     /** Where tests make the process die. */
     FundsSeam seam = FundsSeam.NONE;

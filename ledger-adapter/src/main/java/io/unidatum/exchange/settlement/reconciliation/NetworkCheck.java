@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,7 +42,8 @@ final class NetworkCheck {
                 WHERE is_taken_off AND transaction_id IN (SELECT id FROM sent)),
               (SELECT coalesce(sum(amount), 0) FROM theirs w JOIN network_payouts p USING (withdrawal_id)
                 WHERE state = 1 AND EXISTS (SELECT FROM unnest(p.transaction_ids) id JOIN sent USING (id)))
-            FROM (SELECT coalesce(sum(at_addresses), 0), coalesce(sum(reserve), 0), coalesce(sum(cost), 0) FROM flows) f,
+            FROM (SELECT coalesce(sum(at_addresses), 0), coalesce(sum(reserve), 0), coalesce(sum(cost), 0)
+                FROM flows) f,
               (SELECT coalesce(sum(units), 0), coalesce(sum(units) FILTER (WHERE NOT EXISTS
                   (SELECT FROM deposits l WHERE l.deposit_id = n.deposit_id)), 0)
                 FROM network_deposits n JOIN here USING (network, asset)
@@ -70,23 +72,21 @@ final class NetworkCheck {
     void run(final Report report) throws SQLException, InterruptedException {
         for (int i = 1; !networks.isEmpty(); i++) {
             final List<String> notes = new ArrayList<>();
-            try {
-                final List<Difference> differences = compare(notes);
-                if (differences.isEmpty() || i == TRIES) {
-                    notes.forEach(report::note);
-                    differences.forEach(report::add);
-                    return;
+            final Set<String> away = new LinkedHashSet<>();
+            final List<Difference> differences = compare(notes, away);
+            if (differences.isEmpty() && away.isEmpty() || i == TRIES) {
+                notes.forEach(report::note);
+                differences.forEach(report::add);
+                if (!away.isEmpty()) {
+                    throw new IllegalStateException(String.join("; ", away));
                 }
-            } catch (final NodeException ex) {
-                if (i == TRIES) {
-                    throw new IllegalStateException("networks were not compared: " + ex.getMessage(), ex);
-                }
+                return;
             }
             TimeUnit.SECONDS.sleep(1);
         }
     }
 
-    private List<Difference> compare(final List<String> notes) throws SQLException, NodeException {
+    private List<Difference> compare(final List<String> notes, final Set<String> away) throws SQLException {
         final Map<String, BigDecimal> owned = new TreeMap<>();
         final List<Sums> all = database.transact(connection -> read(connection, owned));
         final Map<String, BigDecimal> backing = new HashMap<>();
@@ -95,8 +95,14 @@ final class NetworkCheck {
             final NetworkAsset asset = sums.asset();
             final String subject = asset.asset() + " on " + sums.network().name();
             final NetworkHoldings holdings = new NetworkHoldings(sums.network(), asset, sums.height(), database);
-            final BigInteger found =
-                    holdings.ofWallets().add(isComplete ? holdings.atAddresses(notes) : sums.atAddresses());
+            final BigInteger found;
+            try {
+                found = holdings.ofWallets().add(isComplete ? holdings.atAddresses(notes) : sums.atAddresses());
+            } catch (final NodeException ex) {
+                away.add(sums.network().name() + " was not compared: " + ex.getMessage());
+                owned.remove(asset.asset());
+                continue;
+            }
             final BigInteger expected = sums.ledger().add(sums.reserve()).subtract(sums.costs());
             final BigInteger surplus = found.subtract(expected);
             notes.add(subject + " at block " + sums.height() + ": wallets " + asset.text(found) + " = ledger "

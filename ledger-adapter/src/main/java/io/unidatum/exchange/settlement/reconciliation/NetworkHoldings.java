@@ -20,11 +20,12 @@ import java.util.Map;
 record NetworkHoldings(NetworkSettings network, NetworkAsset asset, long height, Database database) {
     private static final int MAX_NOTES = 100;
     private static final String COINS = """
-            SELECT coin_id FROM network_coins WHERE network = ? AND (account_id > 0) = ? AND block_height <= ?
-              AND spent_height IS NULL""";
+            SELECT coin_id, address FROM network_coins WHERE network = ? AND (account_id > 0) = ?
+              AND block_height <= ? AND spent_height IS NULL""";
     private static final String UNSWEPT = """
             SELECT a.account_id, (SELECT coalesce(sum(units), 0) FROM network_deposits d
-              WHERE d.account_id = a.account_id AND network = ? AND asset = ? AND swept_height IS NULL AND state <> 'gone')
+              WHERE d.account_id = a.account_id AND network = ? AND asset = ?
+                AND swept_height IS NULL AND state <> 'gone')
             FROM accounts a WHERE account_id BETWEEN ? AND 2147483647""";
 
     /** In the wallets that pay, and at the cold address. */
@@ -73,11 +74,16 @@ record NetworkHoldings(NetworkSettings network, NetworkAsset asset, long height,
 
     /** The records say which coins there are, the node what they are worth. It knows only its newest block. */
     private BigInteger coins(final boolean ofAccounts) throws SQLException, NodeException {
-        final BitcoinPayments node = new BitcoinPayments(network.nodes().get(0));
+        final BitcoinPayments node = new BitcoinPayments(network);
         long sum = 0;
-        for (final String coin : database.transact(connection ->
-                Sql.list(connection, COINS, row -> row.getString(1), network.name(), ofAccounts, height))) {
-            sum += node.worth(coin);
+        for (final Map.Entry<String, String> coin : database.transact(connection -> Sql.list(
+                connection,
+                COINS,
+                row -> Map.entry(row.getString(1), row.getString(2)),
+                network.name(),
+                ofAccounts,
+                height))) {
+            sum += node.worth(coin.getKey(), coin.getValue());
         }
         if (NetworkFile.open(network).get(0).head().height() != height) {
             throw new NodeException("the newest block of " + network.name() + " has not been read yet");

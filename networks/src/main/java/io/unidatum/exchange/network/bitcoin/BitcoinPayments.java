@@ -2,9 +2,11 @@ package io.unidatum.exchange.network.bitcoin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.network.JsonRpc;
+import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
 import java.math.RoundingMode;
-import java.net.URI;
+import java.util.HexFormat;
+import java.util.Optional;
 
 /** What is asked of a node to pay on Bitcoin. Blocks for a bounded time. Thread safe. */
 public final class BitcoinPayments {
@@ -20,10 +22,12 @@ public final class BitcoinPayments {
     private static final int DECIMALS = 8;
 
     private final JsonRpc node;
+    private final BitcoinChain chain;
 
-    /** Constructs it; nothing is asked yet. */
-    public BitcoinPayments(final URI url) {
-        node = new JsonRpc(url);
+    /** Constructs it for a network's first node; nothing is asked yet. */
+    public BitcoinPayments(final NetworkSettings network) {
+        node = new JsonRpc(network.nodes().get(0));
+        chain = BitcoinChain.of(network.chain());
     }
 
     /** What a payment should offer now, in the smallest units for each byte. */
@@ -42,13 +46,15 @@ public final class BitcoinPayments {
         }
     }
 
-    /** What a coin is worth by the newest block, in the smallest units; 0 if it is spent, or never was there. */
-    public long worth(final String coin) throws NodeException {
+    /** What a coin is worth by the newest block, in the smallest units; 0 if the address does not have it. */
+    public long worth(final String coin, final String address) throws NodeException {
         final String[] parts = coin.split(":");
-        return node.call("gettxout", parts[0], Integer.parseInt(parts[1]), false)
-                .path("value")
-                .decimalValue()
-                .movePointRight(DECIMALS)
-                .longValue();
+        final JsonNode output = node.call("gettxout", parts[0], Integer.parseInt(parts[1]), false);
+        final String script = output.at("/scriptPubKey/hex").asText();
+        return BitcoinAddress.script(address, chain)
+                        .map(HexFormat.of()::formatHex)
+                        .equals(Optional.of(script))
+                ? output.path("value").decimalValue().movePointRight(DECIMALS).longValue()
+                : 0;
     }
 }

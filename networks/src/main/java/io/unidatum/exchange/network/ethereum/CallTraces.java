@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -22,62 +24,62 @@ final class CallTraces {
     private CallTraces() {}
 
     /** A call that moved ether. */
-    record Call(String transaction, String from, String to, String value) {}
+    record Call(String from, String to, String value) {}
 
-    /**
-     * Reads the traces of a block.
-     *
-     * @param parser at the array of transactions. Frames are kept in a list of their own, not on this thread's stack:
-     *     anybody can make calls a thousand deep.
-     * @param transactions how many the block has.
-     */
-    static List<Call> read(final JsonParser parser, final int transactions) throws IOException {
+    /** Reads the traces of a block, by transaction; those that the node could not trace are missing. */
+    static Map<String, List<Call>> ofBlock(final JsonParser parser) throws IOException {
         if (parser.currentToken() != JsonToken.START_ARRAY) {
             throw new NodeException("the node has no traces of a block");
         }
-        int traced = 0;
-        final List<Call> carriers = new ArrayList<>();
-        final Deque<Frame> open = new ArrayDeque<>();
-        for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-            if (token == JsonToken.START_OBJECT) {
-                final Frame frame = new Frame();
-                if (!open.isEmpty()) {
-                    open.peek().calls.add(frame);
-                }
-                open.push(frame);
-            } else if (token == JsonToken.END_OBJECT) {
-                final Frame frame = open.pop();
-                if (open.isEmpty()) {
-                    collect(frame, carriers);
-                    traced++;
-                }
-            } else if (token == JsonToken.FIELD_NAME) {
-                open.element().take(parser);
-            } else if (token == JsonToken.END_ARRAY && open.isEmpty()) {
-                break;
+        final Map<String, List<Call>> traces = new HashMap<>();
+        while (parser.nextToken() == JsonToken.START_OBJECT) {
+            final Frame transaction = frame(parser);
+            if (transaction.error == null && !transaction.calls.isEmpty()) {
+                traces.put(transaction.id, carriers(transaction.calls.get(0)));
             }
         }
-        if (traced != transactions) {
-            throw new NodeException(
-                    "the node has traced " + traced + " of a block's " + transactions + " transactions");
-        }
-        return carriers;
+        return traces;
     }
 
-    private static void collect(final Frame transaction, final List<Call> carriers) throws NodeException {
-        if (transaction.error != null || transaction.id == null || transaction.calls.isEmpty()) {
-            throw new NodeException("the node could not trace a transaction: " + transaction.error);
+    static List<Call> ofTransaction(final JsonParser parser) throws IOException {
+        if (parser.currentToken() != JsonToken.START_OBJECT) {
+            throw new NodeException("the node has no trace of a transaction");
         }
-        final Deque<Frame> rest = new ArrayDeque<>(transaction.calls);
+        return carriers(frame(parser));
+    }
+
+    /** Frames are kept in a list of their own, not on this thread's stack: anybody can make calls a thousand deep. */
+    private static Frame frame(final JsonParser parser) throws IOException {
+        final Frame first = new Frame();
+        final Deque<Frame> open = new ArrayDeque<>(List.of(first));
+        while (!open.isEmpty()) {
+            final JsonToken token = parser.nextToken();
+            if (token == JsonToken.START_OBJECT) {
+                final Frame frame = new Frame();
+                open.element().calls.add(frame);
+                open.push(frame);
+            } else if (token == JsonToken.END_OBJECT) {
+                open.pop();
+            } else if (token == JsonToken.FIELD_NAME) {
+                open.element().take(parser);
+            }
+        }
+        return first;
+    }
+
+    private static List<Call> carriers(final Frame first) {
+        final List<Call> carriers = new ArrayList<>();
+        final Deque<Frame> rest = new ArrayDeque<>(List.of(first));
         while (!rest.isEmpty()) {
             final Frame call = rest.pop();
             if (call.error == null) {
-                if (call.to != null && call.value != null && CARRIERS.contains(call.type)) {
-                    carriers.add(new Call(transaction.id, call.from, call.to, call.value));
+                if (call.to != null && call.value != null && CARRIERS.contains(String.valueOf(call.type))) {
+                    carriers.add(new Call(call.from, call.to, call.value));
                 }
                 rest.addAll(call.calls);
             }
         }
+        return carriers;
     }
 
     /** A call, or what is around a transaction's first one. */

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Ethereum, or a network like it. Ether counts wherever it came from, also out of a contract, by the node's traces;
@@ -30,6 +31,11 @@ public final class Ethereum implements Network {
     private static final String TRANSFER = "0xddf252ad1be2c89b69c2b068fc378daa952ba7f163c4a11628f55a4df523b3ef";
 
     private static final int TRANSFER_TOPICS = 3;
+    private static final String NOBODY = "0x" + "0".repeat(40);
+    private static final BigInteger GWEI = BigInteger.TEN.pow(9);
+    private static final Map<String, String> TRACER = Map.of("tracer", "callTracer");
+    private static final Pattern TOO_MUCH =
+            Pattern.compile("answer is longer than|execution timeout|too large|too big");
 
     /** What nodes say of a transaction that they have already: while it waits, and once it is in a block. */
     private static final List<String> KNOWN = List.of("already known", "nonce too low", "already imported");
@@ -100,8 +106,16 @@ public final class Ethereum implements Network {
 
     @Override
     public Optional<Block> block(final long height) throws NodeException {
-        final boolean isTraced = settings.hasTraces() && settings.asset(ether) != null;
-        final JsonNode block = node.call("eth_getBlockByNumber", Quantity.of(height), !isTraced);
+        return block(height, settings.hasTraces() && settings.asset(ether) != null);
+    }
+
+    @Override
+    public Optional<Block> plainBlock(final long height) throws NodeException {
+        return block(height, false);
+    }
+
+    private Optional<Block> block(final long height, final boolean isTraced) throws NodeException {
+        final JsonNode block = node.call("eth_getBlockByNumber", Quantity.of(height), true);
         if (block.isNull()) {
             return Optional.empty();
         }
@@ -113,21 +127,52 @@ public final class Ethereum implements Network {
             if (receipts.size() != transactions.size()) {
                 throw new NodeException("the node at " + node.place() + " lacks receipts of block " + height);
             }
+            final Map<String, List<CallTraces.Call>> traces = isTraced ? traces(hash, transactions) : Map.of();
             for (int i = 0; i < receipts.size(); i++) {
-                found.receipt(receipts.get(i), isTraced ? null : transactions.get(i));
+                final JsonNode transaction = transactions.get(i);
+                found.add(
+                        transaction,
+                        receipts.get(i),
+                        traces.get(transaction.path("hash").asText()));
             }
-            if (isTraced) {
-                for (final CallTraces.Call call : node.call(
-                        parser -> CallTraces.read(parser, transactions.size()),
-                        "debug_traceBlockByHash",
-                        hash,
-                        Map.of("tracer", "callTracer"))) {
-                    found.transfer(call.transaction(), call.from(), call.to(), ether, Quantity.read(call.value()));
-                }
-            }
+        }
+        for (final JsonNode stake : block.path("withdrawals")) {
+            found.transfer(
+                    "validator-withdrawal-" + Quantity.read(stake.path("index")),
+                    NOBODY,
+                    stake.path("address").asText(),
+                    ether,
+                    Quantity.read(stake.path("amount")).multiply(GWEI));
         }
         return Optional.of(new Block(
                 height, hash, block.path("parentHash").asText(), found.arrivals(), found.changes, List.of(), Map.of()));
+    }
+
+    /**
+     * By transaction. Anybody can send one whose trace is too large or too slow for a node; that one is left out, so
+     * that it does not stop the network.
+     */
+    private Map<String, List<CallTraces.Call>> traces(final String hash, final JsonNode transactions)
+            throws NodeException {
+        Map<String, List<CallTraces.Call>> traces = new HashMap<>();
+        try {
+            traces = node.call(CallTraces::ofBlock, "debug_traceBlockByHash", hash, TRACER);
+        } catch (final NodeException ex) {
+            // If it was the node's fault, the first transaction says so.
+        }
+        for (final JsonNode transaction : transactions) {
+            final String id = transaction.path("hash").asText();
+            try {
+                if (!traces.containsKey(id)) {
+                    traces.put(id, node.call(CallTraces::ofTransaction, "debug_traceTransaction", id, TRACER));
+                }
+            } catch (final NodeException ex) {
+                if (!TOO_MUCH.matcher(ex.getMessage()).find()) {
+                    throw ex;
+                }
+            }
+        }
+        return traces;
     }
 
     @Override
@@ -150,8 +195,9 @@ public final class Ethereum implements Network {
         private final List<Change> changes = new ArrayList<>();
         private final Map<Key, BigInteger> sums = new LinkedHashMap<>();
 
-        /** Without traces, only the ether that a transaction itself sends can be seen: then it is given. */
-        void receipt(final JsonNode receipt, final JsonNode transaction) throws NodeException {
+        /** Without its calls, only the ether that a transaction itself sends can be seen. */
+        void add(final JsonNode transaction, final JsonNode receipt, final List<CallTraces.Call> calls)
+                throws NodeException {
             final String id = receipt.path("transactionHash").asText();
             final String sender = receipt.path("from").asText();
             // Rollups charge for what they publish on Ethereum besides.
@@ -162,7 +208,11 @@ public final class Ethereum implements Network {
             if (Quantity.read(receipt.path("status")).signum() == 0) {
                 return;
             }
-            if (transaction != null && transaction.hasNonNull("to")) {
+            if (calls != null) {
+                for (final CallTraces.Call call : calls) {
+                    transfer(id, call.from(), call.to(), ether, Quantity.read(call.value()));
+                }
+            } else if (transaction.hasNonNull("to")) {
                 transfer(id, sender, transaction.path("to").asText(), ether, Quantity.read(transaction.path("value")));
             }
             // Anybody's contract can send such events, but only under its own address.

@@ -28,7 +28,8 @@ sUDFdp6W1EGMcet8",
               "confirmations": {"0": 12, "1000": "final"},
               "assets": [
                 {"asset": "ETH", "asset_id": 4, "minimum": 0.001, "confirmations": 6},
-                {"asset": "USDC", "asset_id": 5, "minimum": "1", "contract": "0xa0b86991c6218b36c1d19d4a2e9eb0ce3606eb48",
+                {"asset": "USDC", "asset_id": 5, "minimum": "1",
+                 "contract": "0xa0b86991c6218b36c1d19d4a2e9eb0ce3606eb48",
                  "decimals": 6}
               ]
             }]""";

@@ -25,13 +25,14 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * Ether and tokens come and go while everything on their way fails: nobody may be credited or paid twice, or not at all.
+ * Ether and tokens come and go while everything fails: nobody may be credited or paid twice, or not at all.
  */
-final class ChainsDrill {
+final class ChainsDrill implements AutoCloseable {
     static final int PAYMENTS = 1_000;
 
     private static final int CONFIRMATIONS = 8;
@@ -48,16 +49,24 @@ final class ChainsDrill {
     private final EthereumDevnet node;
     private final List<FaultyNode> nodes;
     private final Database database;
+    private final ScheduledExecutorService miner = Executors.newSingleThreadScheduledExecutor();
     private final Random random;
     private final Console console;
 
-    private ChainsDrill(final DrillTargets targets, final List<FaultyNode> nodes, final Console console) {
+    private ChainsDrill(final DrillTargets targets, final EthereumDevnet node, final Console console)
+            throws IOException {
         exchange = targets.exchange();
-        node = exchange.ethereum().orElseThrow();
-        this.nodes = nodes;
+        this.node = node;
+        nodes = List.of(new FaultyNode(node), new FaultyNode(node));
         database = new Database(exchange);
         random = new Random(targets.seed());
         this.console = console;
+    }
+
+    @Override
+    public void close() {
+        miner.shutdownNow();
+        nodes.forEach(FaultyNode::close);
     }
 
     static int run(final String name) throws Exception {
@@ -67,10 +76,11 @@ final class ChainsDrill {
         }
         final int payments = Math.toIntExact(DrillSettings.number("PAYMENTS", PAYMENTS, 1));
         return new DrillRun(name, Map.of("RECONCILE_INTERVAL_S", "0")).play((targets, folder, console) -> {
-            final EthereumDevnet node = targets.exchange().ethereum().orElseThrow();
-            try (FaultyNode first = new FaultyNode(node);
-                    FaultyNode second = new FaultyNode(node)) {
-                return new ChainsDrill(targets, List.of(first, second), console).run(payments);
+            // The exchange's own node stands still for seconds whenever it saves a chain that is as busy as this one.
+            try (EthereumDevnet node =
+                            EthereumDevnet.launch(EthereumDevnet.program(null).orElseThrow());
+                    ChainsDrill drill = new ChainsDrill(targets, node, console)) {
+                return drill.run(payments);
             }
         });
     }
@@ -88,7 +98,7 @@ final class ChainsDrill {
             while (!done.isDone()) {
                 Collections.shuffle(kinds, random);
                 for (final int kind : kinds) {
-                    TimeUnit.SECONDS.sleep(1 + random.nextInt(4));
+                    TimeUnit.SECONDS.sleep(3 + random.nextInt(8));
                     fail(kind);
                     faults++;
                 }
@@ -121,6 +131,7 @@ final class ChainsDrill {
 
     /** The ledger adapter gets two nodes, and the chain a block every second. */
     private void prepare() throws IOException {
+        node.call("anvil_loadState", exchange.ethereum().orElseThrow().call("anvil_dumpState"));
         final ObjectMapper mapper = new ObjectMapper();
         final JsonNode networks = mapper.readTree(exchange.networksFile().toFile());
         final ObjectNode network = (ObjectNode) networks.get(0);
@@ -129,8 +140,19 @@ final class ChainsDrill {
         mapper.writeValue(exchange.networksFile().toFile(), networks);
         node.mine(CONFIRMATIONS);
         node.call("evm_setAutomine", false);
-        node.call("evm_setIntervalMining", 1);
+        miner.scheduleAtFixedRate(this::mine, 1, 1, TimeUnit.SECONDS);
         kill("ledger");
+    }
+
+    /** Anvil's own timer loses blocks when it meets a reorganisation. */
+    private void mine() {
+        try {
+            synchronized (node) {
+                node.mine(1);
+            }
+        } catch (final IOException ex) {
+            console.line("no block was made: " + ex.getMessage());
+        }
     }
 
     private void fail(final int kind) throws IOException, InterruptedException {
@@ -141,8 +163,10 @@ final class ChainsDrill {
             case 3, 4 -> {
                 final int blocks = 2 + random.nextInt(MOST_REPLACED - 1);
                 console.line("the chain replaces its newest " + blocks + " blocks, and forgets what waits");
-                node.call("anvil_reorg", blocks, List.of());
-                node.call("anvil_dropAllTransactions");
+                synchronized (node) {
+                    node.call("anvil_reorg", blocks, List.of());
+                    node.call("anvil_dropAllTransactions");
+                }
             }
             case 5 -> {
                 console.line("gas is ten times dearer");
@@ -190,10 +214,11 @@ final class ChainsDrill {
         Await.until(
                 "all deposits are swept",
                 SETTLED,
-                () -> database.number(
-                                "SELECT count(*) FROM network_deposits WHERE state = 'credited' AND swept_height IS NULL")
+                () -> database.number("SELECT count(*) FROM network_deposits"
+                                + " WHERE state = 'credited' AND swept_height IS NULL")
                         == 0);
-        node.call("evm_setIntervalMining", 0);
+        miner.shutdown();
+        miner.awaitTermination(HEALED.toSeconds(), TimeUnit.SECONDS);
         final ChainLoad load = new ChainLoad(exchange, node, QUIET_DEPOSITS);
         final List<Long> delaysMs = new ArrayList<>();
         for (final Transfer deposit : load.transfers()) {

@@ -22,7 +22,8 @@ import java.util.Map;
  */
 public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration patience) {
     private static final String CREDITED = """
-            SELECT coalesce(n.transaction_id, encode(deposit_id, 'hex')), d.account_id || ' ' || a.name || ' ' || d.amount
+            SELECT coalesce(n.transaction_id, encode(deposit_id, 'hex')),
+              d.account_id || ' ' || a.name || ' ' || d.amount
             FROM deposits d JOIN assets a USING (asset_id) LEFT JOIN network_deposits n USING (deposit_id)
             WHERE d.sequence >\s""";
 

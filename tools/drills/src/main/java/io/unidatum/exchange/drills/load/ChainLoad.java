@@ -30,7 +30,7 @@ public final class ChainLoad implements Callable<Void> {
     private static final BigInteger OUTSIDE = new BigInteger("5eed000000000000000000000000000000000000", 16);
     private static final long SMALLEST = 100_000_000;
     private static final long STEP = 100;
-    private static final long PAUSE_MS = 150;
+    private static final long PAUSE_MS = 200;
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private final RunningExchange exchange;

@@ -1,0 +1,70 @@
+package io.unidatum.exchange.custody;
+
+import io.unidatum.exchange.client.BalancesPage;
+import io.unidatum.exchange.client.CommandFailedException;
+import io.unidatum.exchange.client.CommandFailure;
+import io.unidatum.exchange.client.CommandResult;
+import io.unidatum.exchange.ledger.cluster.AdapterCommand;
+import io.unidatum.exchange.ledger.cluster.CommandGateway;
+import io.unidatum.exchange.ledger.cluster.RequestId;
+import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.network.Payment;
+import io.unidatum.exchange.network.PaymentRequest;
+import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
+import io.unidatum.exchange.sbe.common.WithdrawalState;
+import io.unidatum.exchange.sbe.order.EndWithdrawalDecoder;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The cluster for whoever gives withdrawals back by PostgreSQL's word. A changed row could pass off one that the vault
+ * has paid as one of another asset, so the vault is asked first. Thread safe.
+ */
+record GuardedRefunds(CommandGateway cluster, VaultClient vault) implements CommandGateway {
+    private static final int MAX_COMMAND = 512;
+
+    @Override
+    public CommandResult execute(final AdapterCommand command, final RequestId id, final long timeoutNs) {
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MAX_COMMAND]);
+        command.encode(buffer, id, 0);
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, 0);
+        if (header.templateId() == EndWithdrawalDecoder.TEMPLATE_ID) {
+            final EndWithdrawalDecoder end = new EndWithdrawalDecoder().wrapAndApplyHeader(buffer, 0, header);
+            if (end.state() == WithdrawalState.FAILED) {
+                release(end.withdrawalId());
+            }
+        }
+        return cluster.execute(command, id, timeoutNs);
+    }
+
+    @Override
+    public BalancesPage balances(final long cursor, final long timeoutNs) {
+        return cluster.balances(cursor, timeoutNs);
+    }
+
+    @Override
+    public long clusterTimeNs() {
+        return cluster.clusterTimeNs();
+    }
+
+    @Override
+    public boolean isConnected() {
+        return cluster.isConnected();
+    }
+
+    private void release(final long withdrawal) {
+        final PaymentRequest request = new PaymentRequest();
+        request.number = withdrawal;
+        String doubt;
+        try {
+            doubt = vault.ask("release", request, Payment.class).isEmpty() ? null : "the vault has signed its payment";
+        } catch (final NodeException ex) {
+            doubt = ex.getMessage();
+        }
+        if (doubt != null) {
+            LoggerFactory.getLogger(GuardedRefunds.class)
+                    .warn("event=refund_waits withdrawal={} message=\"{}\"", withdrawal, doubt);
+            throw new CommandFailedException(CommandFailure.UNAVAILABLE);
+        }
+    }
+}
