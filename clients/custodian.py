@@ -39,12 +39,15 @@ if len(sys.argv) > 1:
     deposit = dict(zip(("id", "account", "asset", "amount"), sys.argv[1:], strict=True))
     print(ask("POST", "/custodian/deposits", deposit))
     sys.exit()
+after = "0"
 while True:
     try:
-        for each in ask("GET", "/custodian/withdrawals")["withdrawals"]:
-            why = pay(each)
+        page = ask("GET", f"/custodian/withdrawals?after={after}")["withdrawals"]
+        after = after if page else "0"  # One whose report fails has its turn again after the others.
+        for each in page:
+            after, why = each["withdrawal_id"], pay(each)
             ended = {"status": "failed", "reason": why} if why else {"status": "completed"}
-            ask("POST", f"/custodian/withdrawals/{each['withdrawal_id']}", ended)
+            ask("POST", f"/custodian/withdrawals/{after}", ended)
     except OSError as failure:
         print(f"the exchange does not answer, trying again: {failure}", file=sys.stderr)
-    time.sleep(5)
+    time.sleep(2)

@@ -9,5 +9,8 @@
   targets: ["decoin-ledger:9061", "decoin-ledger-2:9061"]
 - labels: {job: decoin-gate}
   targets: ["decoin-gate:11082"]
+# With NETWORKS_FILE:
+# - labels: {job: vault}
+#   targets: ["vault:9091"]
 - labels: {job: accounts}
   targets: ["accounts:9081"]

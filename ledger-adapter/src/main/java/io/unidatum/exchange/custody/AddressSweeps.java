@@ -7,6 +7,7 @@ import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.PaymentRequest;
 import io.unidatum.exchange.network.Price;
 import io.unidatum.exchange.network.ethereum.EthereumPayments;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -37,8 +38,7 @@ final class AddressSweeps {
 
     private static final String SWEPT = """
             UPDATE network_deposits SET swept_height = s.height FROM (SELECT ?::text AS name, ?::bigint AS height) s
-            WHERE network = s.name AND account_id = ? AND asset = ? AND state = 'credited' AND swept_height IS NULL
-              AND block_height <= ?""";
+            WHERE network = s.name AND account_id = ? AND asset = ? AND state = 'credited' AND swept_height IS NULL""";
 
     private static final Unswept FIRST = new Unswept(0, "");
 
@@ -92,9 +92,7 @@ final class AddressSweeps {
         if (before != null && before.nonce() < nonce) {
             // What it has left of the fee stays: otherwise the next one would take away the fee of a token.
             sent.remove(account);
-            if (before.isWhole()) {
-                session.change(SWEPT, head.height(), (long) account, before.asset(), before.height());
-            }
+            markSwept(account, before.asset(), before.fee(), head);
             return null;
         }
         final long nowMs = System.currentTimeMillis();
@@ -126,8 +124,8 @@ final class AddressSweeps {
         // What is left of a fee is not worth another one: the next deposit brings it along.
         if (request.units.signum() <= 0
                 || asset.contract() == null && request.units.compareTo(request.price.total()) < 0) {
-            if (before == null && movable(account, asset, head).compareTo(asset.units(asset.minimum())) < 0) {
-                session.change(SWEPT, head.height(), (long) account, asset.asset(), head.height());
+            if (before == null) {
+                markSwept(account, asset, BigInteger.ZERO, head);
             }
             return null;
         }
@@ -141,26 +139,25 @@ final class AddressSweeps {
         if (obstacle == null) {
             sent.put(
                     account,
-                    new Sent(
-                            nonce,
-                            asset.asset(),
-                            request.price,
-                            nowMs,
-                            head.height(),
-                            before == null && stays(account, asset).signum() == 0));
+                    new Sent(nonce, asset, request.price, asset.contract() == null ? fee : BigInteger.ZERO, nowMs));
         }
         return obstacle;
     }
 
-    private BigInteger movable(final int account, final NetworkAsset asset, final Head head)
+    /** Only if the address really has nothing left but some of a fee: a sweep can fail, or miss a deposit. */
+    private void markSwept(final int account, final NetworkAsset asset, final BigInteger fee, final Head head)
             throws SQLException, NodeException {
-        return node.balance(session.own().deposit(account), asset, head.height())
-                .subtract(stays(account, asset));
+        if (movable(account, asset, head).subtract(fee).compareTo(asset.units(asset.minimum())) < 0) {
+            session.change(SWEPT, head.height(), (long) account, asset.asset());
+        }
     }
 
-    private BigInteger stays(final int account, final NetworkAsset asset) throws SQLException {
-        return session.list(STAYS, row -> row.getBigDecimal(1).toBigInteger(), (long) account, asset.asset())
+    private BigInteger movable(final int account, final NetworkAsset asset, final Head head)
+            throws SQLException, NodeException {
+        final BigDecimal stays = session.list(STAYS, row -> row.getBigDecimal(1), (long) account, asset.asset())
                 .get(0);
+        return node.balance(session.own().deposit(account), asset, head.height())
+                .subtract(stays.toBigInteger());
     }
 
     private record Unswept(int account, String asset) {}
@@ -168,7 +165,7 @@ final class AddressSweeps {
     /**
      * A sweep that is on its way.
      *
-     * @param isWhole whether it is certain to take all deposits up to {@code height}.
+     * @param fee what was held back of the asset for it.
      */
-    private record Sent(long nonce, String asset, Price price, long timeMs, long height, boolean isWhole) {}
+    private record Sent(long nonce, NetworkAsset asset, Price price, BigInteger fee, long timeMs) {}
 }

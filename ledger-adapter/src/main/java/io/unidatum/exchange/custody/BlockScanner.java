@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +29,9 @@ final class BlockScanner {
 
     /** How many blocks can be replaced before an operator has to look: more than Ethereum takes to call one final. */
     private static final int MAX_REPLACED = 1_000;
+
+    /** Long enough for an alert. */
+    private static final long UNTRACED_MS = TimeUnit.MINUTES.toMillis(15);
 
     private static final String DISAGREE = "disagree";
     private static final String BEHIND = "behind";
@@ -129,6 +133,14 @@ final class BlockScanner {
             return false;
         }
         session.troubles().over(DISAGREE);
+        for (final String id : versions.get(0).untraced()) {
+            session.troubles()
+                    .waits(
+                            id,
+                            id + " in block " + nextHeight
+                                    + " is too much to trace: ether that contracts paid in it is not credited",
+                            UNTRACED_MS);
+        }
         hashes.put(nextHeight++, versions.get(0).hash());
         hashes.headMap(nextHeight - MAX_REPLACED).clear();
         return true;

@@ -7,6 +7,7 @@ import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.ledger.cluster.RequestId;
 import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.network.address.Destination;
 import io.unidatum.exchange.network.keys.Secp256k1;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.JsonAnswer;
@@ -113,7 +114,9 @@ final class CustodianBooks {
                     withdrawal.put("account", row.getString(2));
                     withdrawal.put("asset", row.getString(3));
                     withdrawal.put("amount", Decimal8.format(row.getLong(4)));
-                    withdrawal.put("address", row.getString(5));
+                    final Destination destination = Destination.parse(row.getString(5));
+                    withdrawal.put("address", destination.address());
+                    withdrawal.computeIfAbsent("chain", key -> destination.chain());
                     withdrawal.put("requested_at", row.getString(6));
                     return withdrawal;
                 },

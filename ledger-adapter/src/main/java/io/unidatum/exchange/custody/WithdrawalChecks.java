@@ -5,6 +5,7 @@ import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;
 import io.unidatum.exchange.ledger.cluster.RequestId;
 import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.network.address.Destination;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.OperatorChecks;
 import io.unidatum.exchange.runtime.OperatorChecks.Answer;
@@ -132,7 +133,9 @@ public final class WithdrawalChecks {
             facts.put("account", Long.toString(withdrawal.account()));
             facts.put("asset", withdrawal.asset());
             facts.put("amount", Decimal8.format(withdrawal.amount()));
-            facts.put("address", withdrawal.address());
+            final Destination destination = Destination.parse(withdrawal.address());
+            facts.put("address", destination.address());
+            facts.computeIfAbsent("chain", key -> destination.chain());
             facts.put("requested_at", withdrawal.requestedAt().toString());
             asked.put(withdrawal.id(), checks.ask(facts));
         }

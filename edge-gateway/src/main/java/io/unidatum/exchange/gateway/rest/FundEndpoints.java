@@ -212,6 +212,10 @@ final class FundEndpoints {
                 .thenApply(json -> {
                     final ObjectNode answer = Json.ofAccount(caller.account());
                     final JsonNode rows = json.path(list);
+                    for (final JsonNode row : rows) {
+                        // Older adapters know a deposit by its transaction alone.
+                        ((ObjectNode) row).putIfAbsent(idField, row.get("transaction_id"));
+                    }
                     answer.set(list, rows.isArray() ? rows : Json.array());
                     if (json.has("next_before")) {
                         answer.set("next_before", json.get("next_before"));

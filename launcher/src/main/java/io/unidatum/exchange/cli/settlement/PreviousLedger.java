@@ -17,9 +17,8 @@ public final class PreviousLedger {
             + " coalesce((SELECT max(trade_id) FROM trades), 0),"
             + " coalesce((SELECT max(withdrawal_id) FROM withdrawals), 0)";
 
-    private static final String SKIP = """
-            SELECT setval('people.account_number', greatest(?, last_value + CASE WHEN ? = 0 THEN 100000 ELSE 0 END))
-            FROM people.account_number""";
+    private static final String SKIP =
+            "SELECT setval('people.account_number', ?) FROM people.account_number WHERE last_value <= ?";
 
     private final DataSource database;
 
@@ -55,7 +54,7 @@ public final class PreviousLedger {
 
     /**
      * Keeps new customers from getting the numbers of accounts that a restore has lost, and with them their deposit
-     * addresses. Without such books, 100,000 numbers are skipped.
+     * addresses.
      *
      * @param restored the books of today.
      * @throws SQLException if they cannot be changed.

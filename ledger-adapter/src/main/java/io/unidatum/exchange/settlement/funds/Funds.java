@@ -23,6 +23,10 @@ import javax.sql.DataSource;
 public final class Funds implements LedgerCompanion, FundsWork.Factory, DepositRoute {
     private final FundsContext context;
     private final ExecutorService executor;
+
+    /** Refunds can wait for the vault, and must not hold up deposits. */
+    private final ExecutorService refunds = CommandThreads.create("refunds");
+
     private final DepositAddresses addresses;
     private volatile CommandGateway gateway;
     private volatile FundsCycle cycle;
@@ -42,7 +46,7 @@ public final class Funds implements LedgerCompanion, FundsWork.Factory, DepositR
 
     @Override
     public FundsWork create(final TransferService transfers) {
-        cycle = new FundsCycle(context, transfers, gateway, executor);
+        cycle = new FundsCycle(context, transfers, gateway, executor, refunds);
         return cycle;
     }
 
@@ -114,5 +118,6 @@ public final class Funds implements LedgerCompanion, FundsWork.Factory, DepositR
     @Override
     public void close() {
         executor.shutdownNow();
+        refunds.shutdownNow();
     }
 }

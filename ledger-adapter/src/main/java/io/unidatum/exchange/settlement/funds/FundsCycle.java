@@ -7,7 +7,6 @@ import io.unidatum.exchange.settlement.FundsWork;
 import io.unidatum.exchange.settlement.TransferService;
 import java.sql.SQLException;
 import java.util.concurrent.Executor;
-import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -33,18 +32,16 @@ final class FundsCycle implements FundsWork {
             final FundsContext context,
             final TransferService transfers,
             final CommandGateway gateway,
-            final Executor executor) {
-        final BiFunction<FundsSeam.Step, FundsSeam.Step, ClusterCommands> kind = (before, after) -> new ClusterCommands(
-                gateway,
-                executor,
-                context.retryMs,
-                context.commandTimeoutMs,
-                () -> context.seam.at(before),
-                () -> context.seam.at(after));
-        final ClusterCommands deposits = kind.apply(FundsSeam.Step.BEFORE_DEPOSIT, FundsSeam.Step.AFTER_DEPOSIT);
-        final ClusterCommands failures = kind.apply(FundsSeam.Step.BEFORE_END, FundsSeam.Step.AFTER_END);
-        final ClusterCommands completions = kind.apply(FundsSeam.Step.BEFORE_END, FundsSeam.Step.AFTER_END);
-        final ClusterCommands refusals = kind.apply(FundsSeam.Step.BEFORE_END, FundsSeam.Step.AFTER_END);
+            final Executor executor,
+            final Executor refunds) {
+        final ClusterCommands deposits =
+                commands(context, gateway, executor, FundsSeam.Step.BEFORE_DEPOSIT, FundsSeam.Step.AFTER_DEPOSIT);
+        final ClusterCommands failures =
+                commands(context, gateway, refunds, FundsSeam.Step.BEFORE_END, FundsSeam.Step.AFTER_END);
+        final ClusterCommands completions =
+                commands(context, gateway, executor, FundsSeam.Step.BEFORE_END, FundsSeam.Step.AFTER_END);
+        final ClusterCommands refusals =
+                commands(context, gateway, refunds, FundsSeam.Step.BEFORE_END, FundsSeam.Step.AFTER_END);
         commands = new ClusterCommands[] {deposits, refusals, failures, completions};
         this.transfers = transfers;
         scanner = new ChainScanner(context, transfers);
@@ -56,6 +53,21 @@ final class FundsCycle implements FundsWork {
         ends = new WithdrawalEnds(context, transfers, completions);
         sweeps = new Sweeps(context, transfers);
         missingBlocks = new MissingBlocks(context, transfers);
+    }
+
+    private static ClusterCommands commands(
+            final FundsContext context,
+            final CommandGateway gateway,
+            final Executor executor,
+            final FundsSeam.Step before,
+            final FundsSeam.Step after) {
+        return new ClusterCommands(
+                gateway,
+                executor,
+                context.retryMs,
+                context.commandTimeoutMs,
+                () -> context.seam.at(before),
+                () -> context.seam.at(after));
     }
 
     @Override

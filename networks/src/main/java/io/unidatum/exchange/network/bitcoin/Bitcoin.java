@@ -105,7 +105,7 @@ public final class Bitcoin implements Network {
         final List<Change> changes = arrivals.stream()
                 .map(each -> new Change(each.transaction(), each.address(), asset, each.units(), false))
                 .toList();
-        return Optional.of(new Block(height, hash.get(), block.parent(), arrivals, changes, coins, spent));
+        return Optional.of(new Block(height, hash.get(), block.parent(), arrivals, changes, coins, spent, List.of()));
     }
 
     @Override

@@ -31,6 +31,7 @@ public final class Ethereum implements Network {
     private static final String TRANSFER = "0xddf252ad1be2c89b69c2b068fc378daa952ba7f163c4a11628f55a4df523b3ef";
 
     private static final int TRANSFER_TOPICS = 3;
+    private static final int TRIES = 3;
     private static final String NOBODY = "0x" + "0".repeat(40);
     private static final BigInteger GWEI = BigInteger.TEN.pow(9);
     private static final Map<String, String> TRACER = Map.of("tracer", "callTracer");
@@ -122,6 +123,7 @@ public final class Ethereum implements Network {
         final String hash = block.path("hash").asText();
         final JsonNode transactions = block.path("transactions");
         final Found found = new Found();
+        final List<String> untraced = new ArrayList<>();
         if (!transactions.isEmpty()) {
             final JsonNode receipts = node.call("eth_getBlockReceipts", hash);
             if (receipts.size() != transactions.size()) {
@@ -130,10 +132,11 @@ public final class Ethereum implements Network {
             final Map<String, List<CallTraces.Call>> traces = isTraced ? traces(hash, transactions) : Map.of();
             for (int i = 0; i < receipts.size(); i++) {
                 final JsonNode transaction = transactions.get(i);
-                found.add(
-                        transaction,
-                        receipts.get(i),
-                        traces.get(transaction.path("hash").asText()));
+                final String id = transaction.path("hash").asText();
+                found.add(transaction, receipts.get(i), traces.get(id));
+                if (isTraced && !traces.containsKey(id)) {
+                    untraced.add(id);
+                }
             }
         }
         for (final JsonNode stake : block.path("withdrawals")) {
@@ -145,7 +148,14 @@ public final class Ethereum implements Network {
                     Quantity.read(stake.path("amount")).multiply(GWEI));
         }
         return Optional.of(new Block(
-                height, hash, block.path("parentHash").asText(), found.arrivals(), found.changes, List.of(), Map.of()));
+                height,
+                hash,
+                block.path("parentHash").asText(),
+                found.arrivals(),
+                found.changes,
+                List.of(),
+                Map.of(),
+                untraced));
     }
 
     /**
@@ -162,13 +172,13 @@ public final class Ethereum implements Network {
         }
         for (final JsonNode transaction : transactions) {
             final String id = transaction.path("hash").asText();
-            try {
-                if (!traces.containsKey(id)) {
+            for (int i = 0; i < TRIES && !traces.containsKey(id); i++) {
+                try {
                     traces.put(id, node.call(CallTraces::ofTransaction, "debug_traceTransaction", id, TRACER));
-                }
-            } catch (final NodeException ex) {
-                if (!TOO_MUCH.matcher(ex.getMessage()).find()) {
-                    throw ex;
+                } catch (final NodeException ex) {
+                    if (!TOO_MUCH.matcher(ex.getMessage()).find()) {
+                        throw ex;
+                    }
                 }
             }
         }

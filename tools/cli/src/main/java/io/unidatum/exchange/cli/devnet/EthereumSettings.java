@@ -8,8 +8,8 @@ import java.nio.file.Path;
 public final class EthereumSettings extends SettingGroup {
     @Setting(
             name = "ANVIL",
-            text = "Program of the development Ethereum node, which `run` starts if it is there and NETWORKS_FILE is "
-                    + "not set; not set: anvil on the PATH")
+            text = "Program of the development Ethereum node, which `run` starts if it is there, test accounts are "
+                    + "on and NETWORKS_FILE is not set; not set: anvil on the PATH")
     public Path program;
 
     @Setting(name = "ETHEREUM_DEVNET_PORT", text = "Port of the development Ethereum node")

@@ -60,7 +60,8 @@ final class LocalExchange {
         this.host = options.network.connectHost();
         // Scripts that run several exchanges side by side give each its ports, but need not know of this one.
         this.accountsPort = port("ACCOUNTS_PORT", options.accounts.get().port);
-        this.ethereum = given.isGiven("NETWORKS_FILE")
+        // Anybody makes money on the development node.
+        this.ethereum = given.isGiven("NETWORKS_FILE") || !testAccounts()
                 ? Optional.empty()
                 : LocalEthereum.find(
                         options.ethereum,

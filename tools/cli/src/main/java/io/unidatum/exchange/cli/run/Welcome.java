@@ -41,9 +41,12 @@ final class Welcome {
                 + exchange.ethereum()
                         .map(node -> node.url() + "  (development node)")
                         .orElse(
-                                options.networks.file == null
-                                        ? "no node: npm install -g " + EthereumDevnet.PACKAGE + ", and start again"
-                                        : options.networks.file + "  (yours)"));
+                                options.networks.file == null && !exchange.testAccounts()
+                                        ? "no node"
+                                        : options.networks.file == null
+                                                ? "no node: npm install -g " + EthereumDevnet.PACKAGE
+                                                        + ", and start again"
+                                                : options.networks.file + "  (yours)"));
         lines.add("  Nodes       "
                 + exchange.members().stream()
                         .map(member -> "http://" + member.status() + "/health")
