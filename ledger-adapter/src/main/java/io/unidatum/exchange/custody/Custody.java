@@ -159,6 +159,7 @@ public final class Custody implements LedgerCompanion {
             facts.put(watch.name(), network);
             if (!UP.equals(network.get("status"))) {
                 facts.put("status", "DEGRADED");
+                facts.putIfAbsent("message", watch.name() + ": " + network.get("message"));
             }
         }
         return facts;

@@ -39,7 +39,7 @@ final class PaymentEnds {
     private static final int OPEN = 1;
     private static final int COMPLETED = 2;
     private static final String BOOKS = """
-            SELECT w.withdrawal_id, asked.ms, w.state
+            SELECT w.withdrawal_id, asked.ms, w.state, encode(w.transaction_id, 'hex')
             FROM unnest(?::bigint[], ?::bigint[]) asked (id, ms) JOIN withdrawals w ON w.withdrawal_id = asked.id
             WHERE abs(extract(epoch FROM w.requested_at) * 1000 - asked.ms) < 2""";
     private static final String NOT_TAKEN_OFF = "SELECT count(*) FROM network_forgotten WHERE NOT is_taken_off";
@@ -50,7 +50,7 @@ final class PaymentEnds {
     private final NetworkSession session;
     private final OpenPayments payments;
     private final ClusterCommands commands;
-    private Map<List<Long>, Integer> states = Map.of();
+    private Map<List<Long>, Booked> states = Map.of();
     private boolean areOthersKnown;
 
     PaymentEnds(final NetworkSession session, final OpenPayments payments, final ClusterCommands commands) {
@@ -88,6 +88,14 @@ final class PaymentEnds {
         return state(withdrawal) == OPEN;
     }
 
+    /** Whether the books say that a payment has paid somebody: then it is owed, whatever became of its block. */
+    boolean isBooked(final Payment payment) {
+        return payment.withdrawals().stream()
+                .map(withdrawal -> states.getOrDefault(key(withdrawal), Booked.NOT))
+                .anyMatch(booked -> booked.state() == COMPLETED
+                        && payment.ids().stream().anyMatch(id -> id.endsWith(String.valueOf(booked.transaction()))));
+    }
+
     /** Whether something may have been paid that is still in somebody's balance, on whichever network. */
     boolean lackPayments() throws SQLException, NodeException {
         // Only a restore makes the books forget, and the adapter starts anew after one.
@@ -113,14 +121,16 @@ final class PaymentEnds {
     }
 
     /** Of those that the books have. */
-    private Map<List<Long>, Integer> states(final List<Payment.Withdrawal> withdrawals) throws SQLException {
-        final Map<List<Long>, Integer> found = new HashMap<>();
+    private Map<List<Long>, Booked> states(final List<Payment.Withdrawal> withdrawals) throws SQLException {
+        final Map<List<Long>, Booked> found = new HashMap<>();
         if (!withdrawals.isEmpty()) {
             session.database()
                     .look(connection -> Sql.list(
                             connection,
                             BOOKS,
-                            row -> found.put(List.of(row.getLong(1), row.getLong(2)), row.getInt(3)),
+                            row -> found.put(
+                                    List.of(row.getLong(1), row.getLong(2)),
+                                    new Booked(row.getInt(3), row.getString(4))),
                             withdrawals.stream().map(each -> key(each).get(0)).toArray(Long[]::new),
                             withdrawals.stream().map(each -> key(each).get(1)).toArray(Long[]::new)));
         }
@@ -171,7 +181,7 @@ final class PaymentEnds {
     }
 
     private int state(final Payment.Withdrawal withdrawal) {
-        return states.getOrDefault(key(withdrawal), FORGOTTEN);
+        return states.getOrDefault(key(withdrawal), Booked.NOT).state();
     }
 
     private static List<Long> key(final Payment.Withdrawal withdrawal) {
@@ -188,5 +198,9 @@ final class PaymentEnds {
         } else if (result.rejectReason() != RejectReason.UNKNOWN_WITHDRAWAL) {
             commands.trouble("the cluster refuses to end withdrawals: " + result.rejectReason());
         }
+    }
+
+    private record Booked(int state, String transaction) {
+        static final Booked NOT = new Booked(FORGOTTEN, null);
     }
 }

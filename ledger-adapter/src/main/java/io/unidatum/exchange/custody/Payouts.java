@@ -99,15 +99,18 @@ final class Payouts {
                             + " signs with the vault's keys, or earlier blocks have to be read");
             return;
         }
-        final boolean isUrgent = payment.outputs().stream()
-                .anyMatch(output ->
-                        output.withdrawal() != null && !output.leftOut() && !ends.isOpen(output.withdrawal()));
+        // The vault would leave out of a new version what has ended, also if it has ended by this payment.
+        final boolean isBooked = ends.isBooked(payment);
+        final boolean isUrgent = !isBooked
+                && payment.outputs().stream()
+                        .anyMatch(output ->
+                                output.withdrawal() != null && !output.leftOut() && !ends.isOpen(output.withdrawal()));
         final boolean isOld = System.currentTimeMillis() - payment.signedMs()
                 >= TimeUnit.SECONDS.toMillis(session.settings().replaceAfterS());
         if (!isUrgent) {
             payments.post(payment);
         }
-        final String obstacle = isUrgent || isOld ? wallets.raise(payment, isUrgent, head) : null;
+        final String obstacle = isUrgent || isOld && !isBooked ? wallets.raise(payment, isUrgent, head) : null;
         if (obstacle != null || payments.notTaken(payment) != null) {
             session.waits(about, about + " is stuck: " + (obstacle == null ? payments.notTaken(payment) : obstacle));
         }

@@ -148,6 +148,19 @@ class NetworkPayoutTest extends PayingHarness {
     }
 
     @Test
+    void shouldNotCancelWhatTheBooksCallPaidThoughItsBlockIsGone() throws Exception {
+        anvil.mine(3);
+        backUp();
+        withdraw(ETH, ONE, OUTSIDE);
+        mineUntil(STATES, "2");
+        vault.end(1);
+        anvil.call("anvil_reorg", Long.decode(anvil.call("eth_blockNumber").asText()) - 6, List.of());
+        assertThat(anvil.balance(OUTSIDE, false)).isZero();
+        restore();
+        mineUntil(() -> anvil.balance(OUTSIDE, false), ETHER);
+    }
+
+    @Test
     void shouldOfferMoreForWhatIsStuckUpToTheLimit() throws Exception {
         restart("\"replace_after_s\": 0,");
         anvil.call("evm_setAutomine", false);

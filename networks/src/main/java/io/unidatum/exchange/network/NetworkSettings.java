@@ -82,7 +82,7 @@ public record NetworkSettings(
      */
     public NetworkSettings {
         check(name != null && name.matches("[a-z0-9-]{1,32}"), "a network needs a name of a-z, 0-9 and -, not " + name);
-        check(!Set.of("decoin", "status").contains(name), "a network cannot be called " + name);
+        check(!Set.of("decoin", "status", "message").contains(name), "a network cannot be called " + name);
         check(nodes != null && !nodes.isEmpty(), name + " needs nodes, a list of URLs");
         for (final URI node : nodes) {
             check(

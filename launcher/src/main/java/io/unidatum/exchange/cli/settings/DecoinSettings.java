@@ -9,6 +9,7 @@ public final class DecoinSettings extends SettingGroup {
 
     @Setting(
             name = "DECOIN_NODE_URL",
+            words = {NONE},
             text = "Address of the DeCoin node. If set, `run` uses this node and starts none. In containers 127.0.0.1 "
                     + "is the container itself: use the machine's own address. `none`: the exchange has nothing to do "
                     + "with DeCoin")

@@ -65,6 +65,10 @@ public final class ColdReturnCommand implements Callable<Integer>, LooksAtRunnin
         if ((signed == null) == (amount == null)) {
             throw new UserError("give either an asset and an amount, or --send FILE");
         }
+        if (amount != null && !amount.matches("\\d{1,10}(\\.\\d{1,8})?")) {
+            throw new UserError(
+                    "the amount must be a number with a point and at most 8 decimals, such as 2.5, not " + amount);
+        }
         final NetworkSettings network = networks.named(data, name);
         final PrintWriter out = spec.commandLine().getOut();
         try {

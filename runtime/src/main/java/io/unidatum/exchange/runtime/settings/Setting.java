@@ -44,6 +44,6 @@ public @interface Setting {
     /** The form of a text that is not one of {@link #words}. */
     TextForm form() default TextForm.NAME;
 
-    /** What a text may be, if that is one of a few words. */
+    /** What a text may be, if that is one of a few words; what may stand in place of a URL. */
     String[] words() default {};
 }

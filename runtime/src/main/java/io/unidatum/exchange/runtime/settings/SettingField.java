@@ -171,7 +171,7 @@ public final class SettingField {
                     ? word(text.toLowerCase(Locale.ROOT))
                     : setting.form().parse(text);
         } else if (type == URI.class) {
-            return address(text);
+            return Arrays.asList(setting.words()).contains(text) ? URI.create(text) : address(text);
         } else if (type == Path.class) {
             return path(text);
         }

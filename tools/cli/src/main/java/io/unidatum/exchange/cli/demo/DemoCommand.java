@@ -116,7 +116,9 @@ public final class DemoCommand implements Callable<Integer>, LooksAtRunning {
                 out.printf("%,d orders are still open and are being cancelled%n", left);
                 record.onSequence(sequence(rest, accounts));
                 checks.addAll(LedgerCheck.run(database, rest, record));
-                checks.add(new CustodyCheck(decoin.nodeUrl).run(database, custodyTimeout, out));
+                if (decoin.isOn()) {
+                    checks.add(new CustodyCheck(decoin.nodeUrl).run(database, custodyTimeout, out));
+                }
                 checks.add(allAnswered(record));
                 report(out, record, database, books, checks, elapsedNs);
                 return checks.stream().allMatch(CheckResult::passed) ? 0 : 1;

@@ -122,7 +122,7 @@ final class LocalExchange {
 
     /** Whether several ledger adapters need a gate before the DeCoin node, and there is none yet. */
     boolean ownGate() {
-        return options.copies.ledgers > 1 && !given.isGiven("DECOIN_GATE_URL");
+        return options.decoin.isOn() && options.copies.ledgers > 1 && !given.isGiven("DECOIN_GATE_URL");
     }
 
     boolean testAccounts() {

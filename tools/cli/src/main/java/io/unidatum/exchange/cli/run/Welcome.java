@@ -129,6 +129,6 @@ final class Welcome {
     private String decoin() {
         return exchange.ownDevnet()
                 ? "http://" + exchange.host() + ":" + options.devnet.port + "  (development node)"
-                : options.decoin.nodeUrl + "  (yours)";
+                : options.decoin.nodeUrl + (options.decoin.isOn() ? "  (yours)" : "");
     }
 }
