@@ -1,6 +1,6 @@
 package io.unidatum.exchange.custody;
 
-import io.unidatum.exchange.devnet.ethereum.EthereumDevnet;
+import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.network.Anvil;
 import io.unidatum.exchange.network.TestNetwork;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.unidatum.exchange.custody;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.unidatum.exchange.devnet.ethereum.EthereumDevnet;
+import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.network.Price;
 import io.unidatum.exchange.network.TestNetwork;
 import io.unidatum.exchange.network.ethereum.EthereumAddress;

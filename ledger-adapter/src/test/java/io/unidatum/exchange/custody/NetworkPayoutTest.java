@@ -3,8 +3,8 @@ package io.unidatum.exchange.custody;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.client.CommandFailedException;
-import io.unidatum.exchange.devnet.ethereum.EthereumDevnet;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.ledger.cluster.RequestId;

@@ -2,7 +2,7 @@ package io.unidatum.exchange.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.devnet.ethereum.EthereumDevnet;
+import io.unidatum.exchange.anvil.EthereumDevnet;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.network;
 
-import io.unidatum.exchange.devnet.ethereum.EthereumDevnet;
+import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.network.bitcoin.BitcoinAddress;
 import io.unidatum.exchange.network.bitcoin.BitcoinChain;
 import io.unidatum.exchange.network.file.NetworkFile;

@@ -122,6 +122,13 @@ class DependencyDirectionTest {
     @ArchTest
     static final ArchRule DEVNET_IS_NOBODYS_DEPENDENCY_BUT_THE_LAUNCHERS = nobodyButLauncherUses("devnet");
 
+    /** Anvil is somebody else's program, which drills use from outside as they do PostgreSQL. */
+    @ArchTest
+    static final ArchRule ANVIL_IS_FOR_THE_LAUNCHER_AND_DRILLS = nobodyButLauncherUses("anvil", ROOT + "drills..");
+
+    @ArchTest
+    static final ArchRule VAULT_IS_NOBODYS_DEPENDENCY_BUT_THE_LAUNCHERS = nobodyButLauncherUses("vault");
+
     private static ArchRule nobodyButLauncherUses(final String name, final String... users) {
         return noClasses()
                 .that()

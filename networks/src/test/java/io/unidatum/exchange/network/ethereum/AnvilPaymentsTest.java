@@ -1,6 +1,6 @@
 package io.unidatum.exchange.network.ethereum;
 
-import io.unidatum.exchange.devnet.ethereum.EthereumDevnet;
+import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.network.Anvil;
 import java.io.IOException;
 

@@ -3,7 +3,7 @@ package io.unidatum.exchange.network.ethereum;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.unidatum.exchange.devnet.ethereum.EthereumDevnet;
+import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.network.Anvil;
 import io.unidatum.exchange.network.Arrival;
 import io.unidatum.exchange.network.Block;

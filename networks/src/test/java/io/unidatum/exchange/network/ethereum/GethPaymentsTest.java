@@ -2,7 +2,7 @@ package io.unidatum.exchange.network.ethereum;
 
 import static org.awaitility.Awaitility.await;
 
-import io.unidatum.exchange.devnet.ethereum.EthereumDevnet;
+import io.unidatum.exchange.anvil.EthereumDevnet;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -1,10 +1,10 @@
 package io.unidatum.exchange.cli.run;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.cli.admin.StandardExchange;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.devnet.EthereumSettings;
-import io.unidatum.exchange.devnet.ethereum.EthereumDevnet;
 import io.unidatum.exchange.network.address.Addresses;
 import io.unidatum.exchange.network.file.NetworkFile;
 import io.unidatum.exchange.network.keys.MasterSeed;

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.cli.run;
 
+import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.cli.embedded.Distribution;
 import io.unidatum.exchange.cli.running.DataFolder;
-import io.unidatum.exchange.devnet.ethereum.EthereumDevnet;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.unidatum.exchange.devnet.ethereum.EthereumDevnet;
+import io.unidatum.exchange.anvil.EthereumDevnet;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -2,7 +2,7 @@ package io.unidatum.exchange.drills.exchange;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.unidatum.exchange.devnet.ethereum.EthereumDevnet;
+import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import java.io.IOException;
 import java.io.UncheckedIOException;

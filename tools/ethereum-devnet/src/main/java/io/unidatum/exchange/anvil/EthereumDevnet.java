@@ -1,4 +1,4 @@
-package io.unidatum.exchange.devnet.ethereum;
+package io.unidatum.exchange.anvil;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
