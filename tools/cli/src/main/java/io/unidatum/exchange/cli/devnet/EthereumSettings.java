@@ -9,7 +9,8 @@ public final class EthereumSettings extends SettingGroup {
     @Setting(
             name = "ANVIL",
             text = "Program of the development Ethereum node, which `run` starts if it is there, test accounts are "
-                    + "on and NETWORKS_FILE is not set; not set: anvil on the PATH")
+                    + "on and NETWORKS_FILE is not set; not set: anvil on the PATH, "
+                    + "unless the data folder began without it")
     public Path program;
 
     @Setting(name = "ETHEREUM_DEVNET_PORT", text = "Port of the development Ethereum node")

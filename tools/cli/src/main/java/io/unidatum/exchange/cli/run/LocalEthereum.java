@@ -34,6 +34,10 @@ record LocalEthereum(Path program, Path folder, String host, int port) {
      */
     static Optional<LocalEthereum> find(
             final EthereumSettings settings, final Path folder, final String host, final int port) {
+        // An exchange that began without it stays as it is: its ETH and USD are booked by hand.
+        if (settings.program == null && !Files.exists(folder) && Files.exists(folder.resolveSibling("node-0"))) {
+            return Optional.empty();
+        }
         final Optional<Path> program = EthereumDevnet.program(settings.program);
         if (program.isEmpty() && settings.program != null) {
             throw new UserError("ANVIL=" + settings.program + " is no program: npm install -g " + EthereumDevnet.PACKAGE

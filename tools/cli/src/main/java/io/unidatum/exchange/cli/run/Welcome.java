@@ -45,7 +45,7 @@ final class Welcome {
                                         ? "no node"
                                         : options.networks.file == null
                                                 ? "no node: npm install -g " + EthereumDevnet.PACKAGE
-                                                        + ", and start again"
+                                                        + ", then start with a new data folder"
                                                 : options.networks.file + "  (yours)"));
         lines.add("  Nodes       "
                 + exchange.members().stream()
