@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway.history;
 
 import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.client.view.BalanceView;
+import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.gateway.market.FeedMessage;
 import io.unidatum.exchange.gateway.market.MarketHub;
 import io.unidatum.exchange.gateway.market.RecentTrades;
@@ -145,12 +146,15 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
             return OrderFinder.noHistory();
         }
         return CompletableFuture.supplyAsync(() -> hub.recentTrades(instrument), hubLoop)
-                .thenApply(recent -> {
-                    final long sequence = recent.completeFrom() == RecentTrades.UNKNOWN
-                            ? readModel.status().sequence()
-                            : recent.completeFrom();
-                    return new Told(recent.trades(), new History.Need(sequence, wait));
-                });
+                .thenCompose(recent -> completeFrom(recent)
+                        .thenApply(sequence -> new Told(recent.trades(), new History.Need(sequence, wait))));
+    }
+
+    /** The view itself is asked: its status is some milliseconds old, and may be from before it caught up. */
+    private CompletableFuture<Long> completeFrom(final RecentTrades recent) {
+        return recent.completeFrom() == RecentTrades.UNKNOWN
+                ? readModel.ask(0, 0, wait, ExchangeView::sequence)
+                : CompletableFuture.completedFuture(recent.completeFrom());
     }
 
     /** Waits until the last event that matters, as the read model knows it, is written. */
