@@ -42,7 +42,7 @@ public final class PortCheck {
     /**
      * Binds each port for a moment.
      *
-     * @throws UserError that names the first port that is taken or asked for twice, and its setting.
+     * @throws UserError that names the first port that is asked for twice, or else taken, and its setting.
      */
     public void run() {
         final Map<String, String> settings = new HashMap<>();
@@ -53,8 +53,8 @@ public final class PortCheck {
                 throw new UserError("port " + need.port + " is set twice, by " + other + " and by " + need.setting
                         + ": change one of them");
             }
-            bind(need);
         }
+        needs.forEach(PortCheck::bind);
     }
 
     /**

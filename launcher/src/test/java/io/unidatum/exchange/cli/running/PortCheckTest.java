@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.node.FreePorts;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -28,7 +29,7 @@ class PortCheckTest {
 
     @Test
     void shouldCheckUdpApartFromTcp() throws Exception {
-        try (DatagramSocket taken = new DatagramSocket(new InetSocketAddress(HOST, 0))) {
+        try (DatagramSocket taken = new DatagramSocket(new InetSocketAddress(HOST, FreePorts.basePort(1)))) {
             final int port = taken.getLocalPort();
 
             assertThatThrownBy(() ->
