@@ -38,10 +38,16 @@ final class ComponentContexts {
 
     private final ExchangeNodeContext ctx;
     private final NodeErrors errors;
+    private volatile boolean isMuted;
 
     ComponentContexts(final ExchangeNodeContext ctx, final NodeErrors errors) {
         this.ctx = ctx;
         this.errors = errors;
+    }
+
+    /** From now on no message that the node sends arrives. */
+    void mute() {
+        isMuted = true;
     }
 
     MediaDriver.Context mediaDriver() {
@@ -55,7 +61,8 @@ final class ComponentContexts {
                 .mtuLength(MemberEndpoints.mtuLength(ctx.members))
                 .publicationTermBufferLength(ctx.streamTermLength)
                 .ipcTermBufferLength(ctx.streamTermLength)
-                .sendChannelEndpointSupplier(LogInvitation::endpoint)
+                .sendChannelEndpointSupplier((channel, status, context) ->
+                        LogInvitation.endpoint(channel, status, context).mutedWhile(() -> isMuted))
                 .receiveChannelEndpointSupplier(LogReceiver::new)
                 .multicastFlowControlSupplier((channel, streamId, registrationId) -> new LogPace())
                 .errorHandler(errors.of("media-driver"));
@@ -83,8 +90,6 @@ final class ComponentContexts {
                 .catalogFileSyncLevel(ctx.fileSyncLevel)
                 .maxConcurrentRecordings(MAX_RECORDINGS)
                 .maxConcurrentReplays(MAX_REPLAYS)
-                // A last frame that ends in zeros across a page is not taken for torn after a kill if it has a
-                // checksum.
                 .recordChecksum(ctx.recordChecksum)
                 .replayChecksum(new FrameChecksum())
                 .errorHandler(errors.of("archive"));

@@ -67,10 +67,11 @@ public final class ExchangeNode implements AutoCloseable {
     private final NodeHealth health;
     private final LogEnd logEnd;
     private final ExchangeNodeContext ctx;
+    private final ComponentContexts contexts;
     private DataFolder dataFolder;
     private NodeThreads threads;
     private MediaDriver mediaDriver;
-    private Archive archive;
+    private volatile Archive archive;
     private volatile CompletableFuture<ConsensusModule> consensusModule;
     private volatile ClusteredServiceContainer container;
     private final Metrics metrics = NodeMetrics.of(this::health);
@@ -82,13 +83,14 @@ public final class ExchangeNode implements AutoCloseable {
 
     private ExchangeNode(final ExchangeNodeContext ctx) {
         this.ctx = ctx;
+        contexts = new ComponentContexts(ctx, errors);
         health = new NodeHealth(ctx.memberId, ctx.version, electionTrace);
         logEnd = new LogEnd(ctx.aeronDirectoryName, ctx.endpoints().log());
     }
 
     /**
      * Starts a node. Returns once all components run; the node then finds its peers, replays its log and takes part. A
-     * node without data, or with a damaged journal, returns earlier and copies first what it needs from its peers.
+     * node without data, or with a damaged file, returns earlier and copies first what it needs from its peers.
      *
      * @param ctx configuration; concluded here.
      * @return the running node.
@@ -176,13 +178,14 @@ public final class ExchangeNode implements AutoCloseable {
         if (isClosed.compareAndSet(false, true)) {
             errors.onClosing();
             ended.countDown();
-            CloseHelper.quietCloseAll(statusServer, admission, housekeeping);
-            // A process loses its connections no earlier than its voice.
-            closeOnItsThread(mediaDriver);
-            CloseHelper.quietClose(peerWatch);
-            closeOnItsThread(archive);
-            CloseHelper.quietClose(container);
+            // A process loses its connections no earlier than its voice. The driver itself goes last: a client that
+            // outlives it unmaps its counters in the midst of a step, and the next read of one ends the whole JVM.
+            contexts.mute();
+            CloseHelper.quietCloseAll(peerWatch, statusServer, admission, housekeeping);
             closeConsensusModule();
+            CloseHelper.quietClose(container);
+            closeOnItsThread(archive);
+            closeOnItsThread(mediaDriver);
             CloseHelper.quietCloseAll(threads, dataFolder, metrics);
         }
     }
@@ -200,7 +203,6 @@ public final class ExchangeNode implements AutoCloseable {
     private void start() throws IOException {
         dataFolder = DataFolder.lock(ctx);
         final LocalMember self = ctx.localMember();
-        Admission.discardUnfinished(self);
         PortCheck.check(ctx.endpoints());
         try {
             statusServer = StatusServer.launch(
@@ -216,13 +218,11 @@ public final class ExchangeNode implements AutoCloseable {
             peerWatch = PeerWatch.launch(ctx.endpoints(), ctx.members, this::onProcessEnded);
         }
         statusServer.serve(PeerStates.PATH, new MemberStateEndpoint(self, this::health));
-        final ComponentContexts contexts = new ComponentContexts(ctx, errors);
         threads = NodeThreads.of(ctx.idleStrategy, ctx.fileSyncLevel > 0, errors, electionTrace);
         mediaDriver = threads.launch(contexts.mediaDriver());
-        archive = threads.launchArchive(contexts::archive);
         admission = new Admission(
                 self, ctx.election.leaderHeartbeatTimeoutNs + ctx.election.electionTimeoutNs, health::onJoining);
-        admission.admit(() -> startMember(contexts), this::onFailure);
+        admission.admit(() -> archive = threads.launchArchive(contexts.archive()), this::startMember, this::onFailure);
     }
 
     private void closeOnItsThread(final AutoCloseable component) {
@@ -239,7 +239,7 @@ public final class ExchangeNode implements AutoCloseable {
         }
     }
 
-    private void startMember(final ComponentContexts contexts) {
+    private void startMember() {
         final OperatorKeys operators = new OperatorKeys();
         final SnapshotPause pause = new SnapshotPause();
         final ClusteredService service = ctx.service.apply(new ServiceContext(

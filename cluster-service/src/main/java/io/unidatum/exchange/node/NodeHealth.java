@@ -130,6 +130,10 @@ public final class NodeHealth {
         answer.put("diskLimitBytes", disk.diskLimitBytes());
         answer.put("diskScarce", disk.scarce());
         answer.put("snapshotRoom", disk.snapshotRoom());
+        if (disk.damagedFile() != null) {
+            answer.put("damagedFile", disk.damagedFile().toString());
+        }
+        answer.put("damaged", disk.damagedFile() != null);
         answer.put("orderEntrySuspended", retention.orderEntrySuspended());
     }
 

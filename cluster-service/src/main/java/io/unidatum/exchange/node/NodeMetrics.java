@@ -69,6 +69,7 @@ final class NodeMetrics {
                 .gauge("exchange_node_disk_used_bytes", "Disk space that the node uses", "diskUsedBytes")
                 .gauge("exchange_node_disk_limit_bytes", "Disk space that the node may use", "diskLimitBytes")
                 .gauge("exchange_node_disk_scarce", "1 while the node's disk is nearly full", "diskScarce")
+                .gauge("exchange_node_file_damaged", "1 while the node runs with a damaged file", "damaged")
                 .gauge(
                         "exchange_node_order_entry_suspended",
                         "1 while the nodes' disks are too full for new orders",

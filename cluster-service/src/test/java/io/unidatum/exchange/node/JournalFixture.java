@@ -1,11 +1,15 @@
 package io.unidatum.exchange.node;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.aeron.Aeron;
 import io.aeron.AeronCounters;
 import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.status.StreamCounter;
+import io.unidatum.exchange.node.archive.ArchiveCheck;
+import io.unidatum.exchange.node.archive.SnapshotList;
 import io.unidatum.exchange.node.election.ElectionTrace;
 import io.unidatum.exchange.node.journal.JournalRecording;
 import io.unidatum.exchange.node.journal.JournalWriter;
@@ -75,7 +79,9 @@ final class JournalFixture implements AutoCloseable {
         threads = NodeThreads.of(ctx.idleStrategy, ctx.fileSyncLevel > 0, errors, new ElectionTrace());
         DataFolder.lock(ctx).close();
         driver = threads.launch(contexts.mediaDriver());
-        archive = threads.launchArchive(contexts::archive);
+        assertThat(ArchiveCheck.run(ctx.archiveDir(), SnapshotList.read(ctx.clusterDir())))
+                .isEmpty();
+        archive = threads.launchArchive(contexts.archive());
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(ctx.aeronDirectoryName));
     }
 

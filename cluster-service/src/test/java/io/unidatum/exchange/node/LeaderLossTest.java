@@ -2,6 +2,8 @@ package io.unidatum.exchange.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aeron.cluster.NodeStateFile;
+import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,6 +37,29 @@ class LeaderLossTest {
             cluster.start(second);
             cluster.awaitSameJournals();
             assertThat(cluster.journal(second)).isEqualTo(cluster.journal(third));
+        }
+    }
+
+    /** The candidate that it voted for may have won: with this member's help the old leader could commit beside it. */
+    @Test
+    void shouldElectAgainBeforeAMemberTakesPartThatHasVotedInALaterTerm() throws IOException {
+        try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(3)) {
+            cluster.bootstrap(1);
+            final int leader = cluster.awaitLeader();
+            final int voter = (leader + 1) % 3;
+            final long votedTerm = cluster.node(leader).facts().term() + 3;
+            cluster.stop(voter);
+            try (NodeStateFile state =
+                    new NodeStateFile(cluster.dataDir(voter).resolve("cluster").toFile(), false, 0)) {
+                state.updateCandidateTermId(votedTerm, 0, 0);
+            }
+
+            cluster.start(voter);
+            ExchangeTestCluster.await("the member to take part", () -> "UP"
+                    .equals(cluster.node(voter).health().get("status")));
+
+            assertThat(cluster.node(voter).facts().term()).isGreaterThanOrEqualTo(votedTerm);
+            cluster.awaitSameJournals();
         }
     }
 

@@ -84,7 +84,7 @@ public final class RecordingCopy implements AutoCloseable {
                 0,
                 Integer.MAX_VALUE,
                 (c, r, id, t0, t1, start, stop, initialTermId, segment, term, mtu, session, stream, channel, o, s) ->
-                        found.add(new RecordingExtent(id, stream, channel, start, stop, term, segment)));
+                        found.add(new RecordingExtent(id, stream, channel, start, stop, initialTermId, term, segment)));
         return found;
     }
 

@@ -1,6 +1,8 @@
 package io.unidatum.exchange.node.archive;
 
 import io.aeron.archive.client.AeronArchive;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
 
 /**
  * What an archive says of a recording. Immutable.
@@ -16,8 +18,12 @@ public record RecordingExtent(
         String channel,
         long startPosition,
         long stopPosition,
+        int initialTermId,
         int termLength,
         int segmentLength) {
+    /** The name of a recording's file: its id, and the position at which the file begins. */
+    public static final Pattern FILE_NAME = Pattern.compile("(\\d+)-(\\d+)\\.rec");
+
     /** Whether the archive is recording it now. */
     public boolean isActive() {
         return stopPosition == AeronArchive.NULL_POSITION;
@@ -26,5 +32,10 @@ public record RecordingExtent(
     /** The position, in bytes, at which the segment file that holds a position begins. */
     public long segmentBase(final long position) {
         return AeronArchive.segmentFileBasePosition(startPosition, position, termLength, segmentLength);
+    }
+
+    /** The file that holds a position. */
+    public Path file(final Path archiveDir, final long position) {
+        return archiveDir.resolve(recordingId + "-" + segmentBase(position) + ".rec");
     }
 }

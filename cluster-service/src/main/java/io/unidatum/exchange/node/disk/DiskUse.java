@@ -1,5 +1,6 @@
 package io.unidatum.exchange.node.disk;
 
+import io.unidatum.exchange.node.archive.RecordingExtent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -8,7 +9,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -16,8 +16,6 @@ import java.util.stream.Stream;
  * only what has been written counts.
  */
 final class DiskUse {
-    private static final Pattern SEGMENT = Pattern.compile("(\\d+)-(\\d+)\\.rec");
-
     private final List<Path> folders;
 
     DiskUse(final List<Path> folders) {
@@ -51,7 +49,8 @@ final class DiskUse {
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
         }
-        final Matcher matcher = SEGMENT.matcher(file.getFileName().toString());
+        final Matcher matcher =
+                RecordingExtent.FILE_NAME.matcher(file.getFileName().toString());
         if (!matcher.matches()) {
             return length;
         }

@@ -7,6 +7,7 @@ import io.aeron.cluster.service.Cluster;
 import io.aeron.exceptions.AeronException;
 import io.unidatum.exchange.node.archive.RecordingExtent;
 import io.unidatum.exchange.node.archive.SnapshotList;
+import io.unidatum.exchange.node.membership.DamageNote;
 import io.unidatum.exchange.node.membership.LocalMember;
 import io.unidatum.exchange.node.service.RetentionFacts;
 import io.unidatum.exchange.node.service.ServiceFacts;
@@ -16,6 +17,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -33,7 +35,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a node's disk bounded, beside the service and never on its thread: as leader has snapshots taken when they are
- * due; trims log, journal and snapshots; measures the disk and tells the cluster when it is scarce.
+ * due; trims log, journal and snapshots; measures the disk and tells the cluster when it is scarce; looks for
+ * damaged files.
  *
  * <p>An agent. What fails is tried again in the next round.
  */
@@ -58,6 +61,7 @@ public final class Housekeeping implements Agent {
     private final DiskWatch diskWatch;
     private final SpaceReport report;
     private final PeerHealth peers;
+    private final Scrubber scrubber;
     private Aeron aeron;
     private AeronArchive archive;
     private Trimmer trimmer;
@@ -89,6 +93,7 @@ public final class Housekeeping implements Agent {
         diskUse = new DiskUse(List.of(self.archiveDir(), self.clusterDir()));
         diskWatch = new DiskWatch(ctx.diskLimitBytes, (long) RESERVED_SEGMENTS * segmentLength);
         peers = new PeerHealth(self);
+        scrubber = new Scrubber(self.archiveDir(), ctx.scrubPauseNs);
         report = ctx.key == null ? null : new SpaceReport(self, ctx.key);
     }
 
@@ -140,6 +145,9 @@ public final class Housekeeping implements Agent {
         if (isTakingPart && trimmer.trim(snapshots, facts.retention().floorPosition())) {
             recordings = trimmer.list();
         }
+        if (isTakingPart) {
+            scrub(recordings);
+        }
         measure(recordings);
         final RecordingExtent log = trimmer.log(snapshots);
         final RecordingExtent journal = trimmer.journal();
@@ -152,7 +160,8 @@ public final class Housekeeping implements Agent {
                 diskWatch.usedBytes(),
                 diskWatch.limitBytes(),
                 diskWatch.isScarce(),
-                hasSnapshotRoom(newest)));
+                hasSnapshotRoom(newest),
+                scrubber.damaged()));
         if (isTakingPart) {
             isAway = false;
             try {
@@ -164,6 +173,17 @@ public final class Housekeeping implements Agent {
         } else {
             checkIfLeftBehind(log);
         }
+    }
+
+    /** The damage has been in this node's health for a round: of two nodes that find some, at most one leaves. */
+    private void scrub(final List<RecordingExtent> recordings) {
+        final Path damaged = scrubber.damaged();
+        if (damaged != null && peers.areAllSound()) {
+            DamageNote.write(self, damaged);
+            throw new AgentTerminationException(new IllegalStateException("the file " + damaged
+                    + " is damaged: start the node again, and it copies the data of another member"));
+        }
+        scrubber.step(recordings, this::end);
     }
 
     private void measure(final List<RecordingExtent> recordings) {

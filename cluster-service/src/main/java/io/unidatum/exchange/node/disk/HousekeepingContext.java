@@ -35,6 +35,9 @@ public final class HousekeepingContext {
     /** How often the node checks its disk, its snapshots and what can be trimmed. */
     public long intervalNs = 5 * Setting.S_IN_NS;
 
+    /** The pause between two readings of all files, in search of damage. */
+    public long scrubPauseNs = 86_400 * Setting.S_IN_NS;
+
     /** How long a node takes no part before it checks whether it can catch up at all. */
     public long awayNs = 15 * Setting.S_IN_NS;
 

@@ -1,5 +1,7 @@
 package io.unidatum.exchange.node.disk;
 
+import java.nio.file.Path;
+
 /**
  * What a node's housekeeping has seen last. Immutable.
  *
@@ -7,6 +9,7 @@ package io.unidatum.exchange.node.disk;
  * @param logStart position of the cluster's log at which this node's copy begins; bytes.
  * @param journalStart position at which this node's journal begins; bytes.
  * @param diskLimitBytes that they may take.
+ * @param damagedFile null if none is known.
  */
 public record HousekeepingFacts(
         int snapshots,
@@ -16,7 +19,8 @@ public record HousekeepingFacts(
         long diskUsedBytes,
         long diskLimitBytes,
         boolean scarce,
-        boolean snapshotRoom) {
+        boolean snapshotRoom,
+        Path damagedFile) {
     /** Before the first look. */
-    public static final HousekeepingFacts NONE = new HousekeepingFacts(0, 0, 0, 0, 0, 0, false, true);
+    public static final HousekeepingFacts NONE = new HousekeepingFacts(0, 0, 0, 0, 0, 0, false, true, null);
 }

@@ -49,6 +49,15 @@ final class PeerHealth {
         return members;
     }
 
+    /** Whether all other members take part, and none knows of a damaged file. */
+    boolean areAllSound() {
+        final long sound = ask().stream()
+                .filter(health -> health.path("status").asText().equals("UP"))
+                .filter(health -> !health.path("damaged").asBoolean())
+                .count();
+        return sound > 0 && sound == self.members().size() - 1;
+    }
+
     private List<JsonNode> ask() {
         final List<JsonNode> answers = new ArrayList<>();
         for (final MemberEndpoints member : self.members()) {

@@ -4,11 +4,11 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.unidatum.exchange.node.archive.RecordingCopy;
 import io.unidatum.exchange.node.archive.RecordingExtent;
 import io.unidatum.exchange.node.archive.SnapshotHeaderReader;
 import io.unidatum.exchange.node.archive.SnapshotList;
-import io.unidatum.exchange.protocol.JournalLayout;
-import java.util.ArrayList;
+import io.unidatum.exchange.node.membership.MemberCopy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,6 @@ final class Trimmer {
     private static final Logger LOGGER = LoggerFactory.getLogger(Trimmer.class);
     private static final int MODULE_STREAM_ID = ConsensusModule.Configuration.SNAPSHOT_STREAM_ID_DEFAULT;
     private static final int SERVICE_STREAM_ID = ClusteredServiceContainer.Configuration.SNAPSHOT_STREAM_ID_DEFAULT;
-    private static final int ALL = Integer.MAX_VALUE;
 
     private final Map<Long, Long> journalPositions = new HashMap<>();
     private final AeronArchive archive;
@@ -37,27 +36,7 @@ final class Trimmer {
 
     /** Asks the archive for all its recordings, by ascending id. */
     List<RecordingExtent> list() {
-        final List<RecordingExtent> found = new ArrayList<>();
-        archive.listRecordings(
-                0,
-                ALL,
-                (control,
-                        correlation,
-                        id,
-                        t0,
-                        t1,
-                        start,
-                        stop,
-                        initialTermId,
-                        segment,
-                        term,
-                        mtu,
-                        session,
-                        stream,
-                        channel,
-                        original,
-                        source) -> found.add(new RecordingExtent(id, stream, channel, start, stop, term, segment)));
-        recordings = List.copyOf(found);
+        recordings = RecordingCopy.list(archive);
         return recordings;
     }
 
@@ -68,13 +47,7 @@ final class Trimmer {
 
     /** The journal's recording as of the last {@link #list()}; null if there is none. */
     RecordingExtent journal() {
-        for (final RecordingExtent recording : recordings) {
-            if (recording.streamId() == JournalLayout.STREAM_ID
-                    && recording.channel().startsWith("aeron:ipc")) {
-                return recording;
-            }
-        }
-        return null;
+        return MemberCopy.journalOf(recordings);
     }
 
     /** What a snapshot takes of the disk, as of the last {@link #list()}; 0 for null. */

@@ -2,7 +2,6 @@ package io.unidatum.exchange.node.election;
 
 import io.aeron.ChannelUri;
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
@@ -52,7 +51,7 @@ public final class LogInvitation extends WatchedSendEndpoint {
      *
      * @return one that invites if receivers are added one by one, as they are to a log.
      */
-    public static SendChannelEndpoint endpoint(
+    public static WatchedSendEndpoint endpoint(
             final UdpChannel udpChannel, final AtomicCounter statusIndicator, final MediaDriver.Context context) {
         return udpChannel.isManualControlMode()
                 ? new LogInvitation(udpChannel, statusIndicator, context)

@@ -1,19 +1,24 @@
 package io.unidatum.exchange.node.membership;
 
+import io.unidatum.exchange.node.archive.ArchiveCheck;
+import io.unidatum.exchange.node.archive.SnapshotList;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds the consensus module of a node back until the node has what it must have: see {@link MemberJoining} and
- * {@link JournalRepair}. Runs on a thread of its own if there is anything to wait for, so that the node answers
- * meanwhile.
+ * Holds the consensus module of a node back until the node has what it must have: see {@link ArchiveCheck},
+ * {@link MemberJoining} and {@link JournalRepair}. Runs on a thread of its own if there is anything to wait for, so
+ * that the node answers meanwhile.
  */
 public final class Admission implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(Admission.class);
 
+    private final LocalMember self;
     private final MemberJoining joining;
     private final JournalRepair repair;
     private Thread thread;
@@ -25,28 +30,45 @@ public final class Admission implements AutoCloseable {
      * @param onState takes what it is doing, for people; empty once it is done.
      */
     public Admission(final LocalMember self, final long ballotNs, final Consumer<String> onState) {
+        this.self = self;
         joining = new MemberJoining(self, ballotNs, onState);
         repair = new JournalRepair(self, onState);
     }
 
     /**
-     * Deletes what an unfinished copy of another member's data left. Call before the archive starts.
+     * Starts the archive, and then the member: at once if it has all it needs, else once it has.
      *
-     * @throws IOException if it cannot be deleted.
+     * @throws IOException if what a crash or an unfinished copy left cannot be deleted.
+     * @throws JoinException if the only member of a cluster has a damaged file that it needs.
      */
-    public static void discardUnfinished(final LocalMember self) throws IOException {
-        MemberJoining.discardUnfinished(self);
+    public void admit(final Runnable startArchive, final Runnable start, final Consumer<Throwable> onFailure)
+            throws IOException {
+        joining.discardUnfinished();
+        final Optional<Path> noted = DamageNote.take(self);
+        final Optional<Path> needed = ArchiveCheck.run(self.archiveDir(), SnapshotList.read(self.clusterDir()));
+        final Optional<Path> damaged = needed.or(() -> noted);
+        if (damaged.isPresent() && self.members().size() > 1) {
+            run(() -> mend(damaged.get(), needed.isPresent(), startArchive), start, onFailure);
+            return;
+        }
+        if (needed.isPresent()) {
+            throw new JoinException("the file " + needed.get() + " is damaged: restore a backup");
+        }
+        startArchive.run();
+        copying().ifPresentOrElse(copy -> run(copy, start, onFailure), start);
     }
 
-    /** Starts the member, at once if it has all it needs, else once it has. */
-    public void admit(final Runnable start, final Consumer<Throwable> onFailure) {
+    private void mend(final Path damaged, final boolean isNeeded, final Runnable startArchive) {
+        joining.discardDamaged(damaged, isNeeded);
+        startArchive.run();
+        copying().ifPresent(Runnable::run);
+    }
+
+    private Optional<Runnable> copying() {
         if (joining.isNeeded()) {
-            run(joining::join, start, onFailure);
-        } else if (repair.isNeeded()) {
-            run(repair::repair, start, onFailure);
-        } else {
-            start.run();
+            return Optional.of(joining::join);
         }
+        return repair.isNeeded() ? Optional.of(repair::repair) : Optional.empty();
     }
 
     private void run(final Runnable wait, final Runnable start, final Consumer<Throwable> onFailure) {

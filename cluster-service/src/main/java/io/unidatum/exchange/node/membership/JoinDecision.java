@@ -57,6 +57,11 @@ public record JoinDecision(Action action, MemberState leader, MemberState source
         return new JoinDecision(Action.WAIT, null, null, false, reason(others, clusterSize, majority));
     }
 
+    /** The same, with the leader as the source. */
+    JoinDecision fromLeader() {
+        return new JoinDecision(action, leader, leader, unanimous, reason);
+    }
+
     /** A term has one leader: who takes part in it and does not know its leader by name follows it all the same. */
     private static boolean follows(final MemberState other, final MemberState leader) {
         return other.takingPart()

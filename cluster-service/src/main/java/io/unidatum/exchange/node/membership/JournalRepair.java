@@ -10,7 +10,6 @@ import io.unidatum.exchange.node.journal.JournalCheck;
 import io.unidatum.exchange.node.journal.JournalException;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -150,15 +149,11 @@ final class JournalRepair {
         for (long base = recording.segmentBase(recording.startPosition());
                 base < end;
                 base += recording.segmentLength()) {
-            if (!Files.exists(segmentFile(recording, base))) {
+            if (!Files.exists(recording.file(self.archiveDir(), base))) {
                 return false;
             }
         }
         return true;
-    }
-
-    private Path segmentFile(final RecordingExtent recording, final long base) {
-        return self.archiveDir().resolve(recording.recordingId() + "-" + base + ".rec");
     }
 
     private SnapshotList.Snapshot newestSnapshot() {

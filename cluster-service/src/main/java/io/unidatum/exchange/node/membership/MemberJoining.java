@@ -5,6 +5,8 @@ import io.aeron.exceptions.AeronException;
 import io.unidatum.exchange.node.archive.RecordingCopy;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CancellationException;
@@ -27,6 +29,7 @@ final class MemberJoining {
     private static final String MARKER = "joining";
     private static final long ASK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long DAMAGE_PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long REMINDER_NS = TimeUnit.MINUTES.toNanos(1);
     /** What may still be missing of the log when the consensus module starts: it fetches the rest. */
     private static final long CLOSE_BYTES = 4L * 1024 * 1024;
@@ -39,6 +42,7 @@ final class MemberJoining {
     private final PeerStates peers;
     private final long startNs = System.nanoTime();
     private volatile boolean isCancelled;
+    private boolean isLeaderSource;
     private String said = "";
     private long saidNs;
 
@@ -60,14 +64,64 @@ final class MemberJoining {
      *
      * @throws IOException if it cannot be deleted.
      */
-    static void discardUnfinished(final LocalMember self) throws IOException {
-        if (Files.exists(marker(self))) {
+    void discardUnfinished() throws IOException {
+        if (Files.exists(marker())) {
             LOGGER.info("an earlier copy of another member's data was not finished: starting again");
-            IoUtil.delete(self.archiveDir().toFile(), false);
-            IoUtil.delete(self.clusterDir().toFile(), false);
-            Files.createDirectories(self.archiveDir());
-            Files.createDirectories(self.clusterDir());
-            Files.delete(marker(self));
+            discardAll();
+        }
+    }
+
+    /**
+     * Deletes all data, once the others have a leader without this node: then they have all that it acknowledged. For
+     * a file that the node can do without, it waits only a while, and keeps its data if they have none by then. Call
+     * before the archive starts.
+     *
+     * @throws CancellationException if it was cancelled.
+     */
+    void discardDamaged(final Path file, final boolean isNeeded) {
+        while (decide().action() != JoinDecision.Action.COPY) {
+            if (!isNeeded && System.nanoTime() - startNs > DAMAGE_PATIENCE_NS) {
+                onState.accept("");
+                return;
+            }
+            say("the file " + file + " is damaged: this node waits for the other members to elect a leader,"
+                    + " and then copies their data. If a majority has damaged files, restore a backup on all nodes");
+            pause(ASK_INTERVAL_NS);
+        }
+        LOGGER.warn("replacing this node's data by a copy of another member's: damaged={}", file);
+        try {
+            mark();
+            discardAll();
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    private void discardAll() throws IOException {
+        IoUtil.delete(self.archiveDir().toFile(), false);
+        IoUtil.delete(self.clusterDir().toFile(), false);
+        Files.createDirectories(self.archiveDir());
+        Files.createDirectories(self.clusterDir());
+        unmark();
+    }
+
+    private void mark() throws IOException {
+        Files.writeString(marker(), "a copy of another member's data is being made\n");
+        flush(self.dataDir());
+    }
+
+    /** A power cut must neither leave half a folder without the marker, nor bring the marker back. */
+    private void unmark() throws IOException {
+        flush(self.archiveDir(), self.clusterDir(), self.dataDir());
+        Files.delete(marker());
+        flush(self.dataDir());
+    }
+
+    private static void flush(final Path... folders) throws IOException {
+        for (final Path folder : folders) {
+            try (FileChannel channel = FileChannel.open(folder)) {
+                channel.force(true);
+            }
         }
     }
 
@@ -101,6 +155,8 @@ final class MemberJoining {
                     throw ex;
                 } catch (final IOException | AeronException | IllegalStateException ex) {
                     LOGGER.warn("the copy of another member's data failed and starts again: {}", ex.getMessage());
+                    // The source may have a damaged file itself.
+                    isLeaderSource = !isLeaderSource;
                     pause(RETRY_NS);
                 }
             } else {
@@ -126,20 +182,22 @@ final class MemberJoining {
 
     private JoinDecision decide() {
         checkNotCancelled();
-        return JoinDecision.of(peers.ask(), self.members().size());
+        final JoinDecision decision =
+                JoinDecision.of(peers.ask(), self.members().size());
+        return isLeaderSource ? decision.fromLeader() : decision;
     }
 
     private void copy(final JoinDecision first) throws IOException {
         final long beginNs = System.nanoTime();
         final MemberEndpoints own = self.endpoints();
         try (RecordingCopy recordings = new RecordingCopy(self.aeronDirectoryName(), () -> isCancelled)) {
-            final boolean isBegun = Files.exists(marker(self));
+            final boolean isBegun = Files.exists(marker());
             if (!isBegun && !RecordingCopy.list(recordings.local()).isEmpty()) {
                 throw new JoinException("the folder " + self.dataDir() + " has recordings, but what belongs to them in "
                         + self.clusterDir() + " is missing: delete the whole folder and start the node "
                         + "again: it then copies everything from the others");
             }
-            Files.writeString(marker(self), "a copy of another member's data is being made\n");
+            mark();
             recordings.discardAll();
             say("copying from member " + first.source().memberId());
             final MemberCopy copy = new MemberCopy(recordings, self.members(), own.host());
@@ -156,7 +214,7 @@ final class MemberJoining {
                     copy.snapshot() == null ? 0 : copy.snapshot().logPosition(),
                     TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs));
         }
-        Files.delete(marker(self));
+        unmark();
     }
 
     /**
@@ -211,7 +269,7 @@ final class MemberJoining {
         }
     }
 
-    private static Path marker(final LocalMember self) {
+    private Path marker() {
         return self.dataDir().resolve(MARKER);
     }
 }

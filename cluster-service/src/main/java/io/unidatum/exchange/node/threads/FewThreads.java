@@ -12,17 +12,14 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusterCounters;
 import io.aeron.driver.MediaDriver;
-import io.unidatum.exchange.node.archive.ArchiveStart;
 import io.unidatum.exchange.node.archive.ReadOnlyArchiveProxy;
 import io.unidatum.exchange.node.election.ElectionTrace;
+import io.unidatum.exchange.node.election.GuardedModule;
 import io.unidatum.exchange.node.election.LogJoin;
 import io.unidatum.exchange.runtime.duty.DriverLoop;
 import io.unidatum.exchange.runtime.time.ProcessClock;
-import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.ExpandableArrayBuffer;
@@ -62,8 +59,8 @@ final class FewThreads implements NodeThreads {
     }
 
     @Override
-    public Archive launchArchive(final Supplier<Archive.Context> contexts) throws IOException {
-        final Archive archive = launchArchiveAlone(contexts);
+    public Archive launchArchive(final Archive.Context context) {
+        final Archive archive = launchArchiveAlone(context);
         loop.call(() -> {
             final ErrorHandler errorHandler = errors.of("archive-door");
             archiveProxy = new AgentInvoker(
@@ -79,26 +76,18 @@ final class FewThreads implements NodeThreads {
         return archive;
     }
 
-    private Archive launchArchiveAlone(final Supplier<Archive.Context> contexts) throws IOException {
+    private Archive launchArchiveAlone(final Archive.Context context) {
         if (!isArchiveInLoop) {
             final IdleStrategy idle = loop.group().newMember();
-            return ArchiveStart.launch(() -> contexts.get()
-                    .threadingMode(ArchiveThreadingMode.SHARED)
+            return Archive.launch(context.threadingMode(ArchiveThreadingMode.SHARED)
                     .idleStrategySupplier(() -> idle)
                     .threadFactory(errors.threads("archive")));
         }
-        try {
-            return loop.call(() -> {
-                final Archive archive = ArchiveStart.launch(() -> inLoop(contexts.get()));
-                loop.add(archive.invoker()::invoke);
-                return archive;
-            });
-        } catch (final CompletionException ex) {
-            if (ex.getCause() instanceof IOException cause) {
-                throw cause;
-            }
-            throw ex;
-        }
+        return loop.call(() -> {
+            final Archive archive = Archive.launch(inLoop(context));
+            loop.add(archive.invoker()::invoke);
+            return archive;
+        });
     }
 
     @Override
@@ -154,7 +143,7 @@ final class FewThreads implements NodeThreads {
 
     private ConsensusModule inLoop(final ConsensusModule.Context context) {
         final Aeron aeron = client("consensus-module", errors.of("consensus-module"));
-        final ConsensusModule module = ConsensusModule.launch(context.aeron(aeron)
+        final ConsensusModule module = GuardedModule.launch(context.aeron(aeron)
                 .ownsAeronClient(true)
                 .archiveContext(archiveClient(context.clusterId()))
                 .errorCounter(ClusterCounters.allocate(

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.node.threads;
 
+import io.aeron.cluster.client.ClusterException;
 import io.aeron.exceptions.AeronEvent;
 import io.aeron.exceptions.AeronException;
 import java.util.concurrent.ThreadFactory;
@@ -56,7 +57,7 @@ public final class NodeErrors {
     private void onError(final String component, final Throwable error) {
         if (isClosing) {
             LOGGER.debug("while closing: component={}", component, error);
-        } else if (error instanceof AgentTerminationException || error instanceof Error) {
+        } else if (error instanceof AgentTerminationException || error instanceof Error || isOutOfStep(error)) {
             LOGGER.error("component ended: component={}", component, error);
             onFatal.accept(error.getCause() == null ? error : error.getCause());
         } else if (isEndOfLeadersLog(error)) {
@@ -67,6 +68,15 @@ public final class NodeErrors {
         } else {
             LOGGER.error("component={}", component, error);
         }
+    }
+
+    /**
+     * A leader that stepped down in its election skips a snapshot in the log of the term before, and its service does
+     * not. From then on the two count differently, and each election fails until the node starts again.
+     */
+    private static boolean isOutOfStep(final Throwable error) {
+        return error instanceof ClusterException
+                && String.valueOf(error.getMessage()).contains("ack out of sequence");
     }
 
     /** A leader that closes in good order ends its log: the others elect, nothing is wrong. */

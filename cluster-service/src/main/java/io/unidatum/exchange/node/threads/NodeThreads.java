@@ -5,9 +5,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.driver.MediaDriver;
 import io.unidatum.exchange.node.election.ElectionTrace;
 import io.unidatum.exchange.runtime.IdleStrategies;
-import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import org.agrona.concurrent.IdleStrategy;
 
 /** How the components of a node share threads. */
@@ -37,14 +35,8 @@ public interface NodeThreads extends AutoCloseable {
      */
     MediaDriver launch(MediaDriver.Context context);
 
-    /**
-     * Starts the archive.
-     *
-     * @param contexts makes fresh contexts, as a start may take more than one attempt.
-     * @return the running archive.
-     * @throws IOException if a torn frame cannot be erased.
-     */
-    Archive launchArchive(Supplier<Archive.Context> contexts) throws IOException;
+    /** Starts the archive. */
+    Archive launchArchive(Archive.Context context);
 
     /**
      * Starts the consensus module; the service may be started as soon as this returns.

@@ -5,11 +5,10 @@ import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
-import io.unidatum.exchange.node.archive.ArchiveStart;
 import io.unidatum.exchange.node.archive.ReadOnlyArchiveProxy;
 import io.unidatum.exchange.node.election.ElectionTrace;
+import io.unidatum.exchange.node.election.GuardedModule;
 import io.unidatum.exchange.node.election.LogJoin;
-import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
@@ -37,9 +36,8 @@ final class OwnThreads implements NodeThreads {
     }
 
     @Override
-    public Archive launchArchive(final Supplier<Archive.Context> contexts) throws IOException {
-        final Archive archive = ArchiveStart.launch(() -> contexts.get()
-                .threadingMode(ArchiveThreadingMode.SHARED)
+    public Archive launchArchive(final Archive.Context context) {
+        final Archive archive = Archive.launch(context.threadingMode(ArchiveThreadingMode.SHARED)
                 .idleStrategySupplier(idle)
                 .threadFactory(errors.threads("archive")));
         archiveProxy = ReadOnlyArchiveProxy.launch(
@@ -49,7 +47,7 @@ final class OwnThreads implements NodeThreads {
 
     @Override
     public CompletableFuture<ConsensusModule> launch(final ConsensusModule.Context context) {
-        return CompletableFuture.completedFuture(ConsensusModule.launch(
+        return CompletableFuture.completedFuture(GuardedModule.launch(
                 context.idleStrategySupplier(() -> electionTrace.around(logJoin.consensusModule(idle.get()), context))
                         .threadFactory(errors.threads("consensus-module"))));
     }

@@ -2,6 +2,7 @@ package io.unidatum.exchange.node.threads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aeron.cluster.client.ClusterException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -23,6 +24,16 @@ class NodeErrorsTest {
         run(errors, fault);
 
         assertThat(fatal).containsExactly(fault);
+    }
+
+    @Test
+    void shouldEndTheNodeWhenItsServiceAndItsConsensusModuleCountDifferently() {
+        final ClusterException error = new ClusterException("ack out of sequence: expected [ackId=4]");
+
+        errors.of("consensus-module").onError(new ClusterException("failed to join"));
+        errors.of("consensus-module").onError(error);
+
+        assertThat(fatal).containsExactly(error);
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -16,10 +17,18 @@ public class WatchedSendEndpoint extends SendChannelEndpoint {
     /** Null for a driver that polls all the time. */
     private SocketIdle sockets;
 
+    private BooleanSupplier isMuted = () -> false;
+
     /** Constructs it; an implementation of Aeron's supplier. */
     public WatchedSendEndpoint(
             final UdpChannel channel, final AtomicCounter statusIndicator, final MediaDriver.Context context) {
         super(channel, statusIndicator, context);
+    }
+
+    /** Has every packet get lost while a condition holds. */
+    public final WatchedSendEndpoint mutedWhile(final BooleanSupplier condition) {
+        isMuted = condition;
+        return this;
     }
 
     final WatchedSendEndpoint watchedBy(final SocketIdle idle) {
@@ -30,7 +39,7 @@ public class WatchedSendEndpoint extends SendChannelEndpoint {
     @Override
     public int send(final ByteBuffer buffer) {
         final boolean isHeartbeat = isHeartbeat(buffer);
-        final int bytes = super.send(buffer);
+        final int bytes = isMuted.getAsBoolean() ? buffer.remaining() : super.send(buffer);
         if (isHeartbeat) {
             sockets.onKeepAlive(bytes);
         }
@@ -40,7 +49,7 @@ public class WatchedSendEndpoint extends SendChannelEndpoint {
     @Override
     public int send(final ByteBuffer buffer, final InetSocketAddress endpointAddress) {
         final boolean isHeartbeat = isHeartbeat(buffer);
-        final int bytes = super.send(buffer, endpointAddress);
+        final int bytes = isMuted.getAsBoolean() ? buffer.remaining() : super.send(buffer, endpointAddress);
         if (isHeartbeat) {
             sockets.onKeepAlive(bytes);
         }

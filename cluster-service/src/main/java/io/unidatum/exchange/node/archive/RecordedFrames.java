@@ -1,0 +1,140 @@
+package io.unidatum.exchange.node.archive;
+
+import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.HeaderFlyweight;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import org.agrona.BitUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the files of a recording and finds the first frame that is not whole. The archive's checksum covers a frame's
+ * content only, so the header is compared with what its place demands. Not thread safe.
+ */
+public final class RecordedFrames {
+    /** The longest frame: what a datagram holds. */
+    static final int MAX_FRAME = 64 * 1024;
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(RecordedFrames.class);
+    private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
+    private static final int READ_LENGTH = 4 * MAX_FRAME;
+    /** A message is split only where it exceeds the MTU, and no network here has a smaller one. */
+    private static final int MIN_FRAGMENT = 1024;
+
+    private final Path archiveDir;
+    private final ByteBuffer bytes = ByteBuffer.allocateDirect(READ_LENGTH);
+    private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
+    private final DataHeaderFlyweight header = new DataHeaderFlyweight();
+    private final FrameChecksum checksum = new FrameChecksum();
+    private long position;
+    private boolean isInMessage;
+    private boolean isHeaderPlausible;
+
+    public RecordedFrames(final Path archiveDir) {
+        this.archiveDir = archiveDir;
+    }
+
+    /**
+     * Checks frames.
+     *
+     * @param from the recording's start, or that of a term: no message reaches over either.
+     * @param to the end of a frame, or anywhere behind the last one.
+     * @return where the first frame begins that is missing, unreadable or not whole; {@code to} if there is none.
+     * @throws UncheckedIOException if a file cannot be opened.
+     */
+    public long wholeUpTo(final RecordingExtent recording, final long from, final long to) {
+        position = from;
+        isInMessage = false;
+        long before = -1;
+        while (position < to && position > before) {
+            before = position;
+            isHeaderPlausible = false;
+            final Path file = recording.file(archiveDir, position);
+            try (FileChannel channel = FileChannel.open(file)) {
+                if (read(channel, position - recording.segmentBase(position))) {
+                    check(recording, to);
+                }
+            } catch (final NoSuchFileException ex) {
+                break;
+            } catch (final IOException ex) {
+                // Lacking rights or file handles say nothing about the file.
+                throw new UncheckedIOException(ex);
+            }
+        }
+        return position;
+    }
+
+    /** Whether the frame at which the last check ended has a header that is blank or right. A header cannot tear. */
+    boolean isHeaderPlausible() {
+        return isHeaderPlausible;
+    }
+
+    private boolean read(final FileChannel channel, final long offset) throws ClosedChannelException {
+        try {
+            channel.read(bytes.clear(), offset);
+            return true;
+        } catch (final ClosedChannelException ex) {
+            throw ex;
+        } catch (final IOException ex) {
+            LOGGER.error("the disk cannot read a file: position={} reason={}", position, ex.toString());
+            return false;
+        }
+    }
+
+    /** Goes over the frames that were read, up to one that is bad or was read in part. */
+    private void check(final RecordingExtent recording, final long to) {
+        int offset = 0;
+        while (position < to && offset + HEADER <= bytes.position()) {
+            header.wrap(buffer, offset, HEADER);
+            final int length = BitUtil.align(header.frameLength(), FrameDescriptor.FRAME_ALIGNMENT);
+            final boolean isPadding = header.headerType() == HeaderFlyweight.HDR_TYPE_PAD;
+            if (!isInPlace(recording, length) || !isPadding && !isData(length)) {
+                isHeaderPlausible = header.frameLength() == 0;
+                return;
+            }
+            // Of padding, nothing but the header is written.
+            if (!isPadding) {
+                if (!hasItsChecksum(offset, length)) {
+                    isHeaderPlausible = true;
+                    return;
+                }
+                isInMessage = !hasFlag(DataHeaderFlyweight.END_FLAG);
+            }
+            offset += length;
+            position += length;
+        }
+    }
+
+    private boolean isInPlace(final RecordingExtent recording, final int length) {
+        final int termOffset = (int) (position % recording.termLength());
+        return length >= HEADER
+                && length <= recording.termLength() - termOffset
+                && header.version() == HeaderFlyweight.CURRENT_VERSION
+                && header.termOffset() == termOffset
+                && header.termId() == recording.initialTermId() + (int) (position / recording.termLength());
+    }
+
+    private boolean isData(final int length) {
+        return header.headerType() == HeaderFlyweight.HDR_TYPE_DATA
+                && (isInMessage || hasFlag(DataHeaderFlyweight.BEGIN_FLAG))
+                && (length >= MIN_FRAGMENT || hasFlag(DataHeaderFlyweight.END_FLAG));
+    }
+
+    private boolean hasFlag(final int flag) {
+        return (header.flags() & flag) != 0;
+    }
+
+    /** The archive keeps it in place of the session id. */
+    private boolean hasItsChecksum(final int offset, final int length) {
+        return offset + length <= bytes.position()
+                && header.sessionId() == checksum.compute(buffer.addressOffset(), offset + HEADER, length - HEADER);
+    }
+}

@@ -1,0 +1,87 @@
+package io.unidatum.exchange.node.archive;
+
+import io.aeron.archive.Archive;
+import io.aeron.protocol.DataHeaderFlyweight;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What a kill, a full disk or a power cut leaves of the archive's last write: any of its sectors may still hold the
+ * zeros of a new file. Nobody was told that it is recorded, so it can go. A bad frame without such a sector, or one
+ * that more follows than a write holds, was whole once: it is damaged, and may have been acknowledged.
+ */
+final class TornWrite {
+    private static final Logger LOGGER = LoggerFactory.getLogger(TornWrite.class);
+    private static final int SECTOR = 512;
+    private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
+    private static final int MAX_WRITE = Archive.Configuration.FILE_IO_MAX_LENGTH_DEFAULT;
+
+    private TornWrite() {}
+
+    /**
+     * Erases what is left of a torn write, and flushes the file: after a kill, the disk may not have all of it yet.
+     *
+     * @param offset in the file, behind its last whole frame.
+     * @return false if what follows is damage; it stays then.
+     */
+    static boolean erase(final Path file, final int offset) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            final ByteBuffer rest = ByteBuffer.allocate(MAX_WRITE).order(ByteOrder.LITTLE_ENDIAN);
+            final ByteBuffer zeros = ByteBuffer.allocate(MAX_WRITE);
+            for (long next = (long) offset + MAX_WRITE; next < channel.size(); next += MAX_WRITE) {
+                channel.read(rest.clear(), next);
+                if (!isBlank(rest.flip(), zeros)) {
+                    return false;
+                }
+            }
+            channel.read(rest.clear(), offset);
+            if (!isBlank(rest.flip(), zeros)) {
+                if (!hasBlankSector(rest, offset, zeros) || hidesAnotherFrame(rest)) {
+                    return false;
+                }
+                LOGGER.warn("erased a torn write: file={} offset={}", file, offset);
+                channel.write(zeros.limit(rest.limit()), offset);
+            }
+            channel.force(true);
+            return true;
+        }
+    }
+
+    private static boolean hasBlankSector(final ByteBuffer rest, final int offset, final ByteBuffer zeros) {
+        int begin = 0;
+        while (begin < frameEnd(rest)) {
+            final int length = SECTOR - (offset + begin) % SECTOR;
+            if (isBlank(rest.slice(begin, Math.min(length, rest.limit() - begin)), zeros)) {
+                return true;
+            }
+            begin += length;
+        }
+        return false;
+    }
+
+    /** A length that has grown reaches over the next frames, and may end in the zeros behind the last. */
+    private static boolean hidesAnotherFrame(final ByteBuffer rest) {
+        final int place = DataHeaderFlyweight.TERM_OFFSET_FIELD_OFFSET;
+        final int term = DataHeaderFlyweight.TERM_ID_FIELD_OFFSET;
+        for (int at = HEADER; at + HEADER <= frameEnd(rest); at += HEADER) {
+            if (rest.getInt(at + place) == rest.getInt(place) + at && rest.getInt(at + term) == rest.getInt(term)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static int frameEnd(final ByteBuffer rest) {
+        return Math.min(Math.max(1, rest.getInt(0)), Math.min(RecordedFrames.MAX_FRAME, rest.limit()));
+    }
+
+    private static boolean isBlank(final ByteBuffer bytes, final ByteBuffer zeros) {
+        return bytes.equals(zeros.slice(0, bytes.limit()));
+    }
+}

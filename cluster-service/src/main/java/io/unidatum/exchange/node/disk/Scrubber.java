@@ -1,0 +1,91 @@
+package io.unidatum.exchange.node.disk;
+
+import io.unidatum.exchange.node.archive.RecordedFrames;
+import io.unidatum.exchange.node.archive.RecordingExtent;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads all recordings, a little each round, and then again a day later: a start checks only what it needs, and a
+ * damaged file that nobody reads would be found when the others' copies are gone. Not thread safe.
+ */
+final class Scrubber {
+    private static final Logger LOGGER = LoggerFactory.getLogger(Scrubber.class);
+    private static final long BYTES_A_ROUND = 16L * 1024 * 1024;
+
+    private final Path archiveDir;
+    private final long pauseNs;
+    private final RecordedFrames frames;
+    private long nextPassNs = System.nanoTime();
+    private long recordingId;
+    private long position;
+    private long suspect = -1;
+    private Path damaged;
+
+    Scrubber(final Path archiveDir, final long pauseNs) {
+        this.archiveDir = archiveDir;
+        this.pauseNs = pauseNs;
+        frames = new RecordedFrames(archiveDir);
+    }
+
+    /** The file that was found damaged; null if there is none. */
+    Path damaged() {
+        return damaged;
+    }
+
+    /**
+     * Reads on. At a damaged file it stays, until that is trimmed away or whole again.
+     *
+     * @param recordings by ascending id.
+     * @param ends how far each is recorded.
+     */
+    void step(final List<RecordingExtent> recordings, final ToLongFunction<RecordingExtent> ends) {
+        if (System.nanoTime() - nextPassNs < 0) {
+            return;
+        }
+        long left = BYTES_A_ROUND;
+        for (final RecordingExtent recording : recordings) {
+            if (recording.recordingId() < recordingId) {
+                continue;
+            }
+            if (recording.recordingId() > recordingId) {
+                recordingId = recording.recordingId();
+                position = 0;
+            }
+            final long end = ends.applyAsLong(recording);
+            position = Math.max(position, recording.startPosition());
+            while (position < end) {
+                // Term by term: a term begins with a frame also after the recording was cut back.
+                final long to = Math.min(end, position - position % recording.termLength() + recording.termLength());
+                if (left <= 0 || !isWhole(recording, to)) {
+                    return;
+                }
+                left -= to - position;
+                position = to;
+            }
+        }
+        recordingId = 0;
+        position = 0;
+        damaged = null;
+        nextPassNs = System.nanoTime() + pauseNs;
+    }
+
+    private boolean isWhole(final RecordingExtent recording, final long to) {
+        final long whole = frames.wholeUpTo(recording, position, to);
+        if (whole >= to) {
+            suspect = -1;
+            damaged = null;
+            return true;
+        }
+        // An election may have cut the log back while it was read: only the second look counts.
+        if (whole == suspect && damaged == null) {
+            damaged = recording.file(archiveDir, whole);
+            LOGGER.error("a file is damaged: file={} position={}", damaged, whole);
+        }
+        suspect = whole;
+        return false;
+    }
+}

@@ -1,0 +1,315 @@
+package io.unidatum.exchange.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.archive.codecs.CatalogHeaderDecoder;
+import io.unidatum.exchange.node.archive.ArchiveCheck;
+import io.unidatum.exchange.node.archive.RecordingCopy;
+import io.unidatum.exchange.node.archive.SnapshotList;
+import io.unidatum.exchange.node.journal.JournalWriter;
+import io.unidatum.exchange.protocol.JournalLayout;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What a start makes of a recording that was not stopped in good order. */
+class ArchiveCheckTest {
+    private static final int PAGE = 4_096;
+    private static final int SECTOR = 512;
+    private static final int LARGE = 8_000;
+    private static final int SMALL = 300;
+    /** The archive looks for the end of a recording in reads of this many bytes, each from the begin of a frame. */
+    private static final int READ = 1 << 20;
+
+    private final FrameMaker frames = new FrameMaker();
+    private JournalFixture fixture;
+
+    @BeforeEach
+    void start() throws IOException {
+        fixture = new JournalFixture();
+    }
+
+    @AfterEach
+    void stop() {
+        fixture.close();
+    }
+
+    @Test
+    void shouldCutOffALastFrameThatWasWrittenInPart() throws IOException {
+        final JournalWriter writer = fixture.openAtStart();
+        frames.make(writer, 10);
+        final long before = frames.position();
+        frames.make(writer, LARGE, 0);
+        writer.awaitRecorded();
+        final Path copy = fixture.killAndCopy();
+        eraseBehindFirstPage(copy, before);
+
+        fixture.start(copy);
+
+        final List<TestJournal.Frame> recorded = fixture.frames();
+        assertThat(recorded).hasSize(10);
+        assertThat(recorded.get(9).position()).isEqualTo(before);
+        final FrameMaker again = new FrameMaker();
+        final JournalWriter resumed = fixture.openAtStart();
+        again.make(resumed, 10);
+        again.make(resumed, LARGE, 0);
+        resumed.awaitRecorded();
+        assertThat(fixture.frames()).hasSize(11);
+    }
+
+    /** The archive counts pages from where its read began, so that by itself it takes such a frame for whole. */
+    @Test
+    void shouldCutOffATornFrameBehindTheFirstRead() throws IOException {
+        final JournalWriter writer = fixture.openAtStart();
+        frames.make(writer, SMALL, 0);
+        final long length = frames.position();
+        final long secondRead = (READ + length - 1) / length * length;
+        int whole = 0;
+        long before = 0;
+        while (before < secondRead || !reaches(frames.position(), secondRead % PAGE)) {
+            before = frames.position();
+            frames.make(writer, SMALL, 0);
+            whole++;
+        }
+        writer.awaitRecorded();
+        final Path copy = fixture.killAndCopy();
+        eraseBehindFirstPage(copy, before);
+
+        fixture.start(copy);
+
+        assertThat(fixture.frames()).hasSize(whole);
+    }
+
+    /** The rest of a term is padded when the next frame does not fit; nothing but the padding's header is written. */
+    @Test
+    void shouldStartAfterAKillBehindThePaddingOfATerm() throws IOException {
+        final JournalWriter writer = fixture.openAtStart();
+        int whole = 0;
+        while (frames.fitsTerm(LARGE)) {
+            frames.make(writer, LARGE, 0);
+            whole++;
+        }
+        assertThat(JournalLayout.TERM_LENGTH - frames.position()).isGreaterThan(PAGE);
+        frames.make(writer, LARGE, 0);
+        writer.awaitRecorded();
+        final Path copy = fixture.killAndCopy();
+        erase(copy, JournalLayout.TERM_LENGTH);
+
+        fixture.start(copy);
+
+        assertThat(fixture.frames()).hasSize(whole);
+    }
+
+    @Test
+    void shouldKeepALastFrameThatEndsInZeros() throws IOException {
+        final JournalWriter writer = fixture.openAtStart();
+        frames.make(writer, 10);
+        frames.make(writer, new byte[LARGE]);
+        writer.awaitRecorded();
+        final Path copy = fixture.killAndCopy();
+
+        fixture.start(copy);
+
+        final List<TestJournal.Frame> recorded = fixture.frames();
+        assertThat(recorded).hasSize(11);
+        assertThat(recorded.get(10).position()).isEqualTo(frames.position());
+    }
+
+    /** By itself the archive looks for such a frame before the begin of its buffer, and does not start. */
+    @Test
+    void shouldKeepALastFrameThatReachesOverTheEndOfARead() throws IOException {
+        final JournalWriter writer = fixture.openAtStart();
+        int whole = 0;
+        for (; frames.position() <= READ; whole++) {
+            frames.make(writer, LARGE, 0);
+        }
+        writer.awaitRecorded();
+
+        fixture.start(fixture.killAndCopy());
+
+        assertThat(fixture.frames()).hasSize(whole);
+    }
+
+    @Test
+    void shouldEndBeforeTheFirstSectorThatAPowerCutHasLost() throws IOException {
+        final List<Long> ends = record(60);
+        final Path segment = segment(fixture.killAndCopy());
+        final Saved saved = Saved.of(segment, frames.position());
+        final Random random = new Random(38);
+        for (int round = 0; round < 40; round++) {
+            saved.restore();
+            final long flushed = ends.get(random.nextInt(ends.size() - 1));
+            final int chance = 2 + random.nextInt(20);
+            for (long at = flushed; at < frames.position(); at += SECTOR - at % SECTOR) {
+                if (random.nextInt(chance) == 0) {
+                    write(segment, at, new byte[(int) (SECTOR - at % SECTOR)]);
+                }
+            }
+            final int firstLost = Arrays.mismatch(begin(segment, saved.frames().length), saved.frames());
+            final long lost = firstLost < 0 ? frames.position() : firstLost;
+            final int end = (int) ends.stream()
+                    .filter(at -> at <= lost)
+                    .mapToLong(at -> at)
+                    .max()
+                    .orElseThrow();
+
+            assertThat(check(segment)).isEmpty();
+
+            final byte[] expected = Arrays.copyOf(Arrays.copyOf(saved.frames(), end), saved.frames().length);
+            assertThat(begin(segment, expected.length)).as("round %d", round).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void shouldNotTakeAChangedByteForATornWrite() throws IOException {
+        final List<Long> ends = record(10);
+        final Path segment = segment(fixture.killAndCopy());
+        final Saved saved = Saved.of(segment, frames.position());
+        final long frame = ends.get(4);
+        // Length, version, both flags, type, place in the term, checksum, term, content.
+        for (final int[] bit : new int[][] {
+            {1, 4}, {1, 16}, {3, 128}, {4, 1}, {5, 128}, {5, 64}, {6, 2}, {9, 1}, {12, 1}, {20, 1}, {100, 1}
+        }) {
+            saved.restore();
+            flip(segment, frame + bit[0], bit[1]);
+            final byte[] damaged = begin(segment, saved.frames().length);
+
+            assertThat(check(segment)).as("byte %d", bit[0]).contains(segment);
+            assertThat(begin(segment, damaged.length)).isEqualTo(damaged);
+        }
+    }
+
+    @Test
+    void shouldEndTheJournalBeforeADamagedFrameAndWriteItAgain() throws IOException {
+        final JournalWriter writer = fixture.openAtStart();
+        frames.make(writer, 4);
+        final long end = frames.position();
+        frames.make(writer, 6);
+        writer.awaitRecorded();
+        final List<TestJournal.Frame> whole = fixture.frames();
+        final Path copy = fixture.killAndCopy();
+        flip(segment(copy), end + 40, 1);
+
+        fixture.start(copy);
+
+        assertThat(fixture.frames()).isEqualTo(whole.subList(0, 4));
+        final JournalWriter resumed = fixture.openAtStart();
+        new FrameMaker().make(resumed, 10);
+        resumed.awaitRecorded();
+        assertThat(fixture.frames()).isEqualTo(whole);
+    }
+
+    @Test
+    void shouldNotTakeALostSectorForATornWriteIfMoreFollowsThanAWriteHolds() throws IOException {
+        final JournalWriter writer = fixture.openAtStart();
+        while (frames.position() < READ + 4 * PAGE) {
+            frames.make(writer, LARGE, 0);
+        }
+        writer.awaitRecorded();
+        final Path segment = segment(fixture.killAndCopy());
+        write(segment, PAGE, new byte[SECTOR]);
+
+        assertThat(check(segment)).contains(segment);
+    }
+
+    @Test
+    void shouldStartWhereTheCatalogHasANewRecordingAndDoesNotCountIt() throws IOException {
+        record(3);
+        try (AeronArchive archive = fixture.connect()) {
+            archive.addRecordedPublication("aeron:ipc?term-length=64k", 7);
+            ExchangeTestCluster.await(
+                    "a second recording", () -> RecordingCopy.list(archive).size() == 2);
+        }
+        final Path copy = fixture.killAndCopy();
+        write(
+                segment(copy).resolveSibling("archive.catalog"),
+                CatalogHeaderDecoder.nextRecordingIdEncodingOffset(),
+                new byte[] {1});
+
+        fixture.start(copy);
+
+        assertThat(fixture.frames()).hasSize(3);
+    }
+
+    static void flip(final Path file, final long position, final int bits) throws IOException {
+        try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "rw")) {
+            bytes.seek(position);
+            final int value = bytes.read();
+            bytes.seek(position);
+            bytes.write(value ^ bits);
+        }
+    }
+
+    /** Records frames without a zero in their events, and returns where each ends. */
+    private List<Long> record(final int count) {
+        final JournalWriter writer = fixture.openAtStart();
+        final byte[] events = new byte[SMALL];
+        Arrays.fill(events, (byte) 7);
+        final List<Long> ends = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            frames.make(writer, events);
+            ends.add(frames.position());
+        }
+        writer.awaitRecorded();
+        return ends;
+    }
+
+    /** The files as the kill left them. */
+    private record Saved(Path segment, byte[] frames, byte[] catalog) {
+        static Saved of(final Path segment, final long length) throws IOException {
+            return new Saved(
+                    segment, begin(segment, (int) length), begin(segment.resolveSibling("archive.catalog"), PAGE));
+        }
+
+        void restore() throws IOException {
+            write(segment, 0, frames);
+            write(segment.resolveSibling("archive.catalog"), 0, catalog);
+        }
+    }
+
+    /** As if the recording were the log. */
+    private static Optional<Path> check(final Path segment) throws IOException {
+        return ArchiveCheck.run(segment.getParent(), new SnapshotList(List.of(), 0, 0));
+    }
+
+    private static byte[] begin(final Path file, final int length) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return in.readNBytes(length);
+        }
+    }
+
+    /** Whether a position is on a new page, and at most so many bytes behind its begin. */
+    private static boolean reaches(final long position, final long bytes) {
+        return position % PAGE > 0 && position % PAGE <= bytes;
+    }
+
+    private static void eraseBehindFirstPage(final Path dataDir, final long framePosition) throws IOException {
+        erase(dataDir, (framePosition / PAGE + 1) * PAGE);
+    }
+
+    private static void erase(final Path dataDir, final long position) throws IOException {
+        write(segment(dataDir), position, new byte[3 * PAGE]);
+    }
+
+    private static Path segment(final Path dataDir) {
+        return dataDir.resolve("archive").resolve("0-0.rec");
+    }
+
+    private static void write(final Path file, final long position, final byte[] bytes) throws IOException {
+        try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
+            out.seek(position);
+            out.write(bytes);
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package io.unidatum.exchange.node;
+
+import static io.unidatum.exchange.node.ExchangeTestCluster.DEC_USD;
+import static io.unidatum.exchange.node.ExchangeTestCluster.FIRST_ACCOUNT;
+import static io.unidatum.exchange.node.ExchangeTestCluster.accept;
+import static io.unidatum.exchange.node.ExchangeTestCluster.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.unidatum.exchange.node.archive.RecordingCopy;
+import io.unidatum.exchange.node.archive.SnapshotList;
+import io.unidatum.exchange.node.membership.MemberCopy;
+import io.unidatum.exchange.sbe.common.Side;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** A disk changes a byte: the node takes the others' copy, or says which file it cannot read. */
+@Timeout(120)
+class DamagedFileTest {
+    private static final long ONE = 100_000_000L;
+    /** In the content of a recording's first frame. */
+    private static final int FIRST_CONTENT = 40;
+
+    @RegisterExtension
+    final LoggedErrors errors = new LoggedErrors();
+
+    private ExchangeTestCluster cluster;
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    @Test
+    void shouldReplaceADamagedLogAtTheStartAndADamagedJournalOnceItIsFound() throws Exception {
+        launch(3);
+        final int first = (cluster.awaitLeader() + 1) % 3;
+        final int second = (first + 1) % 3;
+        cluster.abort(first);
+        final Path log = flip(first, snapshots(first).logRecordingId());
+        trade();
+        cluster.start(first);
+        awaitBack(first);
+        assertThat(errors.expected()).singleElement().asString().contains("damaged", log.toString());
+
+        cluster.takeSnapshot();
+        final Path journal = flip(second, journalId(second));
+        assertThat(cluster.node(second).awaitTermination().orElseThrow()).hasMessageContaining(journal.toString());
+        cluster.stop(second);
+        cluster.start(second);
+        awaitBack(second);
+
+        assertThat(cluster.journal(first)).isEqualTo(cluster.journal(second));
+        assertThat(errors.expected()).isNotEmpty();
+    }
+
+    @Test
+    void shouldNameTheFileWhereNobodyHasACopy() throws Exception {
+        launch(1);
+        cluster.takeSnapshot();
+        final Path journal = flip(0, journalId(0));
+        await("the node to say so", () -> journal.toString()
+                .equals(cluster.node(0).health().get("damagedFile")));
+        trade();
+
+        cluster.stop(0);
+        final Path snapshot = flip(0, snapshots(0).newest().serviceRecordingId());
+
+        assertThatThrownBy(() -> cluster.start(0))
+                .isInstanceOf(NodeStartException.class)
+                .hasMessageContaining(snapshot + " is damaged: restore a backup");
+        assertThat(errors.expected()).hasSize(2).allMatch(line -> line.contains("damaged"));
+    }
+
+    private void launch(final int size) {
+        cluster = ExchangeTestCluster.launch(size, ctx -> {
+            ctx.housekeeping.intervalNs = TimeUnit.MILLISECONDS.toNanos(100);
+            ctx.housekeeping.scrubPauseNs = 0;
+        });
+        cluster.bootstrap(1);
+        trade();
+        cluster.awaitSameJournals();
+    }
+
+    private void awaitBack(final int memberId) {
+        await("the member to be back", () -> "UP"
+                .equals(cluster.node(memberId).health().get("status")));
+        trade();
+        cluster.awaitSameJournals();
+    }
+
+    private void trade() {
+        try (TestSession gateway = cluster.connect(cluster.gatewayKey())) {
+            accept(gateway, TestCommands.limitOrder(FIRST_ACCOUNT, DEC_USD, Side.SELL, 100 * ONE, ONE));
+        }
+    }
+
+    private SnapshotList snapshots(final int memberId) {
+        return SnapshotList.read(cluster.dataDir(memberId).resolve("cluster"));
+    }
+
+    private long journalId(final int memberId) {
+        try (RecordingCopy recordings = new RecordingCopy(cluster.context(memberId).aeronDirectoryName, () -> false)) {
+            return MemberCopy.journalOf(RecordingCopy.list(recordings.local())).recordingId();
+        }
+    }
+
+    private Path flip(final int memberId, final long recordingId) throws IOException {
+        final Path file = cluster.dataDir(memberId).resolve("archive").resolve(recordingId + "-0.rec");
+        ArchiveCheckTest.flip(file, FIRST_CONTENT, 1);
+        return file;
+    }
+}
