@@ -1,8 +1,9 @@
 package io.unidatum.exchange.benchmarks;
 
 import java.util.Locale;
+import java.util.function.ToDoubleFunction;
 
-/** One measurement of the exchange beside the same of a peer, over all turns. */
+/** One measurement of the exchange beside the same of a peer, and of the exchange at level 1, over all turns. */
 public final class Comparison {
     private static final double[] PERCENTILES = {50, 90, 99, 99.9, 100};
     private static final String[] NAMES = {"p50", "p90", "p99", "p99.9", "most"};
@@ -14,6 +15,8 @@ public final class Comparison {
     private final boolean isThroughput;
     private final Sample exchange = new Sample();
     private final Sample peer = new Sample();
+    private final Sample durable = new Sample();
+    private double flushMicros;
 
     /**
      * Constructs an empty one.
@@ -30,10 +33,21 @@ public final class Comparison {
     /** Takes what was seen in a turn, and prints it in a line. */
     public void add(final boolean isExchange, final Sample sample) {
         (isExchange ? exchange : peer).add(sample);
+        printTurn(isExchange ? "exchange" : peerName, sample);
+    }
+
+    /** Takes what was seen in a turn at {@code FILE_SYNC_LEVEL=1}, on a disk whose flush takes so many µs. */
+    public void addDurable(final Sample sample, final double flush) {
+        durable.add(sample);
+        flushMicros = flush;
+        printTurn("level 1", sample);
+    }
+
+    private void printTurn(final String who, final Sample sample) {
         System.out.printf(
                 Locale.ROOT,
                 "  %-8s %-20s %20s   p50 %,9.0f µs   p99 %,9.0f µs%n",
-                isExchange ? "exchange" : peerName,
+                who,
                 name,
                 sample.perSecond() > 0 ? String.format(Locale.ROOT, "%,.0f a second", sample.perSecond()) : "",
                 sample.micros(50),
@@ -43,12 +57,14 @@ public final class Comparison {
     /** Prints the table of all turns. */
     public void print() {
         System.out.printf(Locale.ROOT, "%n%s%n  %-12s %12s", title, "", "exchange");
-        System.out.println(hasPeer() ? String.format(Locale.ROOT, " %12s %8s", peerName, "ratio") : "");
+        System.out.print(hasPeer() ? String.format(Locale.ROOT, " %12s %8s", peerName, "ratio") : "");
+        System.out.println(hasDurable() ? String.format(Locale.ROOT, " %12s %8s", "level 1", "ratio") : "");
         if (exchange.perSecond() > 0) {
-            row("a second", exchange.perSecond(), peer.perSecond());
+            row("a second", Sample::perSecond);
         }
         for (int i = 0; i < PERCENTILES.length; i++) {
-            row(NAMES[i] + ", µs", exchange.micros(PERCENTILES[i]), peer.micros(PERCENTILES[i]));
+            final double percentile = PERCENTILES[i];
+            row(NAMES[i] + ", µs", sample -> sample.micros(percentile));
         }
         System.out.printf(
                 Locale.ROOT,
@@ -70,19 +86,36 @@ public final class Comparison {
                     isThroughput ? exchange.perSecond() / peer.perSecond() : exchange.micros(50) / peer.micros(50);
             Figures.print(name + "_to_" + peerName, ratio, "x");
         }
+        if (hasDurable() && isThroughput) {
+            Figures.print(name + "_level1_per_second", durable.perSecond(), "1/s");
+            Figures.print(name + "_level1_to_level0", durable.perSecond() / exchange.perSecond(), "x");
+        } else if (hasDurable()) {
+            Figures.print(name + "_level1_p50_us", durable.micros(50), "us");
+            Figures.print(name + "_flush_us", flushMicros, "us");
+            Figures.print(name + "_level1_more", (durable.micros(50) - exchange.micros(50)) / flushMicros, "flushes");
+        }
     }
 
     /** Whether everything was answered, and next to nothing was rejected. */
     public boolean isSound() {
-        return exchange.failures() + peer.failures() == 0 && exchange.rejects() <= MOST_REJECTS * exchange.answers();
+        return exchange.failures() + peer.failures() + durable.failures() == 0
+                && exchange.rejects() <= MOST_REJECTS * exchange.answers();
     }
 
     private boolean hasPeer() {
         return peer.answers() > 0;
     }
 
-    private void row(final String row, final double ours, final double theirs) {
+    private boolean hasDurable() {
+        return durable.answers() > 0;
+    }
+
+    private void row(final String row, final ToDoubleFunction<Sample> figure) {
+        final double ours = figure.applyAsDouble(exchange);
+        final double theirs = figure.applyAsDouble(peer);
+        final double flushed = figure.applyAsDouble(durable);
         System.out.printf(Locale.ROOT, "  %-12s %,12.0f", row, ours);
-        System.out.println(hasPeer() ? String.format(Locale.ROOT, " %,12.0f %8.2f", theirs, ours / theirs) : "");
+        System.out.print(hasPeer() ? String.format(Locale.ROOT, " %,12.0f %8.2f", theirs, ours / theirs) : "");
+        System.out.println(hasDurable() ? String.format(Locale.ROOT, " %,12.0f %8.2f", flushed, flushed / ours) : "");
     }
 }

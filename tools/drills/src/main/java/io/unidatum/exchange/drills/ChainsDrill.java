@@ -8,6 +8,7 @@ import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.Database;
 import io.unidatum.exchange.drills.exchange.FaultyNode;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.drills.fault.Fault;
 import io.unidatum.exchange.drills.judge.ChainJudge;
 import io.unidatum.exchange.drills.judge.Verdict;
 import io.unidatum.exchange.drills.load.ChainLoad;
@@ -35,6 +36,9 @@ import java.util.stream.IntStream;
 final class ChainsDrill implements AutoCloseable {
     static final int PAYMENTS = 1_000;
 
+    /** The last kind of fault. */
+    private static final int POWER_CUT = 10;
+
     private static final int CONFIRMATIONS = 8;
     private static final int MOST_REPLACED = 5;
     private static final int REPLACE_AFTER_S = 5;
@@ -45,6 +49,7 @@ final class ChainsDrill implements AutoCloseable {
     private static final long POLL_MS = 5;
     private static final long CREDITED_WITHIN_MS = 1_000;
 
+    private final DrillTargets targets;
     private final RunningExchange exchange;
     private final EthereumDevnet node;
     private final List<FaultyNode> nodes;
@@ -55,6 +60,7 @@ final class ChainsDrill implements AutoCloseable {
 
     private ChainsDrill(final DrillTargets targets, final EthereumDevnet node, final Console console)
             throws IOException {
+        this.targets = targets;
         exchange = targets.exchange();
         this.node = node;
         nodes = List.of(new FaultyNode(node), new FaultyNode(node));
@@ -69,29 +75,37 @@ final class ChainsDrill implements AutoCloseable {
         nodes.forEach(FaultyNode::close);
     }
 
-    static int run(final String name) throws Exception {
+    /** With {@code cutsPower}, that is the only fault. */
+    static int run(final String name, final boolean cutsPower) throws Exception {
         if (EthereumDevnet.program(null).isEmpty()) {
             new Console(name).line("skipped: there is no anvil: npm install -g " + EthereumDevnet.PACKAGE);
             return DrillRun.SKIPPED;
         }
         final int payments = Math.toIntExact(DrillSettings.number("PAYMENTS", PAYMENTS, 1));
-        return new DrillRun(name, Map.of("RECONCILE_INTERVAL_S", "0")).play((targets, folder, console) -> {
+        final DrillRun run = new DrillRun(name, Map.of("RECONCILE_INTERVAL_S", "0"));
+        if (cutsPower) {
+            run.equipment().need(Equipment.Part.POWER);
+        }
+        return run.play((targets, folder, console) -> {
             // The exchange's own node stands still for seconds whenever it saves a chain that is as busy as this one.
             try (EthereumDevnet node =
                             EthereumDevnet.launch(EthereumDevnet.program(null).orElseThrow());
                     ChainsDrill drill = new ChainsDrill(targets, node, console)) {
-                return drill.run(payments);
+                return drill.run(
+                        payments,
+                        cutsPower
+                                ? List.of(POWER_CUT)
+                                : IntStream.range(0, POWER_CUT).boxed().toList());
             }
         });
     }
 
-    private boolean run(final int payments) throws Exception {
+    private boolean run(final int payments, final List<Integer> faultKinds) throws Exception {
         prepare();
         final long sequence = database.sequence();
         final ChainLoad load = new ChainLoad(exchange, node, payments);
         final ExecutorService thread = Executors.newSingleThreadExecutor();
-        final List<Integer> kinds =
-                new ArrayList<>(IntStream.range(0, 10).boxed().toList());
+        final List<Integer> kinds = new ArrayList<>(faultKinds);
         int faults = 0;
         try {
             final Future<?> done = thread.submit(load);
@@ -175,6 +189,13 @@ final class ChainsDrill implements AutoCloseable {
                 node.call(
                         "anvil_setNextBlockBaseFeePerGas",
                         "0x" + price.multiply(BigInteger.TEN).toString(16));
+            }
+            case POWER_CUT -> {
+                final Fault cut = MachineFaults.powerCut(targets);
+                cut.begin();
+                console.line(cut.description());
+                cut.heal();
+                Await.until("healthy after the power cut", SETTLED, exchange::isHealthy);
             }
             default -> {
                 final int which = random.nextInt(nodes.size());

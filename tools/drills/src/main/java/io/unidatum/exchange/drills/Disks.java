@@ -1,22 +1,34 @@
 package io.unidatum.exchange.drills;
 
+import io.unidatum.exchange.drills.exchange.Await;
+import io.unidatum.exchange.drills.exchange.Processes;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.DiskImage;
 import io.unidatum.exchange.drills.fault.SmallDisk;
+import io.unidatum.exchange.drills.fault.VolatileDisk;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 
-/** File systems of their own for the nodes' folders. Used by one thread. */
+/** File systems of their own for the folders of the nodes, and of other servers. Used by one thread. */
 final class Disks implements AutoCloseable {
     private static final int SMALL_MEGABYTES = 1_024;
     private static final int IMAGE_MEGABYTES = 8 * 1_024;
+    private static final Duration RESTARTED = Duration.ofSeconds(120);
+    /** What else keeps state: each in a folder of its name. */
+    private static final List<String> SERVERS = List.of("postgres", "redis", "vault", "decoin-gate");
 
     private final Path folder;
     private final List<Runnable> unmounts = new ArrayList<>();
+    private final Map<String, VolatileDisk> volatileOf = new LinkedHashMap<>();
+    private final Random random;
 
-    private Disks(final Path folder) {
+    private Disks(final Path folder, final long seed) {
+        random = new Random(seed);
         this.folder = folder.toAbsolutePath();
     }
 
@@ -24,20 +36,56 @@ final class Disks implements AutoCloseable {
      * Mounts one for each node of an exchange that does not run yet.
      *
      * @param folder to mount them in, each by its node's name.
-     * @param isImage whether they can stand still, and have little room; else they are small, and can be full.
+     * @param kind of the parts that are disks.
      */
-    static Disks mount(final Path folder, final RunningExchange exchange, final boolean isImage) {
-        final Disks disks = new Disks(folder);
-        for (final String node : RunningExchange.NODES) {
-            final Path disk = disks.folder.resolve(node);
-            disks.unmounts.add(
-                    isImage
-                            ? DiskImage.mount(disk, IMAGE_MEGABYTES)::close
-                            : SmallDisk.mount(disk, SMALL_MEGABYTES)::close);
-            exchange.processes()
-                    .addSettings(node, Map.of("CLUSTER_DIR", disks.dataOf(node).toString()));
+    static Disks mount(final Path folder, final RunningExchange exchange, final Equipment.Part kind, final long seed) {
+        final Disks disks = new Disks(folder, seed);
+        try {
+            for (final String node : RunningExchange.NODES) {
+                disks.mount(node, kind);
+                exchange.processes()
+                        .addSettings(
+                                node, Map.of("CLUSTER_DIR", disks.dataOf(node).toString()));
+            }
+        } catch (final RuntimeException ex) {
+            disks.close();
+            throw ex;
         }
         return disks;
+    }
+
+    private void mount(final String node, final Equipment.Part kind) {
+        switch (kind) {
+            case POWER -> mountVolatile(node, List.of(node));
+            case DISK_IMAGES -> unmounts.add(DiskImage.mount(folder.resolve(node), IMAGE_MEGABYTES)::close);
+            default -> unmounts.add(SmallDisk.mount(folder.resolve(node), SMALL_MEGABYTES)::close);
+        }
+    }
+
+    /** Moves the other servers of a running exchange to a disk that can lose its power. */
+    void moveServers(final RunningExchange exchange) {
+        final Processes processes = exchange.processes();
+        final Map<String, Long> pids = processes.all();
+        final List<String> servers = SERVERS.stream().filter(pids::containsKey).toList();
+        final VolatileDisk disk = mountVolatile("servers", servers);
+        servers.forEach(processes::hold);
+        processes.killWithChildren(servers, () -> {});
+        servers.forEach(server -> disk.takeOver(exchange.dataFolder().resolve(server)));
+        servers.forEach(processes::release);
+        servers.forEach(server -> processes.awaitRestart(server, pids.get(server), RESTARTED));
+        Await.until("the exchange is healthy again", RESTARTED, exchange::isHealthy);
+    }
+
+    /** The disks that can lose their power, by the processes that use them. */
+    Map<String, VolatileDisk> volatileOf() {
+        return volatileOf;
+    }
+
+    private VolatileDisk mountVolatile(final String name, final List<String> users) {
+        final VolatileDisk disk = VolatileDisk.mount(folder.resolve(name), IMAGE_MEGABYTES, random.nextLong());
+        unmounts.add(disk::close);
+        users.forEach(user -> volatileOf.put(user, disk));
+        return disk;
     }
 
     /** The folder in which the disks are mounted. */

@@ -88,9 +88,10 @@ final class DrillRun {
         try (RunningExchange exchange = new RunningExchange(
                 launcher == null ? DrillSettings.launcher() : launcher, folder.resolve("data"), settings)) {
             running = exchange;
-            equipment.place(exchange, folder);
+            equipment.place(exchange, folder, seed);
             preparation.accept(exchange);
             exchange.start();
+            equipment.onStarted(exchange);
             console.line("the exchange runs: REST port " + exchange.ports().rest(0) + ", SEED=" + seed);
             return play.run(equipment.targets(exchange, seed), folder, console);
         }

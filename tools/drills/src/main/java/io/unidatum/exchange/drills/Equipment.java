@@ -6,12 +6,15 @@ import io.unidatum.exchange.drills.fault.NodeNetwork;
 import io.unidatum.exchange.drills.fault.SlowDisks;
 import io.unidatum.exchange.drills.fault.SmallDisk;
 import io.unidatum.exchange.drills.fault.SteppedClocks;
+import io.unidatum.exchange.drills.fault.VolatileDisk;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What a drill has the nodes run on, beside this machine: a network, disks and clocks of their own. What it only wishes
@@ -26,6 +29,8 @@ final class Equipment implements AutoCloseable {
         SMALL_DISKS,
         /** Disks that can stand still. */
         DISK_IMAGES,
+        /** Disks that can also lose their power, for all that keeps state. The nodes flush what they write. */
+        POWER,
         /** Clocks that can be set. */
         CLOCKS,
         /** Disks that can be slow, whichever they are. */
@@ -65,23 +70,28 @@ final class Equipment implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** Makes the network, and returns the settings of an exchange whose nodes are in it. */
+    /** Makes the network, and returns the settings of an exchange that runs on all this. */
     Map<String, String> connect() {
-        if (!used.contains(Part.NETWORK)) {
-            return Map.of();
+        final Map<String, String> settings = new HashMap<>();
+        if (used.contains(Part.NETWORK)) {
+            network = NodeNetwork.create();
+            settings.putAll(network.settings());
         }
-        network = NodeNetwork.create();
-        return network.settings();
+        if (used.contains(Part.POWER)) {
+            settings.put("FILE_SYNC_LEVEL", Long.toString(DrillSettings.number("FILE_SYNC_LEVEL", 1, 0)));
+        }
+        return settings;
     }
 
     /** Gives the rest to the nodes of an exchange that does not run yet. */
-    void place(final RunningExchange exchange, final Path folder) {
+    void place(final RunningExchange exchange, final Path folder, final long seed) {
         if (network != null) {
             network.place(exchange);
         }
-        if (used.contains(Part.SMALL_DISKS) || used.contains(Part.DISK_IMAGES)) {
-            disks = Disks.mount(folder.resolve("disks"), exchange, used.contains(Part.DISK_IMAGES));
-        }
+        Stream.of(Part.POWER, Part.DISK_IMAGES, Part.SMALL_DISKS)
+                .filter(used::contains)
+                .findFirst()
+                .ifPresent(kind -> disks = Disks.mount(folder.resolve("disks"), exchange, kind, seed));
         if (used.contains(Part.CLOCKS)) {
             clocks = SteppedClocks.create(folder.resolve("clocks").toAbsolutePath());
             clocks.place(exchange);
@@ -89,6 +99,13 @@ final class Equipment implements AutoCloseable {
         if (used.contains(Part.SLOW_DISKS)) {
             slowDisks = SlowDisks.create(folder.resolve("slow-disks").toAbsolutePath());
             slowDisks.place(exchange);
+        }
+    }
+
+    /** Gives the other servers their disk: the first start makes their folders anew. */
+    void onStarted(final RunningExchange exchange) {
+        if (used.contains(Part.POWER)) {
+            disks.moveServers(exchange);
         }
     }
 
@@ -114,6 +131,7 @@ final class Equipment implements AutoCloseable {
             case NETWORK -> NodeNetwork.whyNot();
             case SMALL_DISKS -> SmallDisk.whyNot();
             case DISK_IMAGES -> DiskImage.whyNot();
+            case POWER -> VolatileDisk.whyNot();
             case CLOCKS -> SteppedClocks.whyNot();
             case SLOW_DISKS -> SlowDisks.whyNot();
         };

@@ -28,6 +28,9 @@ public final class FaultDrills implements TaskCatalogue {
         int run(String name) throws Exception;
     }
 
+    /** So that faults meet snapshots, and logs that are being trimmed. */
+    static final Map<String, String> FREQUENT_SNAPSHOTS = Map.of("SNAPSHOT_INTERVAL_S", "15");
+
     /** Longer than every time-out by which others notice that a process is gone. */
     private static final Duration LONG_PAUSE = Duration.ofSeconds(15);
 
@@ -55,6 +58,13 @@ public final class FaultDrills implements TaskCatalogue {
                 .flatMap(List::stream)
                 .map(FaultDrill::task)
                 .forEach(drills::add);
+        drills.add(drill(
+                "power-cut",
+                "nodes, PostgreSQL and Redis lose their power at once, and with it what they had not flushed",
+                PowerCutDrill::run,
+                DrillSettings.lines(
+                        "DRILLS      number of cuts; default: " + PowerCutDrill.CUTS,
+                        "FILE_SYNC_LEVEL  of the nodes; default: 1. With 0 the drill fails")));
         drills.add(drill(
                 "dead-host",
                 "PostgreSQL, Redis, gateways, a node and the DeCoin node behind a first host that never answers",
@@ -94,14 +104,18 @@ public final class FaultDrills implements TaskCatalogue {
                 "kills ledger adapter, PostgreSQL and DeCoin node under load; then ledger and chain must agree",
                 LedgerDrill::run,
                 DrillSettings.lines("MINUTES     how long to inject faults; default: " + LedgerDrill.MINUTES)));
+        final List<String> payments = List.of(
+                "PAYMENTS  number of deposits, and of withdrawals; default: " + ChainsDrill.PAYMENTS, SEED, FOLDER);
         drills.add(drill(
                 "chains",
                 "ether and tokens come and go while ledger, vault, nodes and the chain itself fail",
-                ChainsDrill::run,
-                List.of(
-                        "PAYMENTS  number of deposits, and of withdrawals; default: " + ChainsDrill.PAYMENTS,
-                        SEED,
-                        FOLDER)));
+                name -> ChainsDrill.run(name, false),
+                payments));
+        drills.add(drill(
+                "chains-power-cut",
+                "ether and tokens come and go while nodes, PostgreSQL and the vault lose their power",
+                name -> ChainsDrill.run(name, true),
+                payments));
         final List<Task> all = List.copyOf(drills);
         drills.add(drill(
                 "all",
@@ -213,6 +227,11 @@ public final class FaultDrills implements TaskCatalogue {
                         .needs(Equipment.Part.DISK_IMAGES)
                         .rounds(2)
                         .lasts(SOME_TIME),
+                new FaultDrill(
+                                "damaged-file",
+                                "a bit of a node's log, journal or snapshot changes",
+                                MachineFaults::damagedFile)
+                        .settings(FREQUENT_SNAPSHOTS),
                 new FaultDrill(
                                 "clock-step",
                                 "a node's clock is set, the leader's and a follower's in turn",

@@ -5,6 +5,7 @@ import io.unidatum.exchange.drills.fault.Kill;
 import io.unidatum.exchange.drills.fault.Pause;
 import io.unidatum.exchange.drills.judge.FundsJudge;
 import io.unidatum.exchange.drills.load.FundsLoad;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +20,12 @@ import java.util.concurrent.TimeUnit;
  * and nothing on chain.
  */
 final class LedgerDrill {
+    /** What goes wrong meanwhile. */
+    @FunctionalInterface
+    interface Faults {
+        void strike() throws IOException, InterruptedException;
+    }
+
     static final long MINUTES = 10;
     private static final List<String> PARTS = List.of("ledger", "postgres", "decoin-devnet");
     /** They do nothing but pay in and out. */
@@ -32,19 +39,28 @@ final class LedgerDrill {
 
     static int run(final String name) throws Exception {
         final long minutes = DrillSettings.number("MINUTES", MINUTES, 1);
-        return new DrillRun(name, Map.of()).run((session, targets) -> {
-            final RunningExchange exchange = targets.exchange();
-            try (FundsLoad funds = new FundsLoad(exchange, FIRST_FUNDS_ACCOUNT, FUNDS_ACCOUNTS, targets.seed())) {
-                funds.start(FUNDS_PAUSE_MS);
-                strike(session, exchange, targets.random(), TimeUnit.MINUTES.toNanos(minutes));
-                session.awaitWell("the last fault");
-                funds.stop();
-                session.note(funds.summary());
-                new FundsJudge(exchange, HEALED).judge(funds, session.verdict());
-                session.figure("deposits", funds.deposits().size(), "deposits");
-                session.figure("withdrawals", funds.withdrawals().size(), "withdrawals");
-            }
-        });
+        return new DrillRun(name, Map.of())
+                .run((session, targets) -> withFunds(
+                        session,
+                        targets,
+                        () -> strike(
+                                session, targets.exchange(), targets.random(), TimeUnit.MINUTES.toNanos(minutes))));
+    }
+
+    /** Has accounts deposit and withdraw while faults strike, and judges what became of the money. */
+    static void withFunds(final DrillSession session, final DrillTargets targets, final Faults faults)
+            throws Exception {
+        final RunningExchange exchange = targets.exchange();
+        try (FundsLoad funds = new FundsLoad(exchange, FIRST_FUNDS_ACCOUNT, FUNDS_ACCOUNTS, targets.seed())) {
+            funds.start(FUNDS_PAUSE_MS);
+            faults.strike();
+            session.awaitWell("the last fault");
+            funds.stop();
+            session.note(funds.summary());
+            new FundsJudge(exchange, HEALED).judge(funds, session.verdict());
+            session.figure("deposits", funds.deposits().size(), "deposits");
+            session.figure("withdrawals", funds.withdrawals().size(), "withdrawals");
+        }
     }
 
     private static void strike(

@@ -2,11 +2,16 @@ package io.unidatum.exchange.drills;
 
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.ClockStep;
+import io.unidatum.exchange.drills.fault.DamagedFile;
 import io.unidatum.exchange.drills.fault.Fault;
 import io.unidatum.exchange.drills.fault.LowDisk;
+import io.unidatum.exchange.drills.fault.PowerCut;
 import io.unidatum.exchange.drills.fault.StalledDisk;
+import io.unidatum.exchange.drills.fault.VolatileDisk;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 
 /** What can happen to the disks and clocks of nodes that have their own. */
 final class MachineFaults {
@@ -42,6 +47,35 @@ final class MachineFaults {
     static Fault lowDisks(final DrillTargets targets) {
         return new LowDisk(
                 targets.exchange(), RunningExchange.NODES, targets.disks().folder());
+    }
+
+    static Fault powerCut(final DrillTargets targets) {
+        final Map<String, VolatileDisk> disks = targets.disks().volatileOf();
+        return new PowerCut(
+                targets.exchange(),
+                "all machines with a disk",
+                List.copyOf(disks.keySet()),
+                new LinkedHashSet<>(disks.values()));
+    }
+
+    static Fault powerCutOfLeader(final DrillTargets targets) {
+        final String node = targets.leader();
+        return new PowerCut(
+                targets.exchange(),
+                node + " (leader)",
+                List.of(node),
+                List.of(targets.disks().volatileOf().get(node)));
+    }
+
+    static Fault damagedFile(final DrillTargets targets) {
+        final boolean isLeader = targets.random().nextBoolean();
+        final String node = isLeader ? targets.leader() : targets.follower();
+        return new DamagedFile(
+                targets.exchange(),
+                isLeader ? "leader" : "follower",
+                node,
+                targets.dataOf(node),
+                targets.random().nextLong());
     }
 
     static Fault clockOfLeader(final DrillTargets targets) {

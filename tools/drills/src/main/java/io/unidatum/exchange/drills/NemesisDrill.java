@@ -28,6 +28,7 @@ final class NemesisDrill {
         final DrillRun run = new DrillRun(name, RunningExchange.copies(2, 2, 2));
         run.equipment().wish(Equipment.Part.NETWORK);
         run.equipment().wish(Equipment.Part.DISK_IMAGES);
+        run.equipment().wish(Equipment.Part.POWER);
         run.equipment().wish(Equipment.Part.CLOCKS);
         return run.run((session, targets) -> {
             final long startNs = System.nanoTime();
@@ -59,6 +60,11 @@ final class NemesisDrill {
             kinds.add(MachineFaults::lowDisk);
             kinds.add(MachineFaults::lowDisks);
         }
+        if (targets.disks() != null && !targets.disks().volatileOf().isEmpty()) {
+            kinds.add(MachineFaults::powerCut);
+            kinds.add(MachineFaults::powerCutOfLeader);
+        }
+        kinds.add(MachineFaults::damagedFile);
         if (targets.clocks() != null) {
             kinds.add(MachineFaults::clockOfLeader);
             kinds.add(MachineFaults::clockOfFollower);

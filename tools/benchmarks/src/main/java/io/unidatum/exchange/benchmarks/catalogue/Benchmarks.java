@@ -71,6 +71,7 @@ public final class Benchmarks implements TaskCatalogue {
                         RATE          orders per second in open; default: 5000
                         PAUSE_MS      pause before each order in pause; default: 100
                         ECHO          no: run the exchange alone; default: yes
+                        DURABLE       no: take no turns at FILE_SYNC_LEVEL=1; default: yes
                         FOLDER        folder for the nodes' data; default: a temporary one
                         IDLE_STRATEGY, FILE_SYNC_LEVEL, JVM_PROFILE: as for the exchange
                         """,
@@ -92,6 +93,7 @@ public final class Benchmarks implements TaskCatalogue {
                         SESSIONS     sessions of batch20; default: 4
                         TRADES       trades per second for the subscribers; default: 10
                         ECHO         no: run the exchange alone; default: yes
+                        DURABLE      no: take no turns at FILE_SYNC_LEVEL=1; default: yes
                         FOLDER       folder for all data; default: a temporary one
                         All settings of the exchange itself apply as well, except ports and DATA_DIR
                         """,

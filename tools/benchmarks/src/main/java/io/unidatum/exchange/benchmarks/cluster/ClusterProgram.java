@@ -2,6 +2,7 @@ package io.unidatum.exchange.benchmarks.cluster;
 
 import io.unidatum.exchange.benchmarks.Cleanup;
 import io.unidatum.exchange.benchmarks.Comparison;
+import io.unidatum.exchange.benchmarks.Flush;
 import io.unidatum.exchange.benchmarks.Load;
 import io.unidatum.exchange.benchmarks.Machine;
 import io.unidatum.exchange.benchmarks.ProcessorTimes;
@@ -58,20 +59,26 @@ public final class ClusterProgram {
         parts.forEach(part -> comparisons.put(part, part.comparison(members)));
         final boolean withEcho = !settings.word("ECHO", "yes").equals("no");
         for (int turn = 0; turn < settings.count("TURNS", 2, 1); turn++) {
-            turn(BenchmarkNode.EXCHANGE, members, comparisons);
+            turn(BenchmarkNode.EXCHANGE, false, members, comparisons);
+            if (Flush.isWanted(settings)) {
+                turn(BenchmarkNode.EXCHANGE, true, members, comparisons);
+            }
             if (withEcho) {
-                turn(BenchmarkNode.ECHO, members, comparisons);
+                turn(BenchmarkNode.ECHO, false, members, comparisons);
             }
         }
         return comparisons.values();
     }
 
-    private void turn(final String service, final int members, final Map<Part, Comparison> comparisons)
+    private void turn(
+            final String service, final boolean isDurable, final int members, final Map<Part, Comparison> comparisons)
             throws IOException, InterruptedException {
         final boolean isExchange = service.equals(BenchmarkNode.EXCHANGE);
         try (Cleanup cleanup = new Cleanup()) {
             final Path folder = cleanup.folder(settings, "bench-cluster");
-            final NodeCluster cluster = cleanup.add(new NodeCluster(service, members, cycle.frameLength(), folder));
+            final double flush = isDurable ? Flush.medianMicros(folder) : 0;
+            final NodeCluster cluster = cleanup.add(new NodeCluster(
+                    service, members, cycle.frameLength(), folder, isDurable ? Flush.DURABLE : Map.of()));
             final ClientDriverContext ctx = new ClientDriverContext();
             ctx.idle = idle;
             final ClientDriver driver = cleanup.add(ClientDriver.launch(ctx));
@@ -86,7 +93,11 @@ public final class ClusterProgram {
                 final Sample sample = part.run(commands, settings);
                 final ProcessorTimes after = ProcessorTimes.read(cluster.pids());
                 cluster.check();
-                comparisons.get(part).add(isExchange, sample);
+                if (isDurable) {
+                    comparisons.get(part).addDurable(sample, flush);
+                } else {
+                    comparisons.get(part).add(isExchange, sample);
+                }
                 if (part == Part.PAUSE) {
                     after.printShares(before);
                 } else {

@@ -22,19 +22,26 @@ public final class NodeCluster implements AutoCloseable {
      *
      * @param service {@link BenchmarkNode#EXCHANGE} or {@link BenchmarkNode#ECHO}.
      * @param frameLength what an echo has recorded for each command, bytes.
+     * @param more settings of each node.
      */
-    public NodeCluster(final String service, final int size, final int frameLength, final Path folder)
+    public NodeCluster(
+            final String service,
+            final int size,
+            final int frameLength,
+            final Path folder,
+            final Map<String, String> more)
             throws IOException {
         final int basePort = FreePorts.basePort(size);
         members = MemberEndpoints.parse(String.join(",", Collections.nCopies(size, "127.0.0.1")), basePort);
         for (int i = 0; i < size; i++) {
-            final Map<String, String> settings = Map.of(
+            final Map<String, String> settings = new HashMap<>(Map.of(
                     BenchmarkNode.SERVICE, service,
                     BenchmarkNode.MEMBER, Integer.toString(i),
                     BenchmarkNode.MEMBERS, Integer.toString(size),
                     BenchmarkNode.BASE_PORT, Integer.toString(basePort),
                     BenchmarkNode.FRAME_LENGTH, Integer.toString(frameLength),
-                    BenchmarkNode.FOLDER, folder.resolve("node-" + i).toString());
+                    BenchmarkNode.FOLDER, folder.resolve("node-" + i).toString()));
+            settings.putAll(more);
             nodes.add(new LaunchedProcess("node", BenchmarkNode.class, settings, folder.resolve("node-" + i + ".txt")));
         }
     }

@@ -27,7 +27,7 @@ final class BareExchange implements AutoCloseable {
 
     /** Starts it and waits until it answers. */
     BareExchange(final int members, final Path folder) throws IOException, InterruptedException {
-        cluster = new NodeCluster(BenchmarkNode.ECHO, members, FRAME_LENGTH, folder);
+        cluster = new NodeCluster(BenchmarkNode.ECHO, members, FRAME_LENGTH, folder, Map.of());
         final Map<String, String> settings = Map.of(
                 BareHandler.PORT, Integer.toString(port),
                 BareHandler.CLUSTER_PORT,

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.benchmarks.path;
 
 import io.unidatum.exchange.benchmarks.Load;
+import io.unidatum.exchange.drills.load.FixLine;
 import java.io.IOException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -18,8 +19,8 @@ final class FixPair extends Load.Line implements AutoCloseable {
     /** Logs two accounts on. */
     FixPair(final int port, final long firstAccount) throws IOException {
         super(1);
-        one = new FixLine(port, firstAccount);
-        other = new FixLine(port, firstAccount + 1);
+        one = new FixLine("127.0.0.1", port, firstAccount);
+        other = new FixLine("127.0.0.1", port, firstAccount + 1);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.unidatum.exchange.benchmarks.path;
 import io.unidatum.exchange.benchmarks.Cleanup;
 import io.unidatum.exchange.benchmarks.Comparison;
 import io.unidatum.exchange.benchmarks.Figures;
+import io.unidatum.exchange.benchmarks.Flush;
 import io.unidatum.exchange.benchmarks.Machine;
 import io.unidatum.exchange.benchmarks.Means;
 import io.unidatum.exchange.benchmarks.ProcessorTimes;
@@ -66,7 +67,12 @@ public final class PathProgram {
                 !settings.word("ECHO", "yes").equals("no") && parts.stream().anyMatch(Part::isRest);
         for (int turn = 0; turn < settings.count("TURNS", 2, 1); turn++) {
             try (Cleanup cleanup = new Cleanup()) {
-                exchange(cleanup);
+                exchange(cleanup, false);
+            }
+            if (Flush.isWanted(settings)) {
+                try (Cleanup cleanup = new Cleanup()) {
+                    exchange(cleanup, true);
+                }
             }
             if (withPeer) {
                 try (Cleanup cleanup = new Cleanup()) {
@@ -76,14 +82,17 @@ public final class PathProgram {
         }
     }
 
-    private void exchange(final Cleanup cleanup) throws IOException, InterruptedException {
+    private void exchange(final Cleanup cleanup, final boolean isDurable) throws IOException, InterruptedException {
         final Path folder = cleanup.folder(settings, "bench-path");
+        final double flush = isDurable ? Flush.medianMicros(folder) : 0;
+        final Map<String, String> own = new HashMap<>(NO_LIMITS);
+        own.putAll(isDurable ? Flush.DURABLE : Map.of());
         final RunningExchange exchange = cleanup.add(new RunningExchange(
-                Path.of(System.getenv("EXCHANGE_HOME"), "bin", "exchange"), folder.resolve("data"), NO_LIMITS));
+                Path.of(System.getenv("EXCHANGE_HOME"), "bin", "exchange"), folder.resolve("data"), own));
         exchange.start();
         final Map<String, Long> pids = new HashMap<>(exchange.processes().all());
         pids.put(LOAD, ProcessHandle.current().pid());
-        final ExchangeParts exchangeParts = new ExchangeParts(exchange, settings, means);
+        final ExchangeParts exchangeParts = new ExchangeParts(exchange, settings, isDurable ? new Means() : means);
         try (HttpParts http = new HttpParts(exchange.ports().rest(0), settings)) {
             http.warmUp();
             exchangeParts.warmUp(parts);
@@ -92,6 +101,12 @@ public final class PathProgram {
                 final ProcessorTimes before = ProcessorTimes.read(pids);
                 final Sample sample = part.isRest() ? http.run(part) : exchangeParts.run(part);
                 final ProcessorTimes after = ProcessorTimes.read(pids);
+                if (isDurable) {
+                    if (part != Part.IDLE) {
+                        comparisons.get(part).addDurable(sample, flush);
+                    }
+                    continue;
+                }
                 if (part == Part.IDLE) {
                     System.out.println("  exchange " + part.figure());
                 } else {

@@ -9,6 +9,7 @@ import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
 import io.unidatum.exchange.node.BenchmarkNode;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +24,7 @@ class NodeClusterTest {
     @Test
     void shouldCarryOutTheOrdersOverAndOver() throws Exception {
         final OrderCycle cycle = new OrderCycle(COMMANDS, 1);
-        try (NodeCluster cluster = new NodeCluster(BenchmarkNode.EXCHANGE, 1, cycle.frameLength(), folder);
+        try (NodeCluster cluster = new NodeCluster(BenchmarkNode.EXCHANGE, 1, cycle.frameLength(), folder, Map.of());
                 ClientDriver driver = ClientDriver.launch(new ClientDriverContext());
                 Session session = new Session(cluster, driver)) {
             session.open(cycle);

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /**
  * The processes of one exchange, by the names that {@code status} shows, and what can be done to them. The launcher
@@ -63,6 +64,21 @@ public final class Processes {
                 .flatMap(name -> ProcessHandle.of(pid(name)).stream())
                 .toList();
         handles.forEach(ProcessHandle::destroyForcibly);
+        handles.forEach(Processes::awaitEnd);
+    }
+
+    /**
+     * kill -9 of several processes and all that they have started; returns once they are gone.
+     *
+     * @param unblock run after the signals: a process that waits for its disk does not die before that answers.
+     */
+    public void killWithChildren(final List<String> names, final Runnable unblock) {
+        final List<ProcessHandle> handles = names.stream()
+                .flatMap(name -> ProcessHandle.of(pid(name)).stream())
+                .flatMap(handle -> Stream.concat(Stream.of(handle), handle.descendants()))
+                .toList();
+        handles.forEach(ProcessHandle::destroyForcibly);
+        unblock.run();
         handles.forEach(Processes::awaitEnd);
     }
 

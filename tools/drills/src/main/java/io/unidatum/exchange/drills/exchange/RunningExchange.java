@@ -293,6 +293,11 @@ public final class RunningExchange implements AutoCloseable {
         return health(0);
     }
 
+    /** Whether the first gateway finds all parts well. */
+    public boolean isHealthy() {
+        return health().path("status").asText().equals("healthy");
+    }
+
     /** What one of several gateways says of the exchange; a missing node if it does not answer. */
     public JsonNode health(final int copy) {
         return getJson("http://" + host() + ":" + ports.rest(copy) + "/health");

@@ -1,7 +1,12 @@
 package io.unidatum.exchange.drills.fault;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -38,12 +43,30 @@ final class Commands {
         }
     }
 
-    /** Runs a program; whether it fails does not matter. */
-    static void tryToRun(final String words) {
+    /** Runs a program, and returns whether it succeeded. */
+    static boolean tryToRun(final String words) {
         try {
             run(words);
+            return true;
         } catch (final IllegalStateException ex) {
-            // As said.
+            return false;
         }
+    }
+
+    /**
+     * Builds one of this package's sources in C.
+     *
+     * @param name of the source, without the ending.
+     * @throws IllegalStateException if it cannot be built; the message says why.
+     */
+    static void compile(final String name, final Path result, final String options) {
+        final Path source = result.resolveSibling(name + ".c");
+        try (InputStream text = Commands.class.getResourceAsStream(name + ".c")) {
+            Files.createDirectories(source.getParent());
+            Files.copy(text, source, StandardCopyOption.REPLACE_EXISTING);
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+        run("cc -O2 -o " + result + " " + source + " " + options);
     }
 }

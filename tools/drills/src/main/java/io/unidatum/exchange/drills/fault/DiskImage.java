@@ -19,7 +19,7 @@ public final class DiskImage implements AutoCloseable {
 
     private DiskImage(final Path folder) {
         this.folder = folder;
-        image = folder.resolveSibling(folder.getFileName() + ".image");
+        image = imageOf(folder);
     }
 
     /**
@@ -32,17 +32,26 @@ public final class DiskImage implements AutoCloseable {
      */
     public static DiskImage mount(final Path folder, final int megabytes) {
         final DiskImage disk = new DiskImage(folder);
+        format(folder, megabytes);
+        Commands.run("mount -o loop " + disk.image + " " + folder);
+        return disk;
+    }
+
+    static Path imageOf(final Path folder) {
+        return folder.resolveSibling(folder.getFileName() + ".image");
+    }
+
+    /** Makes a folder, and an empty file system in its image. */
+    static void format(final Path folder, final int megabytes) {
         try {
             Files.createDirectories(folder);
-            try (RandomAccessFile file = new RandomAccessFile(disk.image.toFile(), "rw")) {
+            try (RandomAccessFile file = new RandomAccessFile(imageOf(folder).toFile(), "rw")) {
                 file.setLength(megabytes * MEGABYTE);
             }
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
         }
-        Commands.run("mkfs.ext4 -q -F -m 0 " + disk.image);
-        Commands.run("mount -o loop " + disk.image + " " + folder);
-        return disk;
+        Commands.run("mkfs.ext4 -q -F -m 0 " + imageOf(folder));
     }
 
     /** Why disk images cannot be used here; empty if they can. */

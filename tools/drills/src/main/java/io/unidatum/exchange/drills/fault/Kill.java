@@ -33,7 +33,11 @@ public class Kill implements Fault {
             pids.put(victim, processes.pid(victim));
             processes.hold(victim);
         }
-        processes.kill(victims);
+        kill(processes, victims);
+    }
+
+    void kill(final Processes all, final List<String> names) {
+        all.kill(names);
     }
 
     @Override

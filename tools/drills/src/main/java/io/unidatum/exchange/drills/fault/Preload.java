@@ -1,14 +1,11 @@
 package io.unidatum.exchange.drills.fault;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Optional;
@@ -37,14 +34,7 @@ final class Preload {
      */
     static Preload build(final Path folder, final String name, final String variable) {
         final Preload built = new Preload(folder, name, variable);
-        final Path source = folder.resolve(name + ".c");
-        try (InputStream text = Preload.class.getResourceAsStream(name + ".c")) {
-            Files.createDirectories(folder);
-            Files.copy(text, source, StandardCopyOption.REPLACE_EXISTING);
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
-        Commands.run("cc -O2 -shared -fPIC -o " + built.library() + " " + source + " -ldl");
+        Commands.compile(name, built.library(), "-shared -fPIC -ldl");
         return built;
     }
 

@@ -1,10 +1,10 @@
-package io.unidatum.exchange.benchmarks.path;
+package io.unidatum.exchange.drills.load;
 
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
@@ -12,34 +12,61 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 
 /** A FIX session of a test account that does as little as it can, so that the exchange's work is what is measured. */
-final class FixLine implements AutoCloseable {
+public final class FixLine implements AutoCloseable {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HH:mm:ss.SSS");
     private static final int TIMEOUT_MS = 20_000;
     private static final char END = 1;
 
-    private final Socket socket;
-    private final InputStream in;
+    private final InetSocketAddress address;
+    private final long account;
     private final String name;
     private final long run = System.nanoTime();
+    private Socket socket;
+    private InputStream in;
     private int next = 1;
 
     /** Logs on. */
-    FixLine(final int port, final long account) throws IOException {
-        socket = new Socket(InetAddress.getLoopbackAddress(), port);
+    public FixLine(final String host, final int port, final long account) throws IOException {
+        address = new InetSocketAddress(host, port);
+        this.account = account;
+        // An older session would first be told of all that its account has done over REST since.
+        name = account + "-" + Long.toString(run, Character.MAX_RADIX);
+        logOn("141=Y|");
+    }
+
+    /** Goes on with the session over a new connection, and returns the exchange's log-on. */
+    public String logOnAgain() throws IOException {
+        close();
+        return logOn("");
+    }
+
+    /** The value of a message's field; empty if it has none. */
+    public static String field(final String message, final int tag) {
+        final String key = END + (tag + "=");
+        final int begin = message.indexOf(key) + key.length();
+        return begin < key.length() ? "" : message.substring(begin, message.indexOf(END, begin));
+    }
+
+    /** Answers a resend request: nothing is sent again. */
+    public void skipFrom(final int number) throws IOException {
+        send("4", number, "43=Y|122=" + now() + "|123=Y|36=" + next + "|");
+    }
+
+    private String logOn(final String fields) throws IOException {
+        socket = new Socket(address.getAddress(), address.getPort());
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(TIMEOUT_MS);
         in = new BufferedInputStream(socket.getInputStream());
-        // An older session would first be told of all that its account has done over REST since.
-        name = account + "-" + Long.toString(run, Character.MAX_RADIX);
-        send("A", "98=0|108=300|141=Y|553=" + account + "|");
+        send("A", "98=0|108=300|" + fields + "553=" + account + "|");
         final String answer = read();
-        if (!answer.contains(END + "35=A" + END)) {
+        if (!field(answer, 35).equals("A")) {
             throw new IOException("no session over FIX: " + answer.replace(END, '|'));
         }
+        return answer;
     }
 
     /** Places an order and waits for its report; returns false if the order was refused. */
-    boolean place(final char side) throws IOException {
+    public boolean place(final char side) throws IOException {
         final String order = run + "-" + next;
         send("D", "11=" + order + "|55=DECUSD|54=" + side + "|40=2|38=1|44=100|59=1|");
         final String named = END + "11=" + order + END;
@@ -51,9 +78,17 @@ final class FixLine implements AutoCloseable {
         }
     }
 
-    private void send(final String type, final String fields) throws IOException {
-        final String body = "35=" + type + "|34=" + next++ + "|49=" + name + "|52="
-                + TIME.format(LocalDateTime.now(ZoneOffset.UTC)) + "|56=SPOT|" + fields;
+    /** Sends the next message; each of its fields ends with a bar. */
+    public void send(final String type, final String fields) throws IOException {
+        send(type, next++, fields);
+    }
+
+    private static String now() {
+        return TIME.format(LocalDateTime.now(ZoneOffset.UTC));
+    }
+
+    private void send(final String type, final int number, final String fields) throws IOException {
+        final String body = "35=" + type + "|34=" + number + "|49=" + name + "|52=" + now() + "|56=SPOT|" + fields;
         final String text = ("8=FIX.4.4|9=" + body.length() + "|" + body).replace('|', END);
         final int sum = text.chars().sum() % 256;
         socket.getOutputStream()
@@ -63,17 +98,17 @@ final class FixLine implements AutoCloseable {
     }
 
     /** Reads the next message: its second field says how long it is. */
-    private String read() throws IOException {
+    public String read() throws IOException {
         final StringBuilder text = new StringBuilder();
-        text.append(field()).append(END);
-        final String length = field();
+        text.append(nextField()).append(END);
+        final String length = nextField();
         text.append(length).append(END);
         final int rest = Integer.parseInt(length.substring(2)) + "10=000|".length();
         return text.append(new String(in.readNBytes(rest), StandardCharsets.ISO_8859_1))
                 .toString();
     }
 
-    private String field() throws IOException {
+    private String nextField() throws IOException {
         final StringBuilder field = new StringBuilder();
         for (int character = in.read(); character != END; character = in.read()) {
             if (character < 0) {

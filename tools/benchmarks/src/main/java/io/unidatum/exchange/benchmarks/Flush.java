@@ -1,0 +1,43 @@
+package io.unidatum.exchange.benchmarks;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+
+/** What the disk takes for one {@code fdatasync}: the least that an order costs more at level 1. */
+public final class Flush {
+    /** The settings of an exchange that waits for its disks. */
+    public static final Map<String, String> DURABLE = Map.of("FILE_SYNC_LEVEL", "1");
+
+    private static final int WRITES = 500;
+    private static final int WRITE_LENGTH = 128;
+
+    private Flush() {}
+
+    /** Whether a benchmark is to take turns at level 1, too. */
+    public static boolean isWanted(final Settings settings) {
+        return !settings.word("DURABLE", "yes").equals("no") && settings.count("FILE_SYNC_LEVEL", 0, 0) == 0;
+    }
+
+    /** Writes as the archive does, one order after the other into a sparse file, and returns the median in µs. */
+    public static double medianMicros(final Path folder) throws IOException {
+        final Path path = folder.resolve("flushes");
+        final Sample sample = new Sample();
+        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+            file.setLength((long) WRITES * WRITE_LENGTH);
+            final byte[] order = new byte[WRITE_LENGTH];
+            for (int i = 0; i < WRITES; i++) {
+                Arrays.fill(order, (byte) i);
+                final long startNs = System.nanoTime();
+                file.write(order);
+                file.getChannel().force(false);
+                sample.latency(System.nanoTime() - startNs);
+            }
+        }
+        Files.delete(path);
+        return sample.micros(50);
+    }
+}

@@ -1,0 +1,40 @@
+package io.unidatum.exchange.drills;
+
+import io.unidatum.exchange.drills.judge.FixWitness;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * All machines with a disk lose their power at once, over and over, while accounts trade, deposit and withdraw. The
+ * gateways stay up: whatever they have told anybody must still be true afterwards.
+ */
+final class PowerCutDrill {
+    static final int CUTS = 10;
+
+    private static final Duration DARK = Duration.ofSeconds(1);
+    private static final int MOST_PAUSE_MS = 8_000;
+
+    private PowerCutDrill() {}
+
+    static int run(final String name) throws Exception {
+        final long cuts = DrillSettings.number("DRILLS", CUTS, 1);
+        final DrillRun run = new DrillRun(name, FaultDrills.FREQUENT_SNAPSHOTS);
+        run.equipment().need(Equipment.Part.POWER);
+        return run.run((session, targets) -> LedgerDrill.withFunds(session, targets, () -> {
+            session.warmUp(FaultDrill.WARM_UP);
+            final List<String> wrong = new ArrayList<>();
+            long reports = 0;
+            for (int cut = 0; cut < cuts; cut++) {
+                final FixWitness fix = new FixWitness(targets.exchange());
+                session.awaitFullLoad();
+                session.quiet(Duration.ofMillis(1_000 + targets.random().nextInt(MOST_PAUSE_MS)));
+                session.inject(MachineFaults.powerCut(targets), DARK);
+                wrong.addAll(fix.judge());
+                reports += fix.reports();
+            }
+            session.verdict()
+                    .check("FIX sessions go on, and resend what they had sent (" + reports + " reports)", wrong);
+        }));
+    }
+}

@@ -1,0 +1,140 @@
+package io.unidatum.exchange.drills.fault;
+
+import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.unidatum.exchange.drills.exchange.Await;
+import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.drills.judge.Verdict;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.MappedByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.agrona.BitUtil;
+import org.agrona.IoUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** kill -9 of a node, and a bit of its log, its journal or a snapshot has changed when it comes again. */
+public final class DamagedFile extends Kill {
+    private static final Duration REPAIRED = Duration.ofSeconds(180);
+    private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
+    private static final int COMPARED = 64;
+
+    private final String who;
+    private final Path archive;
+    private final Path log;
+    private final Random random;
+    private Path file;
+    private int offset;
+    private ByteBuffer damaged;
+    private int loggedBefore;
+
+    /**
+     * Creates it.
+     *
+     * @param folder the node's.
+     */
+    public DamagedFile(
+            final RunningExchange exchange, final String who, final String node, final Path folder, final long seed) {
+        super(exchange, who, List.of(node));
+        this.who = node + " (" + who + ")";
+        archive = folder.resolve("archive");
+        log = exchange.dataFolder().resolve("logs").resolve(node + ".log");
+        random = new Random(seed);
+    }
+
+    @Override
+    public String description() {
+        return "a changed bit at " + who + (file == null ? "" : ", byte " + offset + " of " + file.getFileName());
+    }
+
+    @Override
+    public void begin() {
+        super.begin();
+        try (Stream<Path> files = Files.list(archive)) {
+            final List<Path> recorded = files.filter(name -> name.toString().endsWith(".rec"))
+                    .sorted()
+                    .collect(Collectors.toList());
+            Collections.shuffle(recorded, random);
+            for (int i = 0; file == null; i++) {
+                changeABit(recorded.get(i));
+            }
+            damaged = read();
+            loggedBefore = Files.readString(log).length();
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    /** A node finds damage that its start does not look at some seconds later, and then starts once more. */
+    @Override
+    public void heal() {
+        super.heal();
+        Await.until("repaired: " + description(), REPAIRED, () -> {
+            try {
+                return !damaged.equals(read());
+            } catch (final NoSuchFileException ex) {
+                return true;
+            }
+        });
+    }
+
+    /** An old snapshot may be trimmed before anybody reads it, and a last frame may pass for torn. */
+    @Override
+    public void checkHealed(final Verdict verdict) {
+        try {
+            final String all = Files.readString(log);
+            final String said = all.substring(all.length() < loggedBefore ? 0 : loggedBefore);
+            final String name = "the node names the file: " + description();
+            if (said.contains("a file is damaged: file=" + file)) {
+                verdict.check(name, List.of());
+            } else if (!Files.exists(file) || said.contains("erased a torn write: file=" + file)) {
+                verdict.note("gone before it was found: " + description());
+            } else {
+                verdict.check(name, List.of("its log does not"));
+            }
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    /** In the content of any frame, if the file has one. */
+    private void changeABit(final Path segment) throws IOException {
+        try (FileChannel channel = FileChannel.open(segment, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            final MappedByteBuffer bytes = channel.map(FileChannel.MapMode.READ_WRITE, 0, channel.size());
+            final UnsafeBuffer frames = new UnsafeBuffer(bytes);
+            int seen = 0;
+            int at = 0;
+            while (at < frames.capacity() && FrameDescriptor.frameLength(frames, at) > 0) {
+                final int length = FrameDescriptor.frameLength(frames, at);
+                if (length > HEADER && !FrameDescriptor.isPaddingFrame(frames, at) && random.nextInt(++seen) == 0) {
+                    file = segment;
+                    offset = at + HEADER + random.nextInt(length - HEADER);
+                }
+                at += BitUtil.align(length, FrameDescriptor.FRAME_ALIGNMENT);
+            }
+            if (file != null) {
+                frames.putByte(offset, (byte) (frames.getByte(offset) ^ 1 << random.nextInt(Byte.SIZE)));
+            }
+            IoUtil.unmap(bytes);
+        }
+    }
+
+    private ByteBuffer read() throws IOException {
+        try (FileChannel channel = FileChannel.open(file)) {
+            final ByteBuffer bytes = ByteBuffer.allocate(COMPARED);
+            channel.read(bytes, offset - HEADER);
+            return bytes.flip();
+        }
+    }
+}

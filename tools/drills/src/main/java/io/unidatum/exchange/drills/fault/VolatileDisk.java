@@ -1,0 +1,156 @@
+package io.unidatum.exchange.drills.fault;
+
+import io.unidatum.exchange.drills.exchange.Await;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Random;
+import org.agrona.IoUtil;
+
+/**
+ * A {@link DiskImage} whose power can fail: what was not flushed is gone then, wholly or in part, also from files that
+ * are mapped into memory. The image lies behind a small program, built here, that plays the disk's write cache. Needs
+ * Linux, root, a C compiler and libfuse 3 with its headers. Used by one thread.
+ */
+public final class VolatileDisk implements AutoCloseable {
+    private static final String PROGRAM = "write-cache";
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private final Path folder;
+    private final Path image;
+    private final Path device;
+    private final Path program;
+    private final Random random;
+    private Process cache;
+    private Process flusher;
+
+    private VolatileDisk(final Path folder, final long seed) {
+        this.folder = folder;
+        image = DiskImage.imageOf(folder);
+        device = folder.resolveSibling(folder.getFileName() + ".device");
+        program = folder.resolveSibling(PROGRAM);
+        random = new Random(seed);
+    }
+
+    /**
+     * What a disk had in its cache when its power failed.
+     *
+     * @param lost sectors that did not reach the disk.
+     * @param written sectors since the last flush.
+     */
+    record Loss(long lost, long written) {}
+
+    /**
+     * Mounts a new one.
+     *
+     * @throws IllegalStateException if the machine does not let it; the message says why.
+     */
+    public static VolatileDisk mount(final Path folder, final int megabytes, final long seed) {
+        final VolatileDisk disk = new VolatileDisk(folder, seed);
+        try {
+            DiskImage.format(folder, megabytes);
+            if (!Files.exists(disk.program)) {
+                Commands.compile(PROGRAM, disk.program, "-I/usr/include/fuse3 -D_FILE_OFFSET_BITS=64 -lfuse3");
+            }
+            disk.switchOn();
+        } catch (final IllegalStateException ex) {
+            disk.close();
+            throw ex;
+        }
+        return disk;
+    }
+
+    /** Why such disks cannot be used here; empty if they can. */
+    public static Optional<String> whyNot() {
+        try {
+            final Path folder = Files.createTempDirectory("volatile-disk");
+            try {
+                mount(folder.resolve("disk"), 8, 0).close();
+                return Optional.empty();
+            } finally {
+                IoUtil.delete(folder.toFile(), true);
+            }
+        } catch (final IOException | IllegalStateException ex) {
+            return Optional.of("a disk that loses power needs root, cc and libfuse3-dev: " + ex.getMessage());
+        }
+    }
+
+    /** Moves a folder that nobody uses to this disk, and leaves a link. */
+    public void takeOver(final Path other) {
+        Commands.run("mv " + other + " " + folder);
+        Commands.run("ln -s " + folder.resolve(other.getFileName()) + " " + other);
+        Commands.run("sync -f " + folder);
+    }
+
+    /** Has the power fail at one of the next flushes. */
+    void beginToFail() {
+        Commands.run("kill -USR1 " + cache.pid());
+        // An idle disk would get no flush; and the system may write what it has in memory at any time.
+        flusher = start("sh", "-c", "while sync -f \"$0\"; do :; done", folder.toString());
+    }
+
+    /** Waits until the disk answers no more. Whoever uses it waits for it until {@link #switchOff}. */
+    Loss awaitFailure() {
+        final BufferedReader said = cache.inputReader(StandardCharsets.US_ASCII);
+        try {
+            Await.until("the disk of " + folder + " has lost its power", PATIENCE, said::ready);
+            final String[] counts = said.readLine().split(" ");
+            return new Loss(Long.parseLong(counts[0]), Long.parseLong(counts[1]));
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    /** From now on all that is asked of the disk fails. */
+    void switchOff() {
+        for (final Process process : new Process[] {cache, flusher}) {
+            if (process != null) {
+                process.destroyForcibly();
+            }
+        }
+    }
+
+    /** Forgets what the system has in memory, and mounts what the disk has. Its users must have been killed. */
+    void switchOnAgain() {
+        Await.until("nobody uses " + folder, PATIENCE, () -> Commands.tryToRun("umount " + folder));
+        Commands.run("umount -l " + device);
+        switchOn();
+    }
+
+    @Override
+    public void close() {
+        // Who waits for a disk that stands still cannot even be killed.
+        Commands.tryToRun("fsfreeze -u " + folder);
+        switchOff();
+        Commands.tryToRun("umount -l " + folder);
+        Commands.tryToRun("umount -l " + device);
+        IoUtil.deleteIfExists(image.toFile());
+    }
+
+    private void switchOn() {
+        Commands.run("touch " + device);
+        cache = start(program.toString(), image.toString(), device.toString(), Integer.toString(random.nextInt()));
+        Await.until(device + " shows the image", PATIENCE, () -> {
+            if (!cache.isAlive()) {
+                throw new IllegalStateException("FUSE cannot mount " + device);
+            }
+            return Files.size(device) > 0;
+        });
+        Commands.run("mount -o loop,errors=remount-ro,noinit_itable " + device + " " + folder);
+    }
+
+    private static Process start(final String... words) {
+        try {
+            return new ProcessBuilder(words)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+        } catch (final IOException ex) {
+            throw new IllegalStateException(words[0] + " cannot be run: " + ex.getMessage(), ex);
+        }
+    }
+}

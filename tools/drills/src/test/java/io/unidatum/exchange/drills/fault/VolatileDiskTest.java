@@ -1,0 +1,62 @@
+package io.unidatum.exchange.drills.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The drill proves nothing unless its disks really lose what was not flushed. */
+class VolatileDiskTest {
+    private static final int LENGTH = 256 * 1024;
+    private static final int SECTOR = 512;
+
+    @Test
+    void shouldKeepWhatWasFlushedAndTearWhatWasNot(@TempDir final Path folder) throws IOException {
+        final Optional<String> whyNot = VolatileDisk.whyNot();
+        assumeTrue(whyNot.isEmpty(), whyNot::get);
+        final Path file = folder.resolve("disk/file");
+        final Set<Byte> found = new HashSet<>();
+        try (VolatileDisk disk = VolatileDisk.mount(folder.resolve("disk"), 64, 38)) {
+            // The power may fail after the flush, or take all that was written.
+            for (int cut = 0; cut < 30 && found.size() < 2; cut++) {
+                try (FileChannel channel =
+                        FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                    channel.write(filled(1), 0);
+                    channel.write(filled(1), LENGTH);
+                    channel.force(true);
+                    channel.write(filled(2), LENGTH);
+                }
+
+                disk.beginToFail();
+                disk.awaitFailure();
+                disk.switchOff();
+                disk.switchOnAgain();
+
+                final byte[] bytes = Files.readAllBytes(file);
+                assertThat(ByteBuffer.wrap(bytes, 0, LENGTH)).isEqualTo(filled(1));
+                found.clear();
+                for (int at = LENGTH; at < bytes.length; at += SECTOR) {
+                    found.add(bytes[at]);
+                }
+            }
+        }
+        assertThat(found).containsExactlyInAnyOrder((byte) 1, (byte) 2);
+    }
+
+    private static ByteBuffer filled(final int value) {
+        final byte[] bytes = new byte[LENGTH];
+        Arrays.fill(bytes, (byte) value);
+        return ByteBuffer.wrap(bytes);
+    }
+}
