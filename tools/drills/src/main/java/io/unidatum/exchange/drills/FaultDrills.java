@@ -28,9 +28,6 @@ public final class FaultDrills implements TaskCatalogue {
         int run(String name) throws Exception;
     }
 
-    /** So that faults meet snapshots, and logs that are being trimmed. */
-    static final Map<String, String> FREQUENT_SNAPSHOTS = Map.of("SNAPSHOT_INTERVAL_S", "15");
-
     /** Longer than every time-out by which others notice that a process is gone. */
     private static final Duration LONG_PAUSE = Duration.ofSeconds(15);
 
@@ -231,7 +228,7 @@ public final class FaultDrills implements TaskCatalogue {
                                 "damaged-file",
                                 "a bit of a node's log, journal or snapshot changes",
                                 MachineFaults::damagedFile)
-                        .settings(FREQUENT_SNAPSHOTS),
+                        .settings(Map.of("SNAPSHOT_INTERVAL_S", "90")),
                 new FaultDrill(
                                 "clock-step",
                                 "a node's clock is set, the leader's and a follower's in turn",

@@ -4,6 +4,7 @@ import io.unidatum.exchange.drills.judge.FixWitness;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * All machines with a disk lose their power at once, over and over, while accounts trade, deposit and withdraw. The
@@ -19,7 +20,8 @@ final class PowerCutDrill {
 
     static int run(final String name) throws Exception {
         final long cuts = DrillSettings.number("DRILLS", CUTS, 1);
-        final DrillRun run = new DrillRun(name, FaultDrills.FREQUENT_SNAPSHOTS);
+        // So that cuts meet snapshots that are being written, or deleted.
+        final DrillRun run = new DrillRun(name, Map.of("SNAPSHOT_INTERVAL_S", "15"));
         run.equipment().need(Equipment.Part.POWER);
         return run.run((session, targets) -> LedgerDrill.withFunds(session, targets, () -> {
             session.warmUp(FaultDrill.WARM_UP);
