@@ -14,6 +14,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.unidatum.exchange</groupId>
+      <artifactId>runtime</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
     </dependency>

@@ -1,23 +1,20 @@
 package io.unidatum.exchange.accounts;
 
-import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.client.ComponentContext;
 import io.unidatum.exchange.runtime.Ed25519Key;
-import io.unidatum.exchange.runtime.IdleStrategies;
 import io.unidatum.exchange.runtime.OperatorChecks;
 import io.unidatum.exchange.runtime.settings.Checks;
 import io.unidatum.exchange.runtime.settings.Secret;
 import io.unidatum.exchange.runtime.settings.Setting;
-import io.unidatum.exchange.runtime.settings.SettingField;
 import io.unidatum.exchange.runtime.settings.TextForm;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import javax.sql.DataSource;
 
 /** What an {@link AccountsService} needs to know. Not thread safe; not to be changed after the launch. */
-public final class AccountsContext {
+public final class AccountsContext extends ComponentContext {
     /** As a mail server: messages are shown to whoever caused them instead of sent. For development only. */
     public static final String SHOW = "show";
 
@@ -63,24 +60,11 @@ public final class AccountsContext {
                     + "closing of an account wait, so that the owner can stop them. `run` sets 1")
     public Duration addressWait = Duration.ofHours(24);
 
-    public List<MemberEndpoints> members = List.of();
-
     /** The key of the role accounts. */
     public Ed25519Key key;
 
     /** The source of connections to PostgreSQL, a new one each time. */
     public DataSource database;
-
-    /** The address that gateways send their questions to. */
-    public String host = "127.0.0.1";
-
-    /** This machine's address as the cluster's members reach it. */
-    public String egressHost = "127.0.0.1";
-
-    /** The folder of the embedded media driver; null for a temporary one of its own. */
-    public String aeronDirectoryName;
-
-    public IdleStrategies idle = IdleStrategies.BACKOFF;
 
     /** The operator's own checks of new customers. */
     public OperatorChecks checks = OperatorChecks.none();
@@ -89,8 +73,7 @@ public final class AccountsContext {
     public int passwordMemoryKb = Passwords.MEMORY_KB;
 
     void conclude() {
-        SettingField.check(this);
-        Checks.check(!members.isEmpty(), "members: the cluster's members are needed");
+        checkSettings();
         Checks.check(key != null, "key: the Ed25519 key of the role accounts is needed");
         Checks.check(database != null, "database: PostgreSQL is needed");
         Checks.check(

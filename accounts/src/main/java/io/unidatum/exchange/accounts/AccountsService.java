@@ -1,7 +1,6 @@
 package io.unidatum.exchange.accounts;
 
 import io.unidatum.exchange.client.ClientDriver;
-import io.unidatum.exchange.client.ClientDriverContext;
 import io.unidatum.exchange.client.ClusterClient;
 import io.unidatum.exchange.client.ClusterClientContext;
 import io.unidatum.exchange.runtime.Metrics;
@@ -25,15 +24,8 @@ public final class AccountsService implements AutoCloseable {
     private final StatusServer server;
 
     private AccountsService(final AccountsContext ctx) throws IOException {
-        final ClientDriverContext driverContext = new ClientDriverContext();
-        driverContext.aeronDirectoryName = ctx.aeronDirectoryName;
-        driverContext.idle = ctx.idle;
-        driver = ClientDriver.launch(driverContext);
-        final ClusterClientContext clientContext = new ClusterClientContext();
-        clientContext.members = ctx.members;
-        clientContext.key = ctx.key;
-        clientContext.driver = driver;
-        clientContext.egressHost = ctx.egressHost;
+        driver = ClientDriver.launch(ctx.driverContext());
+        final ClusterClientContext clientContext = ctx.clientContext(driver, ctx.key);
         clientContext.threadName = "accounts";
         client = ClusterClient.launch(clientContext);
         database = new Database(ctx.database);
@@ -58,7 +50,7 @@ public final class AccountsService implements AutoCloseable {
         new OwnAddresses(people, new AddressBook(ctx, database, warnings), keys, check, warnings).addTo(endpoint);
         new OwnPasskeys(people, passkeys, factors, check, attempts).addTo(endpoint);
         try {
-            server = StatusServer.launch(ctx.host, ctx.port, "accounts", this::health, metrics)
+            server = StatusServer.launch(ctx.bindHost, ctx.port, "accounts", this::health, metrics)
                     .handle(PeopleEndpoint.PATH, endpoint);
         } catch (final IOException ex) {
             CloseHelper.closeAll(metrics, support, mails, database, client, driver);

@@ -1,7 +1,6 @@
 package io.unidatum.exchange.gateway;
 
 import io.unidatum.exchange.client.ClientDriver;
-import io.unidatum.exchange.client.ClientDriverContext;
 import io.unidatum.exchange.client.ClusterClient;
 import io.unidatum.exchange.client.ClusterClientContext;
 import io.unidatum.exchange.gateway.binary.BinaryContext;
@@ -119,15 +118,8 @@ public final class EdgeGateway implements AutoCloseable {
     private void start() {
         warnOfOpenDoors();
         final Vertx vertx = parts.keep(vertx(), part -> StartedParts.await(part.close(), "closing Vert.x"));
-        final ClientDriverContext driverContext = new ClientDriverContext();
-        driverContext.aeronDirectoryName = ctx.aeronDirectoryName;
-        driverContext.idle = ctx.idle;
-        final ClientDriver driver = parts.keep(ClientDriver.launch(driverContext));
-        final ClusterClientContext clientContext = new ClusterClientContext();
-        clientContext.members = ctx.members;
-        clientContext.key = ctx.key;
-        clientContext.driver = driver;
-        clientContext.egressHost = ctx.egressHost;
+        final ClientDriver driver = parts.keep(ClientDriver.launch(ctx.driverContext()));
+        final ClusterClientContext clientContext = ctx.clientContext(driver, ctx.key);
         clientContext.unsentTimeoutNs = ctx.limits.leaderPatience.toNanos();
         clientContext.windowSize = ctx.limits.windowSize;
         final ClusterClient client = parts.keep(ClusterClient.launch(clientContext));

@@ -1,23 +1,21 @@
 package io.unidatum.exchange.gateway;
 
+import io.unidatum.exchange.client.ComponentContext;
 import io.unidatum.exchange.gateway.api.Origins;
 import io.unidatum.exchange.gateway.binary.BinaryContext;
 import io.unidatum.exchange.gateway.fix.session.FixContext;
 import io.unidatum.exchange.gateway.settings.Neighbours;
 import io.unidatum.exchange.gateway.settings.TlsFiles;
-import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.Ed25519Key;
-import io.unidatum.exchange.runtime.IdleStrategies;
 import io.unidatum.exchange.runtime.settings.Checks;
 import io.unidatum.exchange.runtime.settings.Setting;
-import io.unidatum.exchange.runtime.settings.SettingField;
 import io.unidatum.exchange.runtime.settings.TextForm;
 import io.unidatum.exchange.runtime.trace.TraceSettings;
 import java.nio.file.Path;
 import java.util.List;
 
 /** What an {@link EdgeGateway} needs to know. Not thread safe; not to be changed after the launch. */
-public final class GatewayContext {
+public final class GatewayContext extends ComponentContext {
     private static final int MIN_MASTER_SECRET_LENGTH = 16;
 
     /** For tests 0, for any free port, as the next. */
@@ -55,21 +53,8 @@ public final class GatewayContext {
     @Setting(name = "GATEWAY_KEY_FILE", text = "Ed25519 key with which the gateway authenticates to the cluster")
     public Path keyFile = Path.of("DATA_DIR/secrets/gateway.key");
 
-    /** The host name or address that REST and WebSocket bind to. */
-    public String bindHost = "127.0.0.1";
-
-    public List<MemberEndpoints> members = List.of();
-
     /** The key that this gateway authenticates to the cluster with; its role is gateway. */
     public Ed25519Key key;
-
-    /** The host name or address at which the cluster's members reach this machine. */
-    public String egressHost = "127.0.0.1";
-
-    /** The folder of the embedded media driver; null for a temporary one of its own. */
-    public String aeronDirectoryName;
-
-    public IdleStrategies idle = IdleStrategies.ADAPTIVE;
 
     /** The first test account, which is the default one in development mode. */
     public long firstTestAccount = 1001;
@@ -120,12 +105,11 @@ public final class GatewayContext {
      * @throws IllegalArgumentException if a setting is missing or wrong; the message says which and what to set.
      */
     public void conclude() {
-        SettingField.check(this);
+        checkSettings();
         Checks.check(!bindHost.isBlank(), "bindHost: an address to bind is needed, such as 127.0.0.1");
         Checks.check(
                 restPort == 0 || restPort != webSocketPort,
                 "restPort and webSocketPort are both " + restPort + ": choose two different ports");
-        Checks.check(!members.isEmpty(), "members: the cluster's members are needed");
         Checks.check(key != null, "key: the gateway's Ed25519 key is needed");
         Checks.check(
                 apiMasterSecret.length == 0 || apiMasterSecret.length >= MIN_MASTER_SECRET_LENGTH,

@@ -49,7 +49,7 @@ record Views(
         final ReadModelAgent agent = new ReadModelAgent(
                 ctx.members,
                 driver.aeronDirectoryName(),
-                ctx.egressHost,
+                ctx.ownHost,
                 feed,
                 loaded -> {
                     feed.onLoaded(loaded);

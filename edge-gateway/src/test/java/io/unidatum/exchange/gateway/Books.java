@@ -31,9 +31,9 @@ final class Books implements AutoCloseable {
         ctx.members = exchange.cluster().members();
         ctx.statusPort = 0;
         ctx.takeOverMs = TAKE_OVER_MS;
-        ctx.postgresPort = postgres.port();
-        ctx.postgresDatabase = database;
-        ctx.postgresUser = SharedPostgres.USER;
+        ctx.postgres.port = postgres.port();
+        ctx.postgres.database = database;
+        ctx.postgres.user = SharedPostgres.USER;
         ledger = LedgerAdapter.launch(ctx);
     }
 

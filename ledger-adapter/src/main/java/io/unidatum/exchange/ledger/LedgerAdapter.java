@@ -3,7 +3,6 @@ package io.unidatum.exchange.ledger;
 import com.zaxxer.hikari.HikariDataSource;
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
-import io.unidatum.exchange.client.ClusterClientContext;
 import io.unidatum.exchange.ledger.cluster.AdapterClient;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.ledger.fence.Terms;
@@ -122,25 +121,18 @@ public final class LedgerAdapter implements AutoCloseable {
      */
     public static LedgerAdapter launch(final LedgerContext context) {
         context.conclude();
-        final ClientDriverContext ctx = new ClientDriverContext();
-        ctx.aeronDirectoryName = context.aeronDirectoryName;
-        ctx.idle = context.idle;
+        final ClientDriverContext ctx = context.driverContext();
         ctx.restNs = REST_NS;
         final ClientDriver driver = ClientDriver.launch(ctx);
         AdapterClient client = null;
         final LedgerAdapter adapter;
         try {
             if (context.adapterKey != null) {
-                final ClusterClientContext clientContext = new ClusterClientContext();
-                clientContext.members = context.members;
-                clientContext.key = context.adapterKey;
-                clientContext.driver = driver;
-                clientContext.egressHost = context.host;
-                client = AdapterClient.launch(clientContext);
+                client = AdapterClient.launch(context.clientContext(driver, context.adapterKey));
             }
             adapter = new LedgerAdapter(
                     context,
-                    new ArchiveSource(context.members, driver.aeronDirectoryName(), context.host),
+                    new ArchiveSource(context.members, driver.aeronDirectoryName(), context.ownHost),
                     WriteStep.Listener.NONE,
                     client);
         } catch (final RuntimeException ex) {
@@ -203,13 +195,12 @@ public final class LedgerAdapter implements AutoCloseable {
 
     private LedgerAdapter start() {
         try {
-            statusServer =
-                    StatusServer.launch(context.statusHost, context.statusPort, COMPONENT, health::facts, metrics);
+            statusServer = StatusServer.launch(context.bindHost, context.statusPort, COMPONENT, health::facts, metrics);
             companions.forEach(companion -> companion.serve(statusServer));
         } catch (final IOException ex) {
             close();
             throw new UncheckedIOException(
-                    "cannot bind the ledger adapter's status address " + context.statusHost + ":" + context.statusPort
+                    "cannot bind the ledger adapter's status address " + context.bindHost + ":" + context.statusPort
                             + ": choose another port",
                     ex);
         }

@@ -1,11 +1,10 @@
 package io.unidatum.exchange.ledger;
 
-import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.client.ComponentContext;
 import io.unidatum.exchange.runtime.Ed25519Key;
-import io.unidatum.exchange.runtime.IdleStrategies;
+import io.unidatum.exchange.runtime.postgres.PostgresOptions;
 import io.unidatum.exchange.runtime.settings.Checks;
 import io.unidatum.exchange.runtime.settings.Setting;
-import io.unidatum.exchange.runtime.settings.SettingField;
 import io.unidatum.exchange.runtime.trace.TraceSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,7 +13,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 
 /** What a {@link LedgerAdapter} needs to know. Not thread safe; not to be changed after the launch. */
-public final class LedgerContext {
+public final class LedgerContext extends ComponentContext {
     private static final int MIN_POOL_SIZE = 2;
 
     /** For tests 0, for any free port. */
@@ -34,46 +33,14 @@ public final class LedgerContext {
                     + "ends, a standby takes over at once")
     public int takeOverMs = 3_000;
 
-    /** The cluster's members, whose journals are read. */
-    public List<MemberEndpoints> members = List.of();
-
     /**
      * The key by which the cluster knows the adapter; its role is adapter. Without it the adapter sends no commands:
      * the journal is not acknowledged, deposits are not credited, withdrawals do not end.
      */
     public Ed25519Key adapterKey;
 
-    /** The folder of the adapter's own media driver; null for a fresh one. */
-    public String aeronDirectoryName;
-
-    /** The host name or address of this machine that cluster members can reach. */
-    public String host = "127.0.0.1";
-
-    public IdleStrategies idle = IdleStrategies.ADAPTIVE;
-
-    /** The host name or address that {@code /health} is bound to. */
-    public String statusHost = "127.0.0.1";
-
-    /**
-     * PostgreSQL's host name or address; or several with commas between, a primary and its standbys: the one that is
-     * the primary is written to. {@code :port} stands behind a host if it is not {@link #postgresPort}.
-     */
-    public String postgresHost = "127.0.0.1";
-
-    public int postgresPort = 5_432;
-
-    /** A database that exists; the adapter creates its tables. */
-    public String postgresDatabase = "exchange";
-
-    /** A user who may create tables in the database. */
-    public String postgresUser = "exchange";
-
-    public String postgresPassword = "";
-
-    public String postgresSslMode = "prefer";
-
-    /** A PEM file with the certificates that the server's is checked by; empty if there is none. */
-    public String postgresRootCertFile = "";
+    /** A database that exists, and a user who may create tables in it. Of several hosts the primary is written to. */
+    public PostgresOptions postgres = new PostgresOptions();
 
     public TraceSettings trace = TraceSettings.OFF;
 
@@ -100,12 +67,8 @@ public final class LedgerContext {
     public Consumer<LedgerFault> faultHandler = fault -> {};
 
     void conclude() {
-        SettingField.check(this);
-        Checks.check(!members.isEmpty(), "no cluster members are given to the ledger adapter");
+        checkSettings();
         Checks.check(poolSize >= MIN_POOL_SIZE, "at least " + MIN_POOL_SIZE + " PostgreSQL connections are needed");
         Checks.check(maxBatchRows >= 1, "a batch holds at least one row: " + maxBatchRows);
-        Checks.check(!postgresHost.isBlank(), "the PostgreSQL host is not given");
-        Checks.check(!postgresDatabase.isBlank(), "the PostgreSQL database is not given");
-        Checks.check(!postgresUser.isBlank(), "the PostgreSQL user is not given");
     }
 }

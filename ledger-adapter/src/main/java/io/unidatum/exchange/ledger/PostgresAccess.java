@@ -2,14 +2,11 @@ package io.unidatum.exchange.ledger;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import io.unidatum.exchange.runtime.postgres.PostgresOptions;
 import io.unidatum.exchange.runtime.postgres.PostgresServers;
 import io.unidatum.exchange.runtime.postgres.WatchedSockets;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /**
@@ -42,14 +39,15 @@ final class PostgresAccess {
     }
 
     private static DataSource source(final LedgerContext context, final int callTimeoutS) {
+        final PostgresOptions server = context.postgres;
         final Properties properties = new Properties();
         // A standby takes no rows: of several servers, the one that is the primary now.
         properties.setProperty("targetServerType", "primary");
-        properties.setProperty("user", context.postgresUser);
-        properties.setProperty("password", context.postgresPassword);
-        properties.setProperty("sslmode", context.postgresSslMode);
-        if (!context.postgresRootCertFile.isEmpty()) {
-            properties.setProperty("sslrootcert", context.postgresRootCertFile);
+        properties.setProperty("user", server.user);
+        properties.setProperty("password", server.password == null ? "" : server.password.value());
+        properties.setProperty("sslmode", server.sslMode());
+        if (server.rootCertFile != null) {
+            properties.setProperty("sslrootcert", server.rootCertFile.toString());
         }
         // One name a process, by which another adapter finds its connections.
         properties.setProperty("ApplicationName", context.holder);
@@ -60,15 +58,7 @@ final class PostgresAccess {
         properties.setProperty("socketTimeout", Integer.toString(callTimeoutS));
         properties.setProperty("prepareThreshold", "1");
         properties.setProperty("options", SESSION);
-        return new PostgresServers(url(context), properties);
-    }
-
-    private static String url(final LedgerContext context) {
-        final String hosts = Stream.of(context.postgresHost.split(","))
-                .map(String::strip)
-                .map(host -> host.contains(":") ? host : host + ":" + context.postgresPort)
-                .collect(Collectors.joining(","));
-        return "jdbc:postgresql://" + hosts + "/" + URLEncoder.encode(context.postgresDatabase, StandardCharsets.UTF_8);
+        return new PostgresServers(server.url(server.database), properties);
     }
 
     /** A pool of connections, which are kept and lent. */

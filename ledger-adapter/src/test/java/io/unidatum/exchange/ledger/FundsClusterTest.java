@@ -53,7 +53,7 @@ class FundsClusterTest {
         final DecoinDevnetContext ctx = new DecoinDevnetContext();
         ctx.port = 0;
         ctx.blockIntervalMs = 50;
-        ctx.blockCap = DecoinDevnetContext.RAISED_BLOCK_CAP;
+        ctx.raisedStake = true;
         try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(3);
                 DecoinDevnet node = DecoinDevnet.launch(ctx);
                 DecoinNodeClient chain = new DecoinNodeClient(URI.create(node.url()), Duration.ofSeconds(10))) {

@@ -73,7 +73,7 @@ class LedgerFaultTest {
                 TestPostgres replica = primary.synchronousReplica()) {
             final String database = openWithRows(primary);
             final LedgerContext context = primary.context(database);
-            context.postgresHost = "127.0.0.1:" + primary.port() + ",127.0.0.1:" + replica.port();
+            context.postgres.host = "127.0.0.1:" + primary.port() + ",127.0.0.1:" + replica.port();
             context.callTimeoutS = 2;
             context.maxBatchRows = 100;
 

@@ -73,7 +73,7 @@ class PostgresAccessTest {
         final InetSocketAddress address = new InetSocketAddress(gate.getInetAddress(), gate.getLocalPort());
         gate.close();
         final LedgerContext ctx = postgres.context("postgres");
-        ctx.postgresHost = "127.0.0.1:" + address.getPort();
+        ctx.postgres.host = "127.0.0.1:" + address.getPort();
         try (HikariDataSource pool = PostgresAccess.pool(ctx);
                 ServerSocket back = new ServerSocket()) {
             assertThatThrownBy(pool::getConnection).isInstanceOf(SQLException.class);
@@ -119,7 +119,7 @@ class PostgresAccessTest {
 
     private LedgerContext context(final int secondPort) {
         final LedgerContext ctx = postgres.context("postgres");
-        ctx.postgresHost = "127.0.0.1:" + dead.getLocalPort() + ",127.0.0.1:" + secondPort;
+        ctx.postgres.host = "127.0.0.1:" + dead.getLocalPort() + ",127.0.0.1:" + secondPort;
         return ctx;
     }
 }

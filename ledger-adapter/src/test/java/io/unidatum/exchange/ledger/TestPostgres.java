@@ -267,9 +267,9 @@ public final class TestPostgres implements AutoCloseable {
         final LedgerContext ctx = new LedgerContext();
         ctx.members = MemberEndpoints.parse("127.0.0.1", 9000);
         ctx.statusPort = 0;
-        ctx.postgresPort = port();
-        ctx.postgresDatabase = database;
-        ctx.postgresUser = "postgres";
+        ctx.postgres.port = port();
+        ctx.postgres.database = database;
+        ctx.postgres.user = "postgres";
         return ctx;
     }
 

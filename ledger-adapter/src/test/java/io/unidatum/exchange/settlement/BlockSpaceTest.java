@@ -22,7 +22,7 @@ class BlockSpaceTest {
     @BeforeEach
     void launch() throws Exception {
         final DecoinDevnetContext ctx = SettlementHarness.fastNode();
-        ctx.blockCap = SettlementContext.STOCK_BLOCK_CAP;
+        ctx.raisedStake = false;
         harness = new SettlementHarness(ctx);
         harness.deposit(1_000, 2_000_000);
         harness.deposit(1_001, 700_000);

@@ -68,7 +68,7 @@ public abstract class ChainHarness implements AutoCloseable {
         final DecoinDevnetContext ctx = new DecoinDevnetContext();
         ctx.port = FreePorts.basePort(1);
         ctx.blockIntervalMs = 20;
-        ctx.blockCap = DecoinDevnetContext.RAISED_BLOCK_CAP;
+        ctx.raisedStake = true;
         return ctx;
     }
 

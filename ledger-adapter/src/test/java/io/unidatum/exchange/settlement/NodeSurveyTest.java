@@ -10,7 +10,7 @@ class NodeSurveyTest {
     @Test
     void shouldTellOfANodeThatIsNotAloneAndOfOneWhoseStakeIsTheStockOne() throws Exception {
         final DecoinDevnetContext ctx = SettlementHarness.fastNode();
-        ctx.blockCap = DecoinDevnetContext.STOCK_BLOCK_CAP;
+        ctx.raisedStake = false;
         try (SettlementHarness harness = new SettlementHarness(ctx)) {
             harness.node().faults().peers(3);
             harness.startAgent(SettlementHarness.fastContext());

@@ -1,19 +1,16 @@
 package io.unidatum.exchange.marketdata;
 
+import io.unidatum.exchange.client.ComponentContext;
 import io.unidatum.exchange.protocol.FeedLayout;
-import io.unidatum.exchange.protocol.MemberEndpoints;
-import io.unidatum.exchange.runtime.IdleStrategies;
 import io.unidatum.exchange.runtime.RedisAddress;
 import io.unidatum.exchange.runtime.settings.Checks;
 import io.unidatum.exchange.runtime.settings.Setting;
-import io.unidatum.exchange.runtime.settings.SettingField;
-import java.util.List;
 import java.util.function.Consumer;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.SystemEpochNanoClock;
 
 /** What a {@link MarketDataPublisher} needs to know. Not thread safe; not to be changed after the launch. */
-public final class MarketDataContext {
+public final class MarketDataContext extends ComponentContext {
     private static final int MAX_DEPTH = FeedLayout.MAX_SNAPSHOT_LEVELS;
 
     @Setting(name = "MARKET_DATA_PORT", text = "UDP port of the market data feed, which gateways subscribe to")
@@ -31,20 +28,6 @@ public final class MarketDataContext {
             text = "How long the publisher that writes to Redis may be silent before another one takes over. Does not "
                     + "affect the feed")
     public int takeOverMs = 2_000;
-
-    /** The cluster's members, whose journals are followed. */
-    public List<MemberEndpoints> members = List.of();
-
-    /** The folder of the process's own media driver; null for one with a random name. */
-    public String aeronDirectoryName;
-
-    public IdleStrategies idleStrategy = IdleStrategies.ADAPTIVE;
-
-    /** The host name or address that the feed and the status bind to. */
-    public String host = "127.0.0.1";
-
-    /** The host name or address that the members' archives send the journal to; null for the one that is bound. */
-    public String ownHost;
 
     /** A server or sentinels, which may be down at any time. */
     public RedisAddress redis = RedisAddress.of("127.0.0.1", 6379);
@@ -73,13 +56,9 @@ public final class MarketDataContext {
      * @throws IllegalArgumentException that says what is wrong.
      */
     void conclude() {
-        SettingField.check(this);
-        Checks.check(!members.isEmpty(), "the cluster's members are not set");
+        checkSettings();
         Checks.check(
                 redisBookDepth >= 1 && redisBookDepth <= MAX_DEPTH,
                 "depth of the books in Redis out of range 1 to " + MAX_DEPTH + ": " + redisBookDepth);
-        if (ownHost == null) {
-            ownHost = host;
-        }
     }
 }

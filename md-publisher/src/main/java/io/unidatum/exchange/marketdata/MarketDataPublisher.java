@@ -37,9 +37,7 @@ public final class MarketDataPublisher implements AutoCloseable {
     private final StatusServer statusServer;
 
     private MarketDataPublisher(final MarketDataContext context) throws IOException {
-        final ClientDriverContext ctx = new ClientDriverContext();
-        ctx.aeronDirectoryName = context.aeronDirectoryName;
-        ctx.idle = context.idleStrategy;
+        final ClientDriverContext ctx = context.driverContext();
         ctx.restNs = REST_NS;
         driver = ClientDriver.launch(ctx);
         Aeron connected = null;
@@ -48,10 +46,10 @@ public final class MarketDataPublisher implements AutoCloseable {
                     .epochClock(ProcessClock.INSTANCE)
                     .aeronDirectoryName(driver.aeronDirectoryName())
                     .errorHandler(MarketDataPublisher::onError));
-            final String channel = Feed.channel(context.host, context.feedPort);
+            final String channel = Feed.channel(context.bindHost, context.feedPort);
             final Feed feed = new Feed(
                     connected.addExclusivePublication(channel, FeedLayout.STREAM_ID),
-                    new ReceiverCount(connected.countersReader(), context.host + ":" + context.feedPort),
+                    new ReceiverCount(connected.countersReader(), context.bindHost + ":" + context.feedPort),
                     TimeUnit.MILLISECONDS.toNanos(context.tickerIntervalMs));
             final RedisMailbox mailbox = new RedisMailbox();
             aeron = connected;
@@ -59,7 +57,7 @@ public final class MarketDataPublisher implements AutoCloseable {
             redis = new RedisWriter(
                     context, mailbox, () -> agent.state() == PublisherState.LIVE ? agent.sequence() : -1);
             runner = new AgentRunner(driver.idle(REST_NS), MarketDataPublisher::onError, null, agent);
-            statusServer = StatusServer.launch(context.host, context.statusPort, COMPONENT, this::health, metrics);
+            statusServer = StatusServer.launch(context.bindHost, context.statusPort, COMPONENT, this::health, metrics);
         } catch (final IOException | RuntimeException ex) {
             CloseHelper.quietCloseAll(connected, driver, metrics);
             throw ex;

@@ -1,16 +1,15 @@
 package io.unidatum.exchange.vault;
 
+import io.unidatum.exchange.client.ComponentContext;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.keys.MasterSeed;
-import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.settings.Checks;
 import io.unidatum.exchange.runtime.settings.Setting;
-import io.unidatum.exchange.runtime.settings.SettingField;
 import java.nio.file.Path;
 import java.util.List;
 
 /** What a {@link VaultServer} needs to know. Not to be changed after the launch. */
-public final class VaultContext {
+public final class VaultContext extends ComponentContext {
     private static final int MIN_SECRET_LENGTH = 16;
 
     /** For tests 0, for any free port. */
@@ -36,25 +35,12 @@ public final class VaultContext {
 
     public List<NetworkSettings> networks = List.of();
 
-    /** The cluster's members, whose journals are read. */
-    public List<MemberEndpoints> members = List.of();
-
-    /** The folder of the media driver that the vault starts. */
-    public String aeronDirectoryName;
-
-    /** The host name or address to listen on. */
-    public String host = "127.0.0.1";
-
-    /** The name or address at which the members reach this machine. */
-    public String ownHost = "127.0.0.1";
-
     /** What ledger adapters show. */
     public String secret = "";
 
     void conclude() {
-        SettingField.check(this);
+        checkSettings();
         Checks.check(seed != null, "the vault has no keys: set VAULT_SEED_FILE");
-        Checks.check(!members.isEmpty(), "the vault needs the cluster's members");
         Checks.check(
                 secret.length() >= MIN_SECRET_LENGTH,
                 "the vault's secret must be at least " + MIN_SECRET_LENGTH + " characters long");

@@ -31,6 +31,7 @@ public final class VaultServer implements AutoCloseable {
 
     private VaultServer(final VaultContext context, final SignedFile file) {
         this.file = file;
+        // Not the context's idle strategy: the vault has no reason to spin.
         final ClientDriverContext ctx = new ClientDriverContext();
         ctx.aeronDirectoryName = context.aeronDirectoryName;
         driver = ClientDriver.launch(ctx);
@@ -60,7 +61,7 @@ public final class VaultServer implements AutoCloseable {
             throw ex;
         }
         try {
-            vault.server = StatusServer.launch(context.host, context.port, COMPONENT, vault::health, vault.metrics);
+            vault.server = StatusServer.launch(context.bindHost, context.port, COMPONENT, vault::health, vault.metrics);
         } catch (final IOException ex) {
             vault.close();
             throw ex;

@@ -108,7 +108,7 @@ final class AdoptCommand implements Callable<Integer>, LooksAtRunning {
             out().println("Settlement has resumed.");
             return isTakenOff && isNumbered && areNetworksDone ? 0 : 1;
         } catch (final SQLException ex) {
-            throw new UserError("PostgreSQL at " + postgres.host + " cannot be used: " + ex.getMessage());
+            throw new UserError("PostgreSQL at " + postgres.server.host + " cannot be used: " + ex.getMessage());
         } finally {
             out().flush();
         }

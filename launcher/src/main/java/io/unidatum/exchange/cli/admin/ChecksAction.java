@@ -95,7 +95,7 @@ final class ChecksAction extends AdminAction implements LooksAtRunning {
     }
 
     private UserError unusable(final SQLException ex) {
-        return new UserError("PostgreSQL at " + postgres.host + " cannot be used: " + ex.getMessage());
+        return new UserError("PostgreSQL at " + postgres.server.host + " cannot be used: " + ex.getMessage());
     }
 
     @Override

@@ -64,7 +64,7 @@ final class PeopleActions implements Runnable, LooksAtRunning {
             try {
                 return question.ask(new SupportRequests(postgres.connections(data(), "exchange-support")));
             } catch (final SQLException ex) {
-                throw new UserError("PostgreSQL at " + postgres.host + " cannot be used: " + ex.getMessage());
+                throw new UserError("PostgreSQL at " + postgres.server.host + " cannot be used: " + ex.getMessage());
             } catch (final Refusal ex) {
                 throw new UserError(ex.getMessage());
             }

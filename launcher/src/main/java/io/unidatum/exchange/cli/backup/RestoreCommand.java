@@ -113,8 +113,8 @@ public final class RestoreCommand implements Callable<Integer>, LooksAtRunning {
             out().flush();
             return lost == 0 ? 0 : 1;
         } catch (final SQLException ex) {
-            throw new UserError(
-                    "PostgreSQL at " + postgres.host + ":" + postgres.port + " cannot be read: " + ex.getMessage());
+            throw new UserError("PostgreSQL at " + postgres.server.host + ":" + postgres.server.port
+                    + " cannot be read: " + ex.getMessage());
         }
     }
 

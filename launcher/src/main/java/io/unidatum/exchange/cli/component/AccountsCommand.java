@@ -46,11 +46,7 @@ public final class AccountsCommand implements Callable<Integer> {
     private AccountsContext context() {
         final AccountsContext ctx = accounts.get();
         ctx.key = KeyFile.load(data.resolve(accounts.get().keyFile), "ACCOUNTS_KEY_FILE");
-        ctx.members = cluster.members();
-        ctx.host = network.bindHost;
-        ctx.egressHost = network.ownHost();
-        ctx.aeronDirectoryName = network.aeronDirectory(data, instance.name("accounts"));
-        ctx.idle = network.idleStrategy();
+        network.fill(ctx, cluster, data, instance.name("accounts"));
         ctx.database = postgres.connections(data, "exchange-accounts");
         ctx.checks = checks.checks(data);
         return ctx;

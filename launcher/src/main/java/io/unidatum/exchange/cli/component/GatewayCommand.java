@@ -73,11 +73,7 @@ public final class GatewayCommand implements Callable<Integer> {
     private GatewayContext context() {
         final GatewayContext ctx = gateway.ctx;
         ctx.key = KeyFile.load(data.resolve(ctx.keyFile), "GATEWAY_KEY_FILE");
-        ctx.bindHost = network.bindHost;
-        ctx.members = cluster.members();
-        ctx.egressHost = network.ownHost();
-        ctx.aeronDirectoryName = network.aeronDirectory(data, instance.name("gateway"));
-        ctx.idle = network.idleStrategy();
+        network.fill(ctx, cluster, data, instance.name("gateway"));
         ctx.tls = tls.files(data);
         ctx.tlsByProxy = tls.byProxy;
         ctx.statusPort = tls.statusPort;
@@ -88,7 +84,7 @@ public final class GatewayCommand implements Callable<Integer> {
         final Neighbours neighbours = gateway.neighbours();
         neighbours.feedLocalHost = network.ownHost();
         neighbours.postgresUrl = postgres.jdbcUrl(data);
-        neighbours.postgresUser = postgres.user;
+        neighbours.postgresUser = postgres.server.user;
         neighbours.postgresPassword = postgres.password(data);
         neighbours.redis = redis.address(data);
         ctx.binary = binary.get();

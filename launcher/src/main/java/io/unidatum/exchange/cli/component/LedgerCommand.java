@@ -77,20 +77,10 @@ public final class LedgerCommand implements Callable<Integer> {
 
     private LedgerContext context() {
         final LedgerContext ctx = ledger.adapter;
-        ctx.members = cluster.members();
+        network.fill(ctx, cluster, data, instance.name("ledger"));
         ctx.adapterKey = KeyFile.load(data.resolve(ctx.adapterKeyFile), "ADAPTER_KEY_FILE");
-        ctx.aeronDirectoryName = network.aeronDirectory(data, instance.name("ledger"));
-        ctx.host = network.ownHost();
-        ctx.idle = network.idleStrategy();
-        ctx.statusHost = network.bindHost;
         ctx.trace = traces.settings();
-        ctx.postgresHost = postgres.host;
-        ctx.postgresPort = postgres.port;
-        ctx.postgresDatabase = postgres.database;
-        ctx.postgresUser = postgres.user;
-        ctx.postgresPassword = postgres.password(data);
-        ctx.postgresSslMode = postgres.sslMode();
-        ctx.postgresRootCertFile = postgres.rootCertFile(data);
+        ctx.postgres = postgres.resolved(data);
         final CustodyContext custody = custody();
         if (decoin.isOn()) {
             ledger.funds.guard = custody::guard;

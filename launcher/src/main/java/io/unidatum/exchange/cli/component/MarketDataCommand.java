@@ -44,11 +44,7 @@ public final class MarketDataCommand implements Callable<Integer> {
 
     private MarketDataContext context(final Serving serving) {
         final MarketDataContext ctx = marketData.get();
-        ctx.members = cluster.members();
-        ctx.aeronDirectoryName = network.aeronDirectory(data, instance.name("market-data"));
-        ctx.idleStrategy = network.idleStrategy();
-        ctx.host = network.bindHost;
-        ctx.ownHost = network.ownHost();
+        network.fill(ctx, cluster, data, instance.name("market-data"));
         ctx.redis = redis.address(data);
         ctx.failureHandler = serving::failed;
         return ctx;

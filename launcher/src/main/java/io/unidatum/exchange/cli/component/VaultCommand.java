@@ -67,10 +67,7 @@ public final class VaultCommand implements Callable<Integer> {
             throw new UserError("the vault has nothing to pay on: set NETWORKS_FILE");
         }
         ctx.file = data.resolve(ctx.file);
-        ctx.members = cluster.members();
-        ctx.aeronDirectoryName = network.aeronDirectory(data, "vault");
-        ctx.host = network.bindHost;
-        ctx.ownHost = network.ownHost();
+        network.fill(ctx, cluster, data, "vault");
         ctx.secret = secret.secret(data);
         return Serving.until("vault", data, serving -> VaultServer.launch(ctx));
     }

@@ -98,7 +98,7 @@ public final class ClassArchiveCommand implements Callable<Integer>, NeedsAllCom
         ledgerContext.members = members;
         ledgerContext.aeronDirectoryName = folder.resolve("aeron-ledger").toString();
         ledgerContext.statusPort = own + 3;
-        ledgerContext.postgresPort = own + 4;
+        ledgerContext.postgres.port = own + 4;
         launch(LedgerAdapter.launch(ledgerContext));
         final Ed25519Key key = Ed25519Key.generate();
         final GatewayContext gateway = new GatewayContext();

@@ -289,8 +289,8 @@ public final class PreflightCommand implements Callable<Integer>, LooksAtRunning
                 && gateSecret.secret == null) {
             check.text(data.resolve(gateSecret.secretFile), "DECOIN_GATE_SECRET_FILE");
         }
-        if (usesPostgres(parts) && postgres.password == null) {
-            check.text(data.resolve(postgres.passwordFile), "POSTGRES_PASSWORD_FILE");
+        if (usesPostgres(parts) && postgres.server.password == null) {
+            check.text(data.resolve(postgres.server.passwordFile), "POSTGRES_PASSWORD_FILE");
         }
         if (usesRedis(parts) && redis.password == null) {
             check.text(data.resolve(redis.passwordFile), "REDIS_PASSWORD_FILE");
@@ -318,7 +318,7 @@ public final class PreflightCommand implements Callable<Integer>, LooksAtRunning
     private void servers(final Set<Part> parts, final Findings findings) {
         if (usesPostgres(parts)) {
             new PostgresCheck(findings, parts.contains(Part.LEDGER) || parts.contains(Part.ACCOUNTS))
-                    .run(postgres.connections(data, "preflight"), postgres.host);
+                    .run(postgres.connections(data, "preflight"), postgres.server.host);
         }
         if (parts.contains(Part.BACKUPS)) {
             dump(findings);

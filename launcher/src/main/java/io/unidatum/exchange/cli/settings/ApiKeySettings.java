@@ -33,12 +33,9 @@ public final class ApiKeySettings extends SettingGroup {
      * @throws UserError if there is none, or it is too short.
      */
     public byte[] masterSecret(final DataSettings data) {
-        final String text = masterSecret != null
-                ? masterSecret.value()
-                : SecretFile.read(data.resolve(masterSecretFile), "API_MASTER_SECRET_FILE")
-                        .orElseThrow(() -> new UserError(
-                                "API_MASTER_SECRET is not set and there is no file " + data.resolve(masterSecretFile)
-                                        + ": set API_MASTER_SECRET or API_MASTER_SECRET_FILE"));
+        final String text = data.secret(masterSecret, masterSecretFile, "API_MASTER_SECRET_FILE")
+                .orElseThrow(() -> new UserError("API_MASTER_SECRET is not set and there is no file "
+                        + data.resolve(masterSecretFile) + ": set API_MASTER_SECRET or API_MASTER_SECRET_FILE"));
         return bytes(text, "API_MASTER_SECRET");
     }
 

@@ -1,8 +1,11 @@
 package io.unidatum.exchange.cli.settings;
 
+import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.gateway.settings.TlsFiles;
+import io.unidatum.exchange.runtime.settings.Secret;
 import io.unidatum.exchange.runtime.settings.Setting;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * Where state lives and how much is logged: settings that every command has. Read by picocli; not to be changed
@@ -48,6 +51,15 @@ public final class DataSettings extends SettingGroup {
                     : dataDir().resolve(path.subpath(1, path.getNameCount())).normalize();
         }
         return path.toAbsolutePath().normalize();
+    }
+
+    /**
+     * A secret as it is set, or else from its file; empty if there is neither.
+     *
+     * @throws UserError if the file cannot be read or is empty.
+     */
+    Optional<String> secret(final Secret given, final Path file, final String fileSetting) {
+        return given != null ? Optional.of(given.value()) : SecretFile.read(resolve(file), fileSetting);
     }
 
     /** A port's certificate; without files there is no TLS. */

@@ -23,10 +23,8 @@ public final class GateSecretSettings extends SettingGroup {
      * @throws UserError if there is none.
      */
     public String secret(final DataSettings data) {
-        return secret != null
-                ? secret.value()
-                : SecretFile.read(data.resolve(secretFile), "DECOIN_GATE_SECRET_FILE")
-                        .orElseThrow(() -> new UserError("DECOIN_GATE_SECRET is not set and there is no file "
-                                + data.resolve(secretFile) + ": set DECOIN_GATE_SECRET or DECOIN_GATE_SECRET_FILE"));
+        return data.secret(secret, secretFile, "DECOIN_GATE_SECRET_FILE")
+                .orElseThrow(() -> new UserError("DECOIN_GATE_SECRET is not set and there is no file "
+                        + data.resolve(secretFile) + ": set DECOIN_GATE_SECRET or DECOIN_GATE_SECRET_FILE"));
     }
 }

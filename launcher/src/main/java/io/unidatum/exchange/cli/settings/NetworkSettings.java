@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.settings;
 
+import io.unidatum.exchange.client.ComponentContext;
 import io.unidatum.exchange.runtime.IdleStrategies;
 import io.unidatum.exchange.runtime.settings.Setting;
 import io.unidatum.exchange.runtime.settings.TextForm;
@@ -62,6 +63,16 @@ public final class NetworkSettings extends SettingGroup {
     public String aeronDirectory(final DataSettings data, final String process) {
         final String exchange = Integer.toHexString(data.dataDir().toString().hashCode());
         return aeronFolder(data).resolve("exchange-" + exchange + "-" + process).toString();
+    }
+
+    /** Tells a component where it and the cluster are. */
+    public void fill(
+            final ComponentContext ctx, final ClusterSettings cluster, final DataSettings data, final String process) {
+        ctx.members = cluster.members();
+        ctx.bindHost = bindHost;
+        ctx.ownHost = ownHost();
+        ctx.aeronDirectoryName = aeronDirectory(data, process);
+        ctx.idle = idleStrategy();
     }
 
     public Path aeronFolder(final DataSettings data) {

@@ -66,9 +66,6 @@ public final class RedisSettings extends SettingGroup {
 
     /** The password from wherever it is set; empty if it is not. */
     public String password(final DataSettings data) {
-        return password != null
-                ? password.value()
-                : SecretFile.read(data.resolve(passwordFile), "REDIS_PASSWORD_FILE")
-                        .orElse("");
+        return data.secret(password, passwordFile, "REDIS_PASSWORD_FILE").orElse("");
     }
 }

@@ -22,10 +22,8 @@ public final class VaultSecretSettings extends SettingGroup {
      * @throws UserError if there is none.
      */
     public String secret(final DataSettings data) {
-        return secret != null
-                ? secret.value()
-                : SecretFile.read(data.resolve(secretFile), "VAULT_SECRET_FILE")
-                        .orElseThrow(() -> new UserError("there is no VAULT_SECRET, and no file "
-                                + data.resolve(secretFile) + ": the ledger adapters and the vault need the same one"));
+        return data.secret(secret, secretFile, "VAULT_SECRET_FILE")
+                .orElseThrow(() -> new UserError("there is no VAULT_SECRET, and no file " + data.resolve(secretFile)
+                        + ": the ledger adapters and the vault need the same one"));
     }
 }

@@ -36,7 +36,7 @@ public final class DatabaseShellCommand implements Callable<Integer>, LooksAtRun
                 "-u",
                 postgres.jdbcUrl(data),
                 "-n",
-                postgres.user,
+                postgres.server.user,
                 "-p",
                 postgres.password(data),
                 "-d",

@@ -34,7 +34,7 @@ class DecoinNodeClientTest {
         final DecoinDevnetContext ctx = new DecoinDevnetContext();
         ctx.port = 0;
         ctx.blockIntervalMs = 20;
-        ctx.blockCap = DecoinDevnetContext.RAISED_BLOCK_CAP;
+        ctx.raisedStake = true;
         node = DecoinDevnet.launch(ctx);
         client = new DecoinNodeClient(URI.create(node.url() + "/"), DEADLINE);
         impatient = new DecoinNodeClient(URI.create(node.url()), Duration.ofMillis(200));

@@ -224,7 +224,7 @@ class DecoinGateTest {
         final DecoinDevnetContext ctx = new DecoinDevnetContext();
         ctx.port = nodePort;
         ctx.blockIntervalMs = 20;
-        ctx.blockCap = DecoinDevnetContext.RAISED_BLOCK_CAP;
+        ctx.raisedStake = true;
         return DecoinDevnet.launch(ctx);
     }
 

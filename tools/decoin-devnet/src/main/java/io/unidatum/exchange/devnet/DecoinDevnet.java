@@ -121,7 +121,7 @@ public final class DecoinDevnet implements AutoCloseable {
                 "url={} height={} blockCap={} systemTransfers={} data={}",
                 url(),
                 height,
-                context.blockCap,
+                context.blockCap(),
                 context.systemTransfers,
                 context.dataFile == null ? "in memory, gone at exit" : context.dataFile);
     }

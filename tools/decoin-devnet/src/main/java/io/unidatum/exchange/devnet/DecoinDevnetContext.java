@@ -1,5 +1,8 @@
 package io.unidatum.exchange.devnet;
 
+import io.unidatum.exchange.runtime.settings.Checks;
+import io.unidatum.exchange.runtime.settings.Setting;
+import io.unidatum.exchange.runtime.settings.SettingField;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
 
@@ -11,39 +14,53 @@ public final class DecoinDevnetContext {
     /** Base units in one block once the validator's stake was raised far enough: no limit to speak of. */
     public static final long RAISED_BLOCK_CAP = Long.MAX_VALUE - 1;
 
-    private static final int MAX_PORT = 65_535;
     private static final long MINIMUM_STAKE = 1_000;
     private static final long CAP_PER_STAKE = 100;
 
     /** The host name or address to bind. */
     public String host = "127.0.0.1";
 
-    /** 0 for any free port. */
+    /** For tests 0, for any free port. */
+    @Setting(name = "DECOIN_DEVNET_PORT", text = "Port of the development DeCoin node")
     public int port = 11_080;
 
-    /** How often the miner looks into the mempool; 2,000 on the real node. */
-    public long blockIntervalMs = 2_000;
+    /** Where {@link #dataFile} is kept; read by whoever sets it. */
+    @Setting(
+            name = "DECOIN_DEVNET_DIR",
+            text = "Folder in which the development DeCoin node stores its chain; not set: in memory only. `run` uses "
+                    + "DATA_DIR/decoin-devnet")
+    public Path directory;
+
+    /** 2,000 on the real node. */
+    @Setting(name = "DECOIN_BLOCK_MS", text = "Time between two blocks of the development DeCoin node")
+    public int blockIntervalMs = 1_000;
+
+    /** Faster ones wait in line. */
+    @Setting(
+            name = "DECOIN_DEVNET_RATE",
+            min = 0,
+            text = "Transfers per second that the development DeCoin node accepts; 0 = no limit. Real nodes accept "
+                    + "170 to 1000")
+    public int transfersPerSecond;
+
+    /** The slowest take almost three times as long. A real node was seen to take 3.4, 5.8 and 16 ms. */
+    @Setting(
+            name = "DECOIN_DEVNET_ANSWER_MS",
+            min = 0,
+            text = "Median response time of the development DeCoin node; 0 = none. Real nodes need 6 ms")
+    public int typicalAnswerMs;
+
+    @Setting(
+            name = "DECOIN_DEVNET_RAISED_STAKE",
+            text = "Whether blocks of the development DeCoin node carry any amount, as with a raised stake, or only "
+                    + "the default 900000 base units. `run` switches it on by default")
+    public boolean raisedStake;
 
     /** 2,000 on the real node. */
     public int maxTransactionsPerBlock = 2_000;
 
-    /**
-     * The most that a block's transfers and its reward may sum up to, in base units: the validator's stake, less 1,000,
-     * times 100.
-     */
-    public long blockCap = STOCK_BLOCK_CAP;
-
     /** For how long the API stalls each time the miner meets a block over the cap. */
     public long overCapStallMs = 3_000;
-
-    /** How many transfers are taken, faster ones wait in line; 0 for no limit. Real nodes take 170 to 1,000. */
-    public int transfersPerSecond;
-
-    /**
-     * How long half of the answers take at most, beside waiting in line; the slowest take almost three times as long. A
-     * real node was seen to take 3.4, 5.8 and 16 ms.
-     */
-    public int typicalAnswerMs;
 
     /**
      * Whether unsigned transfers of {@code "system"} and the like are accepted, the source of development funds. No
@@ -58,23 +75,21 @@ public final class DecoinDevnetContext {
     public LongSupplier clockSeconds = () -> System.currentTimeMillis() / 1_000;
 
     void conclude() {
-        require(port >= 0 && port <= MAX_PORT, "port", port);
-        require(blockIntervalMs > 0, "block interval (ms)", blockIntervalMs);
-        require(maxTransactionsPerBlock > 0, "transactions per block", maxTransactionsPerBlock);
-        require(blockCap > 0, "block cap (base units)", blockCap);
-        require(transfersPerSecond >= 0, "transfers a second", transfersPerSecond);
-        require(typicalAnswerMs >= 0, "typical answer (ms)", typicalAnswerMs);
-        require(overCapStallMs >= 0, "over-cap stall (ms)", overCapStallMs);
+        SettingField.check(this);
+        Checks.check(maxTransactionsPerBlock > 0, "maxTransactionsPerBlock must be above 0");
+        Checks.check(overCapStallMs >= 0, "overCapStallMs must not be negative");
     }
 
-    private static void require(final boolean right, final String what, final long value) {
-        if (!right) {
-            throw new IllegalArgumentException("development DeCoin node: " + what + " must not be " + value);
-        }
+    /**
+     * The most that a block's transfers and its reward may sum up to, in base units: the validator's stake, less 1,000,
+     * times 100.
+     */
+    long blockCap() {
+        return raisedStake ? RAISED_BLOCK_CAP : STOCK_BLOCK_CAP;
     }
 
     /** What the validator must have staked for {@link #blockCap}. */
     long stake() {
-        return MINIMUM_STAKE + blockCap / CAP_PER_STAKE;
+        return MINIMUM_STAKE + blockCap() / CAP_PER_STAKE;
     }
 }

@@ -54,7 +54,7 @@ final class NodeState implements AutoCloseable {
     }
 
     private Chain genesis() {
-        return new Chain(context.blockCap, context.maxTransactionsPerBlock, VALIDATOR);
+        return new Chain(context.blockCap(), context.maxTransactionsPerBlock, VALIDATOR);
     }
 
     Transaction post(final byte[] body) throws RefusedException, IOException {

@@ -112,7 +112,7 @@ class QuirksTest {
     void shouldCarryRealisticAmountsOnceTheStakeIsRaised() throws Exception {
         node.close();
         final DecoinDevnetContext ctx = new DecoinDevnetContext();
-        ctx.blockCap = DecoinDevnetContext.RAISED_BLOCK_CAP;
+        ctx.raisedStake = true;
         start(ctx);
         fund(ALICE, 1_250_000_000_000_000L);
         assertThat(balance(ALICE.address())).isEqualTo(1_250_000_000_000_000L);

@@ -204,9 +204,9 @@ public final class LedgerProgram {
         final LedgerContext ctx = new LedgerContext();
         ctx.members = MemberEndpoints.parse("127.0.0.1", 9000);
         ctx.statusPort = 0;
-        ctx.postgresPort = postgres.port();
-        ctx.postgresDatabase = database;
-        ctx.postgresUser = "postgres";
+        ctx.postgres.port = postgres.port();
+        ctx.postgres.database = database;
+        ctx.postgres.user = "postgres";
         ctx.maxBatchRows = settings.count("BATCH_ROWS", new LedgerContext().maxBatchRows, 1);
         return ctx;
     }

@@ -60,7 +60,8 @@ final class TestExchange implements AutoCloseable {
         postgres.createDatabase(database);
         final DecoinDevnetContext ctx = new DecoinDevnetContext();
         ctx.port = 0;
-        ctx.blockCap = DecoinDevnetContext.RAISED_BLOCK_CAP;
+        ctx.raisedStake = true;
+        ctx.blockIntervalMs = 2_000; // As on the real node.
         ctx.transfersPerSecond = nodeRate;
         ctx.typicalAnswerMs = TYPICAL_MS;
         node = DecoinDevnet.launch(ctx);
@@ -77,9 +78,9 @@ final class TestExchange implements AutoCloseable {
         final LedgerContext ledgerContext = new LedgerContext();
         ledgerContext.members = MemberEndpoints.parse("127.0.0.1", 9000);
         ledgerContext.statusPort = 0;
-        ledgerContext.postgresPort = postgres.port();
-        ledgerContext.postgresDatabase = database;
-        ledgerContext.postgresUser = "postgres";
+        ledgerContext.postgres.port = postgres.port();
+        ledgerContext.postgres.database = database;
+        ledgerContext.postgres.user = "postgres";
         ledgerContext.companions.add(new Settlement(settlementContext));
         adapter = journal.launch(ledgerContext, new StepTimes());
         awaitSettled();

@@ -71,18 +71,18 @@ final class LedgerDatabase implements AutoCloseable {
      */
     static LedgerDatabase connect(final PostgresSettings settings, final DataSettings data) {
         final Properties properties = new Properties();
-        properties.setProperty("user", settings.user);
+        properties.setProperty("user", settings.server.user);
         properties.setProperty("password", settings.password(data));
         properties.setProperty("connectTimeout", "10");
         properties.setProperty("socketTimeout", "60");
-        final String host = NetworkSettings.connectHost(settings.host);
-        final String url = "jdbc:postgresql://" + host + ":" + settings.port + "/" + settings.database;
+        final String host = NetworkSettings.connectHost(settings.server.host);
+        final String url = "jdbc:postgresql://" + host + ":" + settings.server.port + "/" + settings.server.database;
         try {
             final Connection connection = DriverManager.getConnection(url, properties);
             connection.setReadOnly(true);
             return new LedgerDatabase(connection);
         } catch (final SQLException ex) {
-            throw new UserError("PostgreSQL cannot be reached at " + url + " as " + settings.user + " ("
+            throw new UserError("PostgreSQL cannot be reached at " + url + " as " + settings.server.user + " ("
                     + ex.getMessage() + "): set POSTGRES_HOST, POSTGRES_PORT and POSTGRES_PASSWORD");
         }
     }

@@ -1,10 +1,15 @@
 package io.unidatum.exchange.cli.devnet;
 
+import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.component.Serving;
+import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.DataSettings;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.devnet.DecoinDevnet;
 import io.unidatum.exchange.devnet.DecoinDevnetContext;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,7 +26,7 @@ public final class DecoinDevnetCommand implements Callable<Integer> {
     private NetworkSettings network;
 
     @Mixin
-    private DevnetSettings devnet;
+    private final ComponentSettings<DecoinDevnetContext> devnet = new ComponentSettings<>(new DecoinDevnetContext());
 
     @Override
     public Integer call() {
@@ -29,10 +34,21 @@ public final class DecoinDevnetCommand implements Callable<Integer> {
     }
 
     private DecoinDevnetContext context() {
-        final DecoinDevnetContext ctx = new DecoinDevnetContext();
+        final DecoinDevnetContext ctx = devnet.get();
         ctx.host = network.bindHost;
 
-        devnet.fill(ctx, data);
+        if (ctx.directory != null) {
+            ctx.dataFile = chainFile(data.resolve(ctx.directory));
+        }
         return ctx;
+    }
+
+    private static Path chainFile(final Path folder) {
+        try {
+            Files.createDirectories(folder);
+        } catch (final IOException ex) {
+            throw new UserError("DECOIN_DEVNET_DIR=" + folder + " cannot be written");
+        }
+        return folder.resolve("chain");
     }
 }

@@ -213,7 +213,7 @@ final class LocalExchange {
             check.tcp(bound, vaultPort, "VAULT_PORT");
         }
         if (ownPostgres()) {
-            check.tcp(bound, options.postgres.port, "POSTGRES_PORT");
+            check.tcp(bound, options.postgres.server.port, "POSTGRES_PORT");
         }
         if (ownRedis()) {
             check.tcp(bound, options.redis.port, "REDIS_PORT");
@@ -223,7 +223,7 @@ final class LocalExchange {
                     .tcp(bound, options.gate.get().statusPort, "DECOIN_GATE_STATUS_PORT");
         }
         if (ownDevnet()) {
-            check.tcp(bound, options.devnet.port, "DECOIN_DEVNET_PORT");
+            check.tcp(bound, options.devnet.get().port, "DECOIN_DEVNET_PORT");
         }
         for (final MemberEndpoints member : members) {
             if (PortCheck.isOfThisMachine(member.host())) {
@@ -239,9 +239,9 @@ final class LocalExchange {
                         Distribution.binaries(folder.binaries()),
                         folder.root().resolve(ProcessNames.POSTGRES),
                         options.network.bindHost,
-                        options.postgres.port,
-                        options.postgres.database,
-                        options.postgres.user,
+                        options.postgres.server.port,
+                        options.postgres.server.database,
+                        options.postgres.server.user,
                         options.postgres.password(options.data)))
                 : Optional.empty();
     }
@@ -437,7 +437,7 @@ final class LocalExchange {
             values.put("DECOIN_GATE_URL", "http://" + host + ":" + options.gate.get().port);
         }
         if (ownDevnet()) {
-            values.put("DECOIN_NODE_URL", "http://" + host + ":" + options.devnet.port);
+            values.put("DECOIN_NODE_URL", "http://" + host + ":" + options.devnet.get().port);
             unlessGiven(
                     values,
                     "DECOIN_DEVNET_DIR",

@@ -1,7 +1,6 @@
 package io.unidatum.exchange.cli.run;
 
 import io.unidatum.exchange.accounts.AccountsContext;
-import io.unidatum.exchange.cli.devnet.DevnetSettings;
 import io.unidatum.exchange.cli.devnet.EthereumSettings;
 import io.unidatum.exchange.cli.settings.ApiKeySettings;
 import io.unidatum.exchange.cli.settings.CheckSettings;
@@ -22,6 +21,7 @@ import io.unidatum.exchange.cli.settings.PublicTlsSettings;
 import io.unidatum.exchange.cli.settings.RedisSettings;
 import io.unidatum.exchange.cli.settings.TracingSettings;
 import io.unidatum.exchange.cli.settings.VaultSecretSettings;
+import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import io.unidatum.exchange.gateway.binary.BinaryContext;
 import io.unidatum.exchange.gateway.fix.session.FixContext;
 import io.unidatum.exchange.marketdata.MarketDataContext;
@@ -98,7 +98,7 @@ final class RunOptions {
     DecoinSettings decoin;
 
     @Mixin
-    DevnetSettings devnet;
+    final ComponentSettings<DecoinDevnetContext> devnet = new ComponentSettings<>(new DecoinDevnetContext());
 
     @Mixin
     EthereumSettings ethereum;

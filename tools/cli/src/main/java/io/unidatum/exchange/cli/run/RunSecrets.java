@@ -23,9 +23,11 @@ record RunSecrets(Ed25519Key operator, Ed25519Key gateway, Ed25519Key adapter, E
      */
     static RunSecrets prepare(final RunOptions options, final LocalExchange exchange) {
         protectFolder(options.data.dataDir().resolve("secrets"));
-        if (exchange.ownPostgres() && options.postgres.password == null) {
+        if (exchange.ownPostgres() && options.postgres.server.password == null) {
             SecretFile.readOrCreate(
-                    options.data.resolve(options.postgres.passwordFile), "POSTGRES_PASSWORD_FILE", PASSWORD_BYTES);
+                    options.data.resolve(options.postgres.server.passwordFile),
+                    "POSTGRES_PASSWORD_FILE",
+                    PASSWORD_BYTES);
         }
         if (exchange.ownRedis() && options.redis.password == null) {
             SecretFile.readOrCreate(

@@ -107,11 +107,11 @@ final class Welcome {
 
     private String postgres() {
         return exchange.ownPostgres()
-                ? "postgresql://" + options.postgres.user + "@" + exchange.host() + ":"
-                        + options.postgres.port + "/" + options.postgres.database + "  (password in "
-                        + (options.postgres.password != null
+                ? "postgresql://" + options.postgres.server.user + "@" + exchange.host() + ":"
+                        + options.postgres.server.port + "/" + options.postgres.server.database + "  (password in "
+                        + (options.postgres.server.password != null
                                 ? "POSTGRES_PASSWORD"
-                                : options.data.resolve(options.postgres.passwordFile))
+                                : options.data.resolve(options.postgres.server.passwordFile))
                         + ")"
                 : options.postgres.jdbcUrl(options.data) + "  (yours)";
     }
@@ -128,7 +128,7 @@ final class Welcome {
 
     private String decoin() {
         return exchange.ownDevnet()
-                ? "http://" + exchange.host() + ":" + options.devnet.port + "  (development node)"
+                ? "http://" + exchange.host() + ":" + options.devnet.get().port + "  (development node)"
                 : options.decoin.nodeUrl + (options.decoin.isOn() ? "  (yours)" : "");
     }
 }
