@@ -1,6 +1,7 @@
 package io.unidatum.exchange.settlement;
 
 import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.settlement.CrashPoints.SettlementStep;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -65,8 +66,8 @@ final class RecordWriter {
         if (findings.isEmpty()) {
             return;
         }
-        at(!findings.accepted().isEmpty(), FaultSeam.Step.AFTER_POST);
-        at(!findings.confirmed().isEmpty(), FaultSeam.Step.BEFORE_CONFIRMATION_COMMIT);
+        at(!findings.accepted().isEmpty(), SettlementStep.AFTER_POST);
+        at(!findings.confirmed().isEmpty(), SettlementStep.BEFORE_CONFIRMATION_COMMIT);
         TransferRecords.accepted(connection, findings.accepted());
         for (final OpenTransfer transfer : findings.stuck()) {
             TransferRecords.stuck(connection, transfer, nowMs);
@@ -92,13 +93,13 @@ final class RecordWriter {
             Control.nodeHeight(connection, height);
         }
         BatchRecords.advance(connection, findings.batchIds(), nowMs);
-        at(true, FaultSeam.Step.BEFORE_FINDINGS_COMMIT);
+        at(true, SettlementStep.BEFORE_FINDINGS_COMMIT);
     }
 
     /** Takes what was written into memory. */
     void apply() {
-        at(!findings.accepted().isEmpty(), FaultSeam.Step.AFTER_ACCEPTANCE_COMMIT);
-        at(!findings.confirmed().isEmpty(), FaultSeam.Step.AFTER_CONFIRMATION_COMMIT);
+        at(!findings.accepted().isEmpty(), SettlementStep.AFTER_ACCEPTANCE_COMMIT);
+        at(!findings.confirmed().isEmpty(), SettlementStep.AFTER_CONFIRMATION_COMMIT);
         take();
         counts.written(findings);
         findings.clear();
@@ -126,9 +127,9 @@ final class RecordWriter {
         findings.confirmed().keySet().forEach(book::confirm);
     }
 
-    private void at(final boolean reached, final FaultSeam.Step step) {
+    private void at(final boolean reached, final SettlementStep step) {
         if (reached) {
-            context.faultSeam.at(step);
+            context.crashPoints.at(step);
         }
     }
 }

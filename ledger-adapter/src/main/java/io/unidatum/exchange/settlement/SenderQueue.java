@@ -1,5 +1,6 @@
 package io.unidatum.exchange.settlement;
 
+import io.unidatum.exchange.settlement.CrashPoints.SettlementStep;
 import io.unidatum.exchange.settlement.decoin.DecoinNodeClient;
 import io.unidatum.exchange.settlement.decoin.FloatStep;
 import io.unidatum.exchange.settlement.decoin.NodeTransaction;
@@ -138,9 +139,9 @@ final class SenderQueue {
         } else if (sender != null && !isCovered(nowMs)) {
             balance = client.balance(sender.address());
         } else if (mayPost) {
-            context.faultSeam.at(FaultSeam.Step.BEFORE_POST);
+            context.crashPoints.at(SettlementStep.BEFORE_POST);
             post = client.post(head.body(), head.txId());
-            context.faultSeam.at(FaultSeam.Step.POST_SENT);
+            context.crashPoints.at(SettlementStep.POST_SENT);
         } else {
             return 0;
         }

@@ -4,6 +4,7 @@ import io.unidatum.exchange.runtime.settings.Checks;
 import io.unidatum.exchange.runtime.settings.Setting;
 import io.unidatum.exchange.runtime.settings.SettingField;
 import io.unidatum.exchange.runtime.time.SteadyClock;
+import io.unidatum.exchange.settlement.CrashPoints.SettlementStep;
 import io.unidatum.exchange.settlement.decoin.TransferSigner;
 import java.net.URI;
 import java.nio.file.Path;
@@ -129,7 +130,7 @@ public final class SettlementContext {
     public Supplier<IdleStrategy> idleStrategySupplier;
 
     /** Where tests make the process die. */
-    public FaultSeam faultSeam = FaultSeam.NONE;
+    public CrashPoints<SettlementStep> crashPoints = CrashPoints.none();
 
     /** What works beside the windows, in their thread. */
     public FundsWork.Factory funds = transfers -> FundsWork.NONE;

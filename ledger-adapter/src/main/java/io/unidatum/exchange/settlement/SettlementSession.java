@@ -1,6 +1,7 @@
 package io.unidatum.exchange.settlement;
 
 import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.settlement.CrashPoints.SettlementStep;
 import io.unidatum.exchange.settlement.decoin.DecoinNodeClient;
 import io.unidatum.exchange.settlement.decoin.TransferSigner;
 import java.sql.Connection;
@@ -264,12 +265,12 @@ final class SettlementSession {
 
     private WindowResult open(final Connection connection) throws SQLException {
         final WindowResult result = window.open(connection, lastTradeId, sequence);
-        context.faultSeam.at(FaultSeam.Step.BEFORE_BATCH_COMMIT);
+        context.crashPoints.at(SettlementStep.BEFORE_BATCH_COMMIT);
         return result;
     }
 
     private void apply(final WindowResult result) {
-        context.faultSeam.at(FaultSeam.Step.AFTER_BATCH_COMMIT);
+        context.crashPoints.at(SettlementStep.AFTER_BATCH_COMMIT);
         sequence = result.sequence();
         lastTradeId = result.lastTradeId();
         result.newWallets().forEach(book::addWallet);

@@ -2,6 +2,7 @@ package io.unidatum.exchange.settlement;
 
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.settlement.CrashPoints.SettlementStep;
 import io.unidatum.exchange.settlement.decoin.DecoinNodeClient;
 import io.unidatum.exchange.settlement.decoin.Transfer;
 import io.unidatum.exchange.settlement.decoin.TransferSigner;
@@ -214,10 +215,10 @@ final class SettlementTransfers implements TransferService {
             throws SQLException {
         final OpenTransfer transfer = database.transact(connection -> {
             final OpenTransfer made = insert(connection, kind, sender, recipient, payout, metadata);
-            context.faultSeam.at(FaultSeam.Step.BEFORE_FUNDS_COMMIT);
+            context.crashPoints.at(SettlementStep.BEFORE_FUNDS_COMMIT);
             return made;
         });
-        context.faultSeam.at(FaultSeam.Step.AFTER_FUNDS_COMMIT);
+        context.crashPoints.at(SettlementStep.AFTER_FUNDS_COMMIT);
         sender.nextNonce(transfer.nonce() + 1);
         book.add(transfer);
         submitter.submit(List.of(transfer));

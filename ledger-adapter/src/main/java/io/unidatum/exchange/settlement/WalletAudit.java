@@ -1,5 +1,6 @@
 package io.unidatum.exchange.settlement;
 
+import io.unidatum.exchange.settlement.CrashPoints.SettlementStep;
 import io.unidatum.exchange.settlement.ExternalFlows.Inflow;
 import io.unidatum.exchange.settlement.decoin.DecoinNodeClient;
 import io.unidatum.exchange.settlement.decoin.FloatStep;
@@ -246,9 +247,9 @@ final class WalletAudit {
             LOGGER.info("wallet={} received {}", wallet.name(), inflow);
             confirmed += inflow.counts() ? inflow.transaction().amount() : 0;
         }
-        context.faultSeam.at(FaultSeam.Step.BEFORE_FLOW_COMMIT);
+        context.crashPoints.at(SettlementStep.BEFORE_FLOW_COMMIT);
         flows.record(wallet, inflows, confirmed);
-        context.faultSeam.at(FaultSeam.Step.AFTER_FLOW_COMMIT);
+        context.crashPoints.at(SettlementStep.AFTER_FLOW_COMMIT);
         wallet.confirmed(confirmed);
         inflows.stream()
                 .filter(inflow -> !inflow.counts())

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.devnet.DevnetFaults.Fault;
+import io.unidatum.exchange.settlement.CrashPoints.SettlementStep;
 import java.util.EnumSet;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -43,19 +44,19 @@ class SettlementCrashTest {
 
     /** Steps of deposits, sweeps and payouts have tests of their own. */
     static Stream<Arguments> steps() {
-        final EnumSet<FaultSeam.Step> others =
-                EnumSet.of(FaultSeam.Step.BEFORE_FUNDS_COMMIT, FaultSeam.Step.AFTER_FUNDS_COMMIT);
+        final EnumSet<SettlementStep> others =
+                EnumSet.of(SettlementStep.BEFORE_FUNDS_COMMIT, SettlementStep.AFTER_FUNDS_COMMIT);
         return EnumSet.complementOf(others).stream()
                 .flatMap(step -> Stream.of(CustodyMode.values()).map(mode -> Arguments.of(step, mode)));
     }
 
     @ParameterizedTest
     @MethodSource("steps")
-    void shouldPayNothingTwiceAfterACrash(final FaultSeam.Step step, final CustodyMode mode) throws Exception {
+    void shouldPayNothingTwiceAfterACrash(final SettlementStep step, final CustodyMode mode) throws Exception {
         for (int visit = 1; visit <= 3; visit++) {
             final SettlementContext ctx = SettlementHarness.fastContext();
             ctx.custodyMode = mode;
-            ctx.faultSeam = SimulatedCrash.at(step, visit);
+            ctx.crashPoints = SimulatedCrash.at(step, visit);
             harness.startAgent(ctx);
             assertThatThrownBy(this::tradeUntilItCrashes).isInstanceOf(SimulatedCrash.class);
             harness.crash();
@@ -120,10 +121,10 @@ class SettlementCrashTest {
         final Random random = new Random(seed);
         final Fault[] faults = {Fault.NONE, Fault.LOSE_ANSWER, Fault.ANSWER_500, Fault.REFUSE, Fault.HANG};
         for (int round = 0; round < 25; round++) {
-            final FaultSeam.Step step = FaultSeam.Step.values()[random.nextInt(FaultSeam.Step.values().length)];
+            final SettlementStep step = SettlementStep.values()[random.nextInt(SettlementStep.values().length)];
             final SettlementContext ctx = SettlementHarness.fastContext();
             ctx.requestTimeoutMs = 100;
-            ctx.faultSeam = SimulatedCrash.at(step, 1 + random.nextInt(5));
+            ctx.crashPoints = SimulatedCrash.at(step, 1 + random.nextInt(5));
             harness.startAgent(ctx);
             harness.node().faults().post(faults[random.nextInt(faults.length)]);
             try {

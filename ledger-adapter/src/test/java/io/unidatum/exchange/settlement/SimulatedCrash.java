@@ -14,13 +14,13 @@ public final class SimulatedCrash extends Error {
     }
 
     /**
-     * Crashes settlement.
+     * Crashes a part.
      *
      * @param step at which it dies.
      * @param visit of the step, from 1.
-     * @return what to give to settlement.
+     * @return what to give to the part.
      */
-    public static FaultSeam at(final FaultSeam.Step step, final int visit) {
+    public static <S extends Enum<S>> CrashPoints<S> at(final S step, final int visit) {
         final int[] visits = {0};
         return reached -> {
             if (reached == step && ++visits[0] == visit) {

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.settlement.funds;
 
+import io.unidatum.exchange.settlement.CrashPoints.FundsStep;
 import io.unidatum.exchange.settlement.TransferService;
 import io.unidatum.exchange.settlement.decoin.NodeBlock;
 import io.unidatum.exchange.settlement.decoin.NodeTransaction;
@@ -109,10 +110,10 @@ final class ChainScanner {
             final List<Found> found = find(connection, blocks);
             records.record(connection, found);
             records.advance(connection, position, end);
-            at(found, FundsSeam.Step.BEFORE_SCAN_COMMIT);
+            at(found, FundsStep.BEFORE_SCAN_COMMIT);
             return found;
         });
-        at(all, FundsSeam.Step.AFTER_SCAN_COMMIT);
+        at(all, FundsStep.AFTER_SCAN_COMMIT);
         position = end;
         for (final Found found : all) {
             LOGGER.info(
@@ -137,9 +138,9 @@ final class ChainScanner {
                 .toList();
     }
 
-    private void at(final List<Found> found, final FundsSeam.Step step) {
+    private void at(final List<Found> found, final FundsStep step) {
         if (!found.isEmpty()) {
-            context.seam.at(step);
+            context.crashPoints.at(step);
         }
     }
 

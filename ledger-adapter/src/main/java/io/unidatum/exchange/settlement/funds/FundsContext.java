@@ -6,6 +6,8 @@ import io.unidatum.exchange.runtime.OperatorChecks;
 import io.unidatum.exchange.runtime.settings.Checks;
 import io.unidatum.exchange.runtime.settings.Setting;
 import io.unidatum.exchange.runtime.settings.SettingField;
+import io.unidatum.exchange.settlement.CrashPoints;
+import io.unidatum.exchange.settlement.CrashPoints.FundsStep;
 import io.unidatum.exchange.settlement.decoin.LocalTransferSigner;
 import io.unidatum.exchange.settlement.decoin.TransferSigner;
 import java.io.IOException;
@@ -73,7 +75,7 @@ public final class FundsContext {
     public UnaryOperator<CommandGateway> guard = UnaryOperator.identity();
 
     /** Where tests make the process die. */
-    FundsSeam seam = FundsSeam.NONE;
+    CrashPoints<FundsStep> crashPoints = CrashPoints.none();
 
     void conclude() {
         SettingField.check(this);

@@ -3,6 +3,7 @@ package io.unidatum.exchange.settlement.funds;
 import io.unidatum.exchange.custody.WithdrawalChecks;
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
+import io.unidatum.exchange.settlement.CrashPoints.FundsStep;
 import io.unidatum.exchange.settlement.FundsWork;
 import io.unidatum.exchange.settlement.TransferService;
 import java.sql.SQLException;
@@ -35,13 +36,11 @@ final class FundsCycle implements FundsWork {
             final Executor executor,
             final Executor refunds) {
         final ClusterCommands deposits =
-                commands(context, gateway, executor, FundsSeam.Step.BEFORE_DEPOSIT, FundsSeam.Step.AFTER_DEPOSIT);
-        final ClusterCommands failures =
-                commands(context, gateway, refunds, FundsSeam.Step.BEFORE_END, FundsSeam.Step.AFTER_END);
+                commands(context, gateway, executor, FundsStep.BEFORE_DEPOSIT, FundsStep.AFTER_DEPOSIT);
+        final ClusterCommands failures = commands(context, gateway, refunds, FundsStep.BEFORE_END, FundsStep.AFTER_END);
         final ClusterCommands completions =
-                commands(context, gateway, executor, FundsSeam.Step.BEFORE_END, FundsSeam.Step.AFTER_END);
-        final ClusterCommands refusals =
-                commands(context, gateway, refunds, FundsSeam.Step.BEFORE_END, FundsSeam.Step.AFTER_END);
+                commands(context, gateway, executor, FundsStep.BEFORE_END, FundsStep.AFTER_END);
+        final ClusterCommands refusals = commands(context, gateway, refunds, FundsStep.BEFORE_END, FundsStep.AFTER_END);
         commands = new ClusterCommands[] {deposits, refusals, failures, completions};
         this.transfers = transfers;
         scanner = new ChainScanner(context, transfers);
@@ -59,15 +58,15 @@ final class FundsCycle implements FundsWork {
             final FundsContext context,
             final CommandGateway gateway,
             final Executor executor,
-            final FundsSeam.Step before,
-            final FundsSeam.Step after) {
+            final FundsStep before,
+            final FundsStep after) {
         return new ClusterCommands(
                 gateway,
                 executor,
                 context.retryMs,
                 context.commandTimeoutMs,
-                () -> context.seam.at(before),
-                () -> context.seam.at(after));
+                () -> context.crashPoints.at(before),
+                () -> context.crashPoints.at(after));
     }
 
     @Override

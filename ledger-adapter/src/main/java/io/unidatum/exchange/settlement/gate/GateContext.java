@@ -3,6 +3,8 @@ package io.unidatum.exchange.settlement.gate;
 import io.unidatum.exchange.runtime.settings.Checks;
 import io.unidatum.exchange.runtime.settings.Setting;
 import io.unidatum.exchange.runtime.settings.SettingField;
+import io.unidatum.exchange.settlement.CrashPoints;
+import io.unidatum.exchange.settlement.CrashPoints.GateStep;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -50,7 +52,7 @@ public final class GateContext {
     EpochClock clock = SystemEpochClock.INSTANCE;
 
     /** Where tests make the gate die. */
-    GateSeam seam = GateSeam.NONE;
+    CrashPoints<GateStep> crashPoints = CrashPoints.none();
 
     void conclude() {
         SettingField.check(this);

@@ -1,5 +1,7 @@
 package io.unidatum.exchange.settlement.gate;
 
+import io.unidatum.exchange.settlement.CrashPoints;
+import io.unidatum.exchange.settlement.CrashPoints.GateStep;
 import io.unidatum.exchange.settlement.decoin.GateCode;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -20,7 +22,7 @@ final class PostGate {
     private final GatedNode node;
     private final long quietMs;
     private final EpochClock clock;
-    private final GateSeam seam;
+    private final CrashPoints<GateStep> crashPoints;
     private final ReadWriteLock terms = new ReentrantReadWriteLock(true);
     private final Set<String> posting = ConcurrentHashMap.newKeySet();
     private final AtomicLong posts = new AtomicLong();
@@ -33,7 +35,7 @@ final class PostGate {
         this.node = node;
         quietMs = context.quietMs;
         clock = context.clock;
-        seam = context.seam;
+        crashPoints = context.crashPoints;
     }
 
     long posts() {
@@ -120,22 +122,22 @@ final class PostGate {
     }
 
     private GateAnswer send(final PostedTransfer transfer) {
-        seam.at(GateSeam.Step.BEFORE_RECORD);
+        crashPoints.at(GateStep.BEFORE_RECORD);
         try {
             records.sending(transfer, clock.time());
             recordProblem = "";
         } catch (final IOException ex) {
             return notRecorded(ex);
         }
-        seam.at(GateSeam.Step.RECORDED);
+        crashPoints.at(GateStep.RECORDED);
         try {
             final GateAnswer answer = node.post(transfer);
             posts.incrementAndGet();
-            seam.at(GateSeam.Step.ANSWERED);
+            crashPoints.at(GateStep.ANSWERED);
             if (answer.status() < 500) {
                 record(transfer, answer);
             }
-            seam.at(GateSeam.Step.OUTCOME_RECORDED);
+            crashPoints.at(GateStep.OUTCOME_RECORDED);
             return answer;
         } catch (final ConnectException ex) {
             forget(transfer);

@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.devnet.DevnetFaults.Fault;
-import io.unidatum.exchange.settlement.FaultSeam;
+import io.unidatum.exchange.settlement.CrashPoints.FundsStep;
+import io.unidatum.exchange.settlement.CrashPoints.SettlementStep;
 import io.unidatum.exchange.settlement.SettlementContext;
 import io.unidatum.exchange.settlement.SimulatedCrash;
 import java.sql.SQLException;
@@ -51,12 +52,12 @@ class FundsCrashTest {
     }
 
     @ParameterizedTest
-    @EnumSource(FundsSeam.Step.class)
-    void shouldDoEverythingOnceAfterACrashAround(final FundsSeam.Step step) throws Exception {
+    @EnumSource(FundsStep.class)
+    void shouldDoEverythingOnceAfterACrashAround(final FundsStep step) throws Exception {
         for (int visit = 1; visit <= 3; visit++) {
             final int[] visits = {0, visit};
             final FundsContext ctx = FundsHarness.fastFunds();
-            ctx.seam = reached -> {
+            ctx.crashPoints = reached -> {
                 if (reached == step && ++visits[0] == visits[1]) {
                     throw new SimulatedCrash(step);
                 }
@@ -69,13 +70,13 @@ class FundsCrashTest {
 
     @ParameterizedTest
     @EnumSource(
-            value = FaultSeam.Step.class,
+            value = SettlementStep.class,
             mode = EnumSource.Mode.EXCLUDE,
             names = {"BEFORE_FLOW_COMMIT", "AFTER_FLOW_COMMIT"})
-    void shouldDoEverythingOnceAfterACrashInSettlementAt(final FaultSeam.Step step) throws Exception {
+    void shouldDoEverythingOnceAfterACrashInSettlementAt(final SettlementStep step) throws Exception {
         for (int visit = 1; visit <= 3; visit++) {
             final SettlementContext ctx = FundsHarness.fastSettlement();
-            ctx.faultSeam = SimulatedCrash.at(step, visit);
+            ctx.crashPoints = SimulatedCrash.at(step, visit);
             harness.start(FundsHarness.fastFunds(), ctx);
             crashAtWork();
         }
@@ -87,18 +88,18 @@ class FundsCrashTest {
         final Random random = new Random(20_261_123L);
         final Fault[] faults = {Fault.NONE, Fault.NONE, Fault.LOSE_ANSWER, Fault.ANSWER_500, Fault.REFUSE, Fault.HANG};
         for (int round = 0; round < 25; round++) {
-            final FaultSeam.Step step = FaultSeam.Step.values()[random.nextInt(FaultSeam.Step.values().length)];
-            final FundsSeam.Step own = FundsSeam.Step.values()[random.nextInt(FundsSeam.Step.values().length)];
+            final SettlementStep step = SettlementStep.values()[random.nextInt(SettlementStep.values().length)];
+            final FundsStep own = FundsStep.values()[random.nextInt(FundsStep.values().length)];
             final int[] visits = {0, 1 + random.nextInt(6)};
             final FundsContext ctx = FundsHarness.fastFunds();
-            ctx.seam = reached -> {
+            ctx.crashPoints = reached -> {
                 if (reached == own && ++visits[0] == visits[1]) {
                     throw new SimulatedCrash(own);
                 }
             };
             final SettlementContext settlementContext = FundsHarness.fastSettlement();
             settlementContext.requestTimeoutMs = 100;
-            settlementContext.faultSeam = SimulatedCrash.at(step, 1 + random.nextInt(10));
+            settlementContext.crashPoints = SimulatedCrash.at(step, 1 + random.nextInt(10));
             harness.start(ctx, settlementContext);
             fault = faults[random.nextInt(faults.length)];
             harness.exchange().lagging(random.nextInt(3) == 0);

@@ -8,6 +8,8 @@ import io.unidatum.exchange.devnet.DecoinDevnet;
 import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import io.unidatum.exchange.devnet.DevnetFaults.Fault;
 import io.unidatum.exchange.node.FreePorts;
+import io.unidatum.exchange.settlement.CrashPoints;
+import io.unidatum.exchange.settlement.CrashPoints.GateStep;
 import io.unidatum.exchange.settlement.decoin.DecoinNodeClient;
 import io.unidatum.exchange.settlement.decoin.GateAccess;
 import io.unidatum.exchange.settlement.decoin.PostOutcome;
@@ -41,7 +43,7 @@ class DecoinGateTest {
     private final int nodePort = FreePorts.basePort(1);
     private final int gatePort = FreePorts.basePort(1);
     private final AtomicLong nowMs = new AtomicLong(1_800_000_000_000L);
-    private GateSeam seam = GateSeam.NONE;
+    private CrashPoints<GateStep> crashPoints = CrashPoints.none();
     private int maxIds = 100;
     private DecoinDevnet node;
     private DecoinGate gate;
@@ -100,8 +102,8 @@ class DecoinGateTest {
 
     @Test
     void shouldPostATransferOnceAtWhicheverStepItIsKilled() throws IOException {
-        for (final GateSeam.Step deadly : GateSeam.Step.values()) {
-            seam = step -> {
+        for (final GateStep deadly : GateStep.values()) {
+            crashPoints = step -> {
                 if (step == deadly) {
                     throw new SuddenDeath();
                 }
@@ -111,11 +113,11 @@ class DecoinGateTest {
             try (DecoinNodeClient adapter = adapter(SECRET, 1)) {
                 node.faults().mining(false);
                 assertThat(post(adapter, transfer).kind()).as("%s", deadly).isEqualTo(Kind.IN_DOUBT);
-                seam = GateSeam.NONE;
+                crashPoints = CrashPoints.none();
                 restart();
 
-                final boolean arrived = deadly.compareTo(GateSeam.Step.RECORDED) > 0;
-                final boolean recorded = deadly.compareTo(GateSeam.Step.BEFORE_RECORD) > 0;
+                final boolean arrived = deadly.compareTo(GateStep.RECORDED) > 0;
+                final boolean recorded = deadly.compareTo(GateStep.BEFORE_RECORD) > 0;
                 assertThat(post(adapter, transfer).kind())
                         .as("%s: while it is pending, or may be on its way", deadly)
                         .isEqualTo(arrived || !recorded ? Kind.ACCEPTED : Kind.IN_DOUBT);
@@ -238,7 +240,7 @@ class DecoinGateTest {
         ctx.maxIds = maxIds;
         ctx.timeoutMs = 5_000;
         ctx.clock = nowMs::get;
-        ctx.seam = step -> seam.at(step);
+        ctx.crashPoints = step -> crashPoints.at(step);
         return DecoinGate.launch(ctx);
     }
 
