@@ -11,6 +11,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
  * @param clientOrderId to ask for when the outcome is in doubt, null otherwise.
  */
 public record ApiError(int status, String code, String message, int retryAfterSeconds, String clientOrderId) {
+    /** A fault of the gateway's own. */
+    public static final ApiError INTERNAL =
+            new ApiError(500, "INTERNAL", "an internal error occurred: tell the operator");
+
     private static final String DOCUMENTATION = "/docs/rest-api#errors";
 
     /** An error without Retry-After. */
@@ -24,7 +28,7 @@ public record ApiError(int status, String code, String message, int retryAfterSe
      * @return the error, ready to be thrown.
      */
     public static ApiException badRequest(final String code, final String message) {
-        return new ApiException(new ApiError(400, code, message));
+        return new ApiException(400, code, message);
     }
 
     /**

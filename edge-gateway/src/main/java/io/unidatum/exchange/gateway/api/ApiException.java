@@ -11,6 +11,10 @@ public final class ApiException extends RuntimeException {
         this.error = error;
     }
 
+    public ApiException(final int status, final String code, final String message) {
+        this(new ApiError(status, code, message));
+    }
+
     /** The error to answer with. */
     public ApiError error() {
         return error;

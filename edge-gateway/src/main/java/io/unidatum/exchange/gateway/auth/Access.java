@@ -1,6 +1,6 @@
 package io.unidatum.exchange.gateway.auth;
 
-import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
 import java.util.function.Predicate;
 
 /** What a request does, and so what its caller must be permitted. */
@@ -41,8 +41,7 @@ public enum Access {
      */
     public Caller require(final Caller caller) {
         if (!isGivenTo(caller)) {
-            throw new ApiError(403, "NOT_PERMITTED", "this API key cannot " + permission + ": use one that can")
-                    .exception();
+            throw new ApiException(403, "NOT_PERMITTED", "this API key cannot " + permission + ": use one that can");
         }
         return caller;
     }

@@ -116,12 +116,11 @@ public final class Authenticator {
                             + " see /docs/rest-api#authentication");
         }
         if (!keys.isAllowedFrom(key, credentials.address())) {
-            throw new ApiError(
-                            403,
-                            "ADDRESS_NOT_ALLOWED",
-                            "this API key cannot be used from " + credentials.address()
-                                    + ", only from the addresses that it allows")
-                    .exception();
+            throw new ApiException(
+                    403,
+                    "ADDRESS_NOT_ALLOWED",
+                    "this API key cannot be used from " + credentials.address()
+                            + ", only from the addresses that it allows");
         }
         return Caller.ofKey(key, signature);
     }
@@ -161,6 +160,6 @@ public final class Authenticator {
     }
 
     private static ApiException refused(final String code, final String message) {
-        return new ApiError(401, code, message).exception();
+        return new ApiException(401, code, message);
     }
 }

@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway.auth;
 
 import io.unidatum.exchange.client.view.ApiKeyView;
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
@@ -82,14 +83,13 @@ public final class SessionTokens {
     Caller caller(final String text, final String account) {
         final Session session = find(text);
         if (session == null) {
-            throw new ApiError(401, "SESSION_ENDED", "your session has ended: log in again").exception();
+            throw new ApiException(401, "SESSION_ENDED", "your session has ended: log in again");
         }
         if (!Long.toString(session.key().account()).equals(account)) {
-            throw new ApiError(
-                            403,
-                            "OTHER_SESSION",
-                            "somebody else has logged in with this browser: nothing was done, reload the page")
-                    .exception();
+            throw new ApiException(
+                    403,
+                    "OTHER_SESSION",
+                    "somebody else has logged in with this browser: nothing was done, reload the page");
         }
         // Stands for a signature, by which a request is known again: each is one of its own.
         final byte[] signature = new byte[SIGNATURE_BYTES];

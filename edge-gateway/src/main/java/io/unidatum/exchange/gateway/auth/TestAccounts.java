@@ -1,6 +1,6 @@
 package io.unidatum.exchange.gateway.auth;
 
-import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
 
 /**
  * The accounts that anybody may act for in development mode. Immutable.
@@ -18,23 +18,21 @@ public record TestAccounts(boolean enabled, long first, int count) {
      */
     public Caller caller(final String named) {
         if (!enabled) {
-            throw new ApiError(
-                            401,
-                            "MISSING_CREDENTIALS",
-                            "this needs an API key: send X-API-Key, X-Timestamp and X-Signature, see "
-                                    + "/docs/rest-api#authentication")
-                    .exception();
+            throw new ApiException(
+                    401,
+                    "MISSING_CREDENTIALS",
+                    "this needs an API key: send X-API-Key, X-Timestamp and X-Signature, see "
+                            + "/docs/rest-api#authentication");
         }
         if (named == null) {
             return Caller.ofTestAccount(first);
         }
         final long account = named.matches("[0-9]{1,18}") ? Long.parseLong(named) : -1;
         if (account < first || account >= first + count) {
-            throw new ApiError(
-                            403,
-                            "NOT_A_TEST_ACCOUNT",
-                            "test accounts are " + first + " to " + (first + count - 1) + ": use one of them")
-                    .exception();
+            throw new ApiException(
+                    403,
+                    "NOT_A_TEST_ACCOUNT",
+                    "test accounts are " + first + " to " + (first + count - 1) + ": use one of them");
         }
         return Caller.ofTestAccount(account);
     }

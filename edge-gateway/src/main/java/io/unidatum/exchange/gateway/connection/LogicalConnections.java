@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway.connection;
 
 import io.unidatum.exchange.client.view.ConnectionView;
 import io.unidatum.exchange.gateway.api.ApiError;
-import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.orders.AccountCommands;
 import io.unidatum.exchange.gateway.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.orders.Receipt;
@@ -16,7 +16,6 @@ import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -200,10 +199,8 @@ public final class LogicalConnections {
             return null;
         }
         connection.failed();
-        final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        final ApiError error = cause instanceof ApiException known
-                ? known.error()
-                : new ApiError(500, "INTERNAL", "the logical connection could not be opened: send auth again");
+        final ApiError error = Failures.errorOr(
+                failure, new ApiError(500, "INTERNAL", "the logical connection could not be opened: send auth again"));
         final boolean isFinal = error.status() < 500 && error.status() != 429;
         if (isFinal) {
             // Superseded or gone, if it was to be lost or closed; refused, if it was to be opened.

@@ -3,10 +3,10 @@ package io.unidatum.exchange.gateway.funds;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.account.AccountFacts;
 import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.view.ReadModel;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /**
  * What the ledger has of accounts, never less than their owners know. Thread safe.
@@ -33,7 +33,7 @@ public record AccountLedger(LedgerClient client, ReadModel readModel, Duration r
     public CompletableFuture<ObjectNode> settlement(final long account, final long tradeId) {
         final String path = "/internal/settlement/trades/" + tradeId;
         return client.get(path).exceptionallyCompose(failure -> {
-            final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            final Throwable cause = Failures.cause(failure);
             if (!(cause instanceof ApiException ex) || ex.error().status() != 404) {
                 return CompletableFuture.failedFuture(cause);
             }

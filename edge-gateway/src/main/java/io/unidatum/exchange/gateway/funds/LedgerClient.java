@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway.funds;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.Json;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -15,7 +16,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -88,8 +88,7 @@ public final class LedgerClient {
     }
 
     private static boolean isUnavailable(final Throwable failure) {
-        final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        return cause instanceof ApiException ex && UNAVAILABLE.equals(ex.error().code());
+        return Failures.hasCode(failure, UNAVAILABLE);
     }
 
     private CompletableFuture<ObjectNode> ask(final int copy, final String path) {
@@ -128,7 +127,7 @@ public final class LedgerClient {
             final long deadlineNs,
             final CompletableFuture<ObjectNode> answer) {
         get(path).whenComplete((json, failure) -> {
-            final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            final Throwable cause = Failures.cause(failure);
             final boolean behind = failure == null
                     ? json.has("sequence") && json.path("sequence").asLong() < minSequence
                     : cause instanceof ApiException ex
@@ -162,13 +161,13 @@ public final class LedgerClient {
             throw ApiError.unavailable(NOT_REACHED, message);
         }
         if ((status == 400 || status == 404 || status == 409) && !code.isEmpty()) {
-            throw new ApiError(status, code, message).exception();
+            throw new ApiException(status, code, message);
         }
         throw unavailable(message.isEmpty() ? "the ledger adapter cannot answer" : message);
     }
 
     private static ApiException translated(final String path, final Throwable failure) {
-        final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        final Throwable cause = Failures.cause(failure);
         if (cause instanceof ApiException ex) {
             return ex;
         }

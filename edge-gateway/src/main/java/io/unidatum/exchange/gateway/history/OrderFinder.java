@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway.history;
 
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.view.Fill;
 import io.unidatum.exchange.gateway.view.OrderFilter;
 import io.unidatum.exchange.gateway.view.OrderRecord;
@@ -13,7 +14,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /**
  * Finds an account's orders wherever they are: in the read model, or, once that has forgotten them, in PostgreSQL. It
@@ -155,7 +155,7 @@ public final class OrderFinder {
     }
 
     private static ApiException reason(final Throwable failure) {
-        final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        final Throwable cause = Failures.cause(failure);
         return cause instanceof ApiException known
                 ? known
                 : ApiError.unavailable("HISTORY_UNAVAILABLE", "old orders cannot be read now: try again later");

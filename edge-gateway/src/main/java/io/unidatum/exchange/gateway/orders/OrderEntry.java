@@ -3,7 +3,6 @@ package io.unidatum.exchange.gateway.orders;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.client.view.OrderView;
-import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.auth.Access;
@@ -177,12 +176,11 @@ public final class OrderEntry {
                 .exceptionally(failure -> null)
                 .thenCompose(found -> {
                     if (found != null && found.isOpen() && !found.symbol().equals(instrument.symbol())) {
-                        throw new ApiError(
-                                        404,
-                                        RejectReason.UNKNOWN_ORDER.name(),
-                                        "this order is in " + found.symbol() + ", not in " + instrument.symbol()
-                                                + ": it was not cancelled")
-                                .exception();
+                        throw new ApiException(
+                                404,
+                                RejectReason.UNKNOWN_ORDER.name(),
+                                "this order is in " + found.symbol() + ", not in " + instrument.symbol()
+                                        + ": it was not cancelled");
                     }
                     return cancel(origin, target);
                 });
@@ -308,11 +306,10 @@ public final class OrderEntry {
 
     private static ApiException unknown(final OrderRecord closed) {
         if (closed != null) {
-            return new ApiError(
-                            409,
-                            "ORDER_CLOSED",
-                            "the order is already " + OrderRecord.name(closed.status()) + " and cannot be changed")
-                    .exception();
+            return new ApiException(
+                    409,
+                    "ORDER_CLOSED",
+                    "the order is already " + OrderRecord.name(closed.status()) + " and cannot be changed");
         }
         return RejectTable.of(RejectReason.UNKNOWN_ORDER).exception();
     }

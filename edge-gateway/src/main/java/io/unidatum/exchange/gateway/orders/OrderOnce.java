@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.orders;
 
 import io.unidatum.exchange.gateway.api.ApiError;
-import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.auth.Caller;
 import io.unidatum.exchange.gateway.view.InstrumentDirectory;
@@ -12,7 +12,6 @@ import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -155,10 +154,8 @@ public final class OrderOnce {
      */
     private CompletableFuture<PlacedOrder> soldBefore(
             final Request request, final NewOrderRequest order, final Throwable failure) {
-        final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        final boolean isKnown = order.quantity() == 0
-                && cause instanceof ApiException refused
-                && refused.error().code().equals(RejectReason.REQUEST_ID_REUSED.name());
+        final Throwable cause = Failures.cause(failure);
+        final boolean isKnown = order.quantity() == 0 && Failures.hasCode(cause, RejectReason.REQUEST_ID_REUSED.name());
         return !isKnown
                 ? CompletableFuture.failedFuture(cause)
                 : newest(request, order.clientOrderId())

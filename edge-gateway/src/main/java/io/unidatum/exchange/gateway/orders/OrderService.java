@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.auth.Access;
@@ -172,9 +173,7 @@ public final class OrderService {
                 }
                 sequence = Math.max(sequence, orders.get(0).order().sequence());
             } catch (final CompletionException ex) {
-                final ApiError error = ex.getCause() instanceof ApiException known
-                        ? known.error()
-                        : new ApiError(500, "INTERNAL", "an internal error occurred: tell the operator");
+                final ApiError error = Failures.errorOr(ex, ApiError.INTERNAL);
                 result.put("status", error.status());
                 result.putObject("error").put("code", error.code()).put("message", error.message());
             }

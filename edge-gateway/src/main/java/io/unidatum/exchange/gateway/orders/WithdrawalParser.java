@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway.orders;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.view.AssetNetworks;
 import io.unidatum.exchange.gateway.view.AssetNetworks.Network;
 import io.unidatum.exchange.network.address.Destination;
@@ -98,9 +99,8 @@ public final class WithdrawalParser {
                                 : "network must be " + names + " for " + asset));
         // An operator may pay a lone network by hand.
         if (choices.size() > 1 && !network.isPaid()) {
-            throw new ApiError(
-                            422, "WITHDRAWALS_DISABLED", asset + " cannot be withdrawn on " + network.name() + " now")
-                    .exception();
+            throw new ApiException(
+                    422, "WITHDRAWALS_DISABLED", asset + " cannot be withdrawn on " + network.name() + " now");
         }
         return network;
     }

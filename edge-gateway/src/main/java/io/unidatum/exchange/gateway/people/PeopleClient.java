@@ -54,7 +54,7 @@ public final class PeopleClient {
     Future<ObjectNode> ask(final ObjectNode question) {
         if (!isServed()) {
             return Future.failedFuture(
-                    new ApiError(404, "NO_PEOPLE", "accounts on this exchange are opened by its operator").exception());
+                    new ApiException(404, "NO_PEOPLE", "accounts on this exchange are opened by its operator"));
         }
         return connect(preferred, addresses.size())
                 .compose(request -> request.send(Buffer.buffer(Json.text(question)))

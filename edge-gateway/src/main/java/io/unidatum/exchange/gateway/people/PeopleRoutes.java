@@ -61,7 +61,7 @@ public final class PeopleRoutes {
                         .isOwn(origin, ctx.request().authority())) {
             ctx.next();
         } else {
-            fail(ctx, new ApiError(403, "ORIGIN_NOT_ALLOWED", "only the exchange's own page may do this").exception());
+            fail(ctx, new ApiException(403, "ORIGIN_NOT_ALLOWED", "only the exchange's own page may do this"));
         }
     }
 
@@ -134,7 +134,7 @@ public final class PeopleRoutes {
         final SessionTokens.Session session = sessions.find(SessionCookie.read(request));
         if (session == null
                 || !Long.toString(session.key().account()).equals(request.getHeader(SessionCookie.ACCOUNT_HEADER))) {
-            throw new ApiError(401, "SESSION_ENDED", "your session has ended: log in again").exception();
+            throw new ApiException(401, "SESSION_ENDED", "your session has ended: log in again");
         }
         return session;
     }
@@ -166,11 +166,8 @@ public final class PeopleRoutes {
         final int status = answer.path("status").asInt();
         if (status >= 400) {
             final JsonNode error = body.path("error");
-            throw new ApiError(
-                            status,
-                            error.path("code").asText(),
-                            error.path("message").asText())
-                    .exception();
+            throw new ApiException(
+                    status, error.path("code").asText(), error.path("message").asText());
         }
         ctx.response().setStatusCode(status);
         if (answer.has("device")) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.account.FundFacts;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.Times;
 import io.unidatum.exchange.gateway.auth.Access;
@@ -117,8 +118,8 @@ final class FundEndpoints {
                 .thenApply(json -> {
                     final JsonNode list = json.path("withdrawals");
                     if (list.size() != 1 || !(list.get(0) instanceof ObjectNode found)) {
-                        throw new ApiError(404, "UNKNOWN_WITHDRAWAL", "your account has no withdrawal with this id")
-                                .exception();
+                        throw new ApiException(
+                                404, "UNKNOWN_WITHDRAWAL", "your account has no withdrawal with this id");
                     }
                     return Reply.ok(found.put("account", account(caller)));
                 });
@@ -154,12 +155,11 @@ final class FundEndpoints {
                 .thenCompose(known -> {
                     if (!known.takesDeposits(name, network)) {
                         known.requireHeard();
-                        throw new ApiError(
-                                        422,
-                                        "DEPOSITS_DISABLED",
-                                        name + " has no deposit address" + (network == null ? "" : " on " + network)
-                                                + " here: contact the exchange's operator for deposits")
-                                .exception();
+                        throw new ApiException(
+                                422,
+                                "DEPOSITS_DISABLED",
+                                name + " has no deposit address" + (network == null ? "" : " on " + network)
+                                        + " here: contact the exchange's operator for deposits");
                     }
                     return ledger.depositAddress(caller.account(), name, network);
                 })
@@ -182,7 +182,7 @@ final class FundEndpoints {
             final boolean maker = account.equals(json.path("maker_account").asText());
             final boolean taker = account.equals(json.path("taker_account").asText());
             if (!maker && !taker) {
-                throw new ApiError(404, "UNKNOWN_TRADE", "your account made no trade with this id").exception();
+                throw new ApiException(404, "UNKNOWN_TRADE", "your account made no trade with this id");
             }
             json.put("role", maker ? "maker" : "taker");
             return Reply.ok(json);

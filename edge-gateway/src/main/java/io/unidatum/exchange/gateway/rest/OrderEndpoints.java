@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.rest;
 
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.auth.Access;
 import io.unidatum.exchange.gateway.core.Core;
@@ -106,7 +107,7 @@ final class OrderEndpoints {
                 .order(request.reader().account(), request.idInPath("id"), request.minSequence())
                 .thenApply(found -> {
                     if (found == null) {
-                        throw new ApiError(404, "UNKNOWN_ORDER", "your account has no order with this id").exception();
+                        throw new ApiException(404, "UNKNOWN_ORDER", "your account has no order with this id");
                     }
                     return Reply.ok(found.toJson());
                 });

@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway.rest;
 
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.Origins;
 import io.unidatum.exchange.gateway.auth.Authenticator;
@@ -26,6 +27,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -324,7 +326,7 @@ public final class RestVerticle extends VerticleBase {
         final Reply reply;
         try {
             reply = future.join();
-        } catch (final CompletionException | java.util.concurrent.CancellationException ex) {
+        } catch (final CompletionException | CancellationException ex) {
             fail(ctx, error(ctx, ex.getCause() == null ? ex : ex.getCause()));
             return;
         }
@@ -376,8 +378,7 @@ public final class RestVerticle extends VerticleBase {
                         return;
                     }
                     load.inFlight.decrementAndGet();
-                    final ApiError error =
-                            error(ctx, failure instanceof CompletionException ? failure.getCause() : failure);
+                    final ApiError error = error(ctx, Failures.cause(failure));
                     if (ctx.response().headWritten()) {
                         // A file that ends early must not look whole.
                         ctx.response().reset();

@@ -117,7 +117,7 @@ final class AccountOrders {
     }
 
     static ApiException unknown() {
-        return new ApiError(404, "UNKNOWN_ORDER", "your account has no such order").exception();
+        return new ApiException(404, "UNKNOWN_ORDER", "your account has no such order");
     }
 
     /** The spot API has no word for a list that may lack something. */

@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.orders.OrderEntry;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Cancels an order and places another, once it is clear that the other can be placed. Thread safe. */
 final class CancelReplace {
@@ -81,19 +83,9 @@ final class CancelReplace {
         return tooMany == null ? trading.place(request, wanted) : CompletableFuture.failedFuture(tooMany);
     }
 
-    private interface Step {
-        CompletableFuture<JsonNode> take();
-    }
-
     /** A refusal is a result, a fault is not. */
-    private static CompletableFuture<Half> half(final Step step) {
-        CompletableFuture<JsonNode> future;
-        try {
-            future = step.take();
-        } catch (final RuntimeException ex) {
-            future = CompletableFuture.failedFuture(ex);
-        }
-        return future.handle((response, failure) -> {
+    private static CompletableFuture<Half> half(final Supplier<CompletableFuture<JsonNode>> step) {
+        return Failures.attempt(step).handle((response, failure) -> {
             if (failure == null) {
                 return new Half("SUCCESS", response);
             }

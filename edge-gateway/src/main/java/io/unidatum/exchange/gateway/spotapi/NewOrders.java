@@ -77,7 +77,7 @@ final class NewOrders {
     }
 
     static ApiException unsupported(final String message) {
-        return new ApiError(400, "UNSUPPORTED", message).exception();
+        return new ApiException(400, "UNSUPPORTED", message);
     }
 
     /** Orders without a limit have none, but may say GTC. */
@@ -90,7 +90,7 @@ final class NewOrders {
             return Words.timeInForce(word);
         }
         if (word != null && !word.equals("GTC")) {
-            throw new ApiError(400, "NOT_NEEDED", "an order of this type has no timeInForce").exception();
+            throw new ApiException(400, "NOT_NEEDED", "an order of this type has no timeInForce");
         }
         return OrderTerms.timeInForce(type, TimeInForce.GTC);
     }

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.spotapi;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.auth.Access;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.orders.OrderEntry;
@@ -50,7 +50,7 @@ public final class Operations {
     /** Carries an operation out if the caller may ask for it; fails or throws with what is wrong. */
     public CompletableFuture<? extends JsonNode> carryOut(final Operation operation, final Request request) {
         if (!operation.access().isGivenTo(request.caller())) {
-            throw new ApiError(403, "NOT_PERMITTED", "this API key does not have the permission for this").exception();
+            throw new ApiException(403, "NOT_PERMITTED", "this API key does not have the permission for this");
         }
         return operation.work().apply(request);
     }

@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway.spotapi;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.Json;
 import java.util.concurrent.CompletionException;
 
@@ -37,8 +38,7 @@ public record Refusal(int status, int code, String message, int retryAfterSecond
 
     /** Translates what a question failed with; null if it is no answer but a fault. */
     public static Refusal of(final Throwable failure) {
-        final Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        final Throwable cause = Failures.cause(failure);
         if (cause instanceof PartlyDone partly) {
             return partly.refusal;
         }
@@ -47,8 +47,7 @@ public record Refusal(int status, int code, String message, int retryAfterSecond
 
     /** Translates what a question failed with if something was done all the same; throws any other failure on. */
     public static Refusal ofPartlyDone(final Throwable failure) {
-        final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        if (cause instanceof PartlyDone partly) {
+        if (Failures.cause(failure) instanceof PartlyDone partly) {
             return partly.refusal;
         }
         throw failure instanceof CompletionException known ? known : new CompletionException(failure);

@@ -56,8 +56,7 @@ public final class Signatures {
             return new Signed(testAccounts.caller(null), System.currentTimeMillis());
         }
         if (apiKey == null || !apiKey.matches("[0-9]{1,20}")) {
-            throw new ApiError(401, "INVALID_CREDENTIALS", "the API key must be one of this exchange's: a number")
-                    .exception();
+            throw new ApiException(401, "INVALID_CREDENTIALS", "the API key must be one of this exchange's: a number");
         }
         if (signature == null || timestamp == null) {
             throw Parameters.missing(signature == null ? "signature" : "timestamp");
@@ -83,17 +82,16 @@ public final class Signatures {
         if (!keys.isComplete()) {
             throw ApiError.unavailable("STARTING", "the gateway does not know all API keys yet: ask again in a moment");
         }
-        throw (keys.isGood(apiKey, address)
-                        ? new ApiError(
-                                400,
-                                "INVALID_SIGNATURE",
-                                "Signature for this request is not valid: it is the HMAC-SHA256 of the parameters as"
-                                        + " they are sent, under the secret as text")
-                        : new ApiError(
-                                401,
-                                "INVALID_API_KEY",
-                                "this API key does not exist, is disabled, or cannot be used from your address"))
-                .exception();
+        throw keys.isGood(apiKey, address)
+                ? new ApiException(
+                        400,
+                        "INVALID_SIGNATURE",
+                        "Signature for this request is not valid: it is the HMAC-SHA256 of the parameters as"
+                                + " they are sent, under the secret as text")
+                : new ApiException(
+                        401,
+                        "INVALID_API_KEY",
+                        "this API key does not exist, is disabled, or cannot be used from your address");
     }
 
     private static boolean isSigned(final byte[] given, final List<String> texts, final byte[] bytes) {

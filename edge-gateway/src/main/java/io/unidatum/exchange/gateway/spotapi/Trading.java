@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.orders.AmendRequest;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /** Places, amends and cancels orders. Thread safe. */
 final class Trading {
@@ -234,11 +234,8 @@ final class Trading {
 
     /** That an order is closed or unknown is one and the same to the spot API's clients. */
     private static Throwable cancelFailure(final Throwable failure) {
-        final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        return cause instanceof ApiException ex
-                        && (ex.error().code().equals("ORDER_CLOSED")
-                                || ex.error().code().equals("UNKNOWN_ORDER"))
+        return Failures.hasCode(failure, "ORDER_CLOSED") || Failures.hasCode(failure, "UNKNOWN_ORDER")
                 ? rejected()
-                : cause;
+                : Failures.cause(failure);
     }
 }

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.view;
 
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.KnownNames;
 import java.util.Collection;
 import java.util.HashMap;
@@ -116,10 +117,7 @@ public final class InstrumentDirectory {
                     "STARTING",
                     "the gateway is still starting and does not know all symbols yet: try again in a moment");
         }
-        throw new ApiError(
-                        404,
-                        "UNKNOWN_SYMBOL",
-                        "there is no symbol " + KnownNames.shown(text) + ": see /api/v1/market/symbols")
-                .exception();
+        throw new ApiException(
+                404, "UNKNOWN_SYMBOL", "there is no symbol " + KnownNames.shown(text) + ": see /api/v1/market/symbols");
     }
 }

@@ -5,7 +5,7 @@ import io.unidatum.exchange.client.view.AssetView;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.InstrumentView;
 import io.unidatum.exchange.client.view.OrderView;
-import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.sbe.common.Side;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -283,7 +283,7 @@ public final class ReadModel {
     public static AssetView requireAsset(final ExchangeView view, final String name) {
         final AssetView asset = view.asset(name);
         if (asset == null) {
-            throw new ApiError(404, "UNKNOWN_ASSET", "there is no such asset: see /api/v1/market/assets").exception();
+            throw new ApiException(404, "UNKNOWN_ASSET", "there is no such asset: see /api/v1/market/assets");
         }
         return asset;
     }
@@ -297,13 +297,12 @@ public final class ReadModel {
     public static AccountView requireAccount(final ExchangeView view, final long account) {
         final AccountView found = view.account(account);
         if (found == null) {
-            throw new ApiError(
-                            404,
-                            "UNKNOWN_ACCOUNT",
-                            "account " + Long.toUnsignedString(account)
-                                    + " does not exist: operators create accounts with 'exchange admin "
-                                    + "create-account'")
-                    .exception();
+            throw new ApiException(
+                    404,
+                    "UNKNOWN_ACCOUNT",
+                    "account " + Long.toUnsignedString(account)
+                            + " does not exist: operators create accounts with 'exchange admin "
+                            + "create-account'");
         }
         return found;
     }

@@ -9,7 +9,7 @@ import io.unidatum.exchange.gateway.account.AccountListener;
 import io.unidatum.exchange.gateway.account.Balance;
 import io.unidatum.exchange.gateway.account.FundFacts;
 import io.unidatum.exchange.gateway.account.Funding;
-import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.Times;
 import io.unidatum.exchange.gateway.view.AssetNetworks;
@@ -95,13 +95,12 @@ public final class AccountStreams implements AccountListener {
             }
             final List<Message> missed = recent.from(account, from);
             if (missed == null) {
-                throw new ApiError(
-                                409,
-                                "CANNOT_RESUME",
-                                "this gateway does not have all messages from there on: subscribe without "
-                                        + "from_sequence for a snapshot; GET /api/v1/account/fills has the fills in "
-                                        + "between")
-                        .exception();
+                throw new ApiException(
+                        409,
+                        "CANNOT_RESUME",
+                        "this gateway does not have all messages from there on: subscribe without "
+                                + "from_sequence for a snapshot; GET /api/v1/account/fills has the fills in "
+                                + "between");
             }
             final List<AccountText> texts =
                     missed.stream().flatMap(message -> message.texts().stream()).toList();

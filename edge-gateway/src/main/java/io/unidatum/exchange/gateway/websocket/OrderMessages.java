@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.KnownNames;
 import io.unidatum.exchange.gateway.auth.Authenticator;
@@ -20,7 +21,6 @@ import io.vertx.core.Vertx;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -129,18 +129,17 @@ final class OrderMessages {
             return authenticator.testAccounts().caller(named);
         }
         if (!authenticator.isUnchanged(known)) {
-            throw new ApiError(401, "KEY_CHANGED", "the API key was changed: authenticate again").exception();
+            throw new ApiException(401, "KEY_CHANGED", "the API key was changed: authenticate again");
         }
         if (named == null || named.equals(Long.toUnsignedString(known.account()))) {
             return known;
         }
         if (known.isSigned()) {
-            throw new ApiError(
-                            403,
-                            "NOT_PERMITTED",
-                            "this socket acts for account " + Long.toUnsignedString(known.account())
-                                    + ": leave out account, or open another socket")
-                    .exception();
+            throw new ApiException(
+                    403,
+                    "NOT_PERMITTED",
+                    "this socket acts for account " + Long.toUnsignedString(known.account())
+                            + ": leave out account, or open another socket");
         }
         return authenticator.testAccounts().caller(named);
     }
@@ -181,11 +180,11 @@ final class OrderMessages {
     }
 
     private static ApiError error(final Throwable failure) {
-        final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        final Throwable cause = Failures.cause(failure);
         if (cause instanceof ApiException ex) {
             return ex.error();
         }
         LOGGER.error("event=order_message_failed", cause);
-        return new ApiError(500, "INTERNAL", "an internal error occurred: tell the operator");
+        return ApiError.INTERNAL;
     }
 }

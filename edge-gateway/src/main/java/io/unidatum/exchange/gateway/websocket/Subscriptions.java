@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.KnownNames;
 import io.unidatum.exchange.gateway.api.Times;
@@ -26,7 +27,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 /** Carries out what clients ask for: subscriptions to market data and to their own accounts. On the event loop. */
@@ -152,17 +152,16 @@ public final class Subscriptions {
 
     private void authenticate(final Connection connection, final ClientMessage message) {
         if (connection.account().isOpen()) {
-            throw new ApiError(409, "ALREADY_SUBSCRIBED", "unsubscribe from the channel account first").exception();
+            throw new ApiException(409, "ALREADY_SUBSCRIBED", "unsubscribe from the channel account first");
         }
         if (connection.logical() != null) {
-            throw new ApiError(409, "ALREADY_CONNECTED", "log out first: this socket holds a logical connection")
-                    .exception();
+            throw new ApiException(409, "ALREADY_CONNECTED", "log out first: this socket holds a logical connection");
         }
         // The connection's own id is signed, so that an overheard message is of no use on another connection.
         final Caller caller = core.authenticator()
                 .authenticate(message.credentials().from(connection.address()), "AUTH", connection.id(), null, NO_BODY);
         if (!caller.mayRead()) {
-            throw new ApiError(403, "NOT_PERMITTED", "this API key may not read").exception();
+            throw new ApiException(403, "NOT_PERMITTED", "this API key may not read");
         }
         if (message.cancelOnDisconnect() != null) {
             openLogical(connection, message, caller);
@@ -174,8 +173,7 @@ public final class Subscriptions {
 
     private void openLogical(final Connection connection, final ClientMessage message, final Caller caller) {
         if (!caller.mayTrade()) {
-            throw new ApiError(403, "NOT_PERMITTED", "this API key cannot trade, so it has no orders to cancel")
-                    .exception();
+            throw new ApiException(403, "NOT_PERMITTED", "this API key cannot trade, so it has no orders to cancel");
         }
         final ClientMessage.CancelOnDisconnect asked = message.cancelOnDisconnect();
         final LogicalConnection logical = new LogicalConnection(
@@ -225,11 +223,10 @@ public final class Subscriptions {
                 .filter(channel -> channel != Channel.ACCOUNT)
                 .forEach(channel -> wanted.forEach(instrument -> keys.add(key(message, channel, instrument))));
         if (keys.size() > maxSubscriptions) {
-            throw new ApiError(
-                            429,
-                            "TOO_MANY_SUBSCRIPTIONS",
-                            "a connection can have " + maxSubscriptions + " subscriptions: unsubscribe from some")
-                    .exception();
+            throw new ApiException(
+                    429,
+                    "TOO_MANY_SUBSCRIPTIONS",
+                    "a connection can have " + maxSubscriptions + " subscriptions: unsubscribe from some");
         }
         if (message.channels().contains(Channel.ACCOUNT)) {
             connection.caller(callerOf(connection, message));
@@ -327,12 +324,11 @@ public final class Subscriptions {
         if (known.isSigned()
                 || connection.logical() != null
                 || connection.account().isOpen()) {
-            throw new ApiError(
-                            409,
-                            "ALREADY_SUBSCRIBED",
-                            "this socket acts for account " + Long.toUnsignedString(known.account())
-                                    + ": open another one for account " + KnownNames.shown(named))
-                    .exception();
+            throw new ApiException(
+                    409,
+                    "ALREADY_SUBSCRIBED",
+                    "this socket acts for account " + Long.toUnsignedString(known.account())
+                            + ": open another one for account " + KnownNames.shown(named));
         }
         return core.authenticator().testAccounts().caller(named);
     }
@@ -373,12 +369,8 @@ public final class Subscriptions {
         }
         if (failure != null) {
             closeAccount(connection);
-            final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-            connection.sendError(
-                    cause instanceof ApiException ex
-                            ? ex.error()
-                            : new ApiError(500, "INTERNAL", "the account could not be read: subscribe again"),
-                    message.id());
+            final ApiError unread = new ApiError(500, "INTERNAL", "the account could not be read: subscribe again");
+            connection.sendError(Failures.errorOr(failure, unread), message.id());
             return false;
         }
         return true;

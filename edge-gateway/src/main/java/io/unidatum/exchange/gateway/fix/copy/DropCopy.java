@@ -5,7 +5,6 @@ import io.unidatum.exchange.gateway.account.Execution;
 import io.unidatum.exchange.gateway.account.Executions;
 import io.unidatum.exchange.gateway.account.Following;
 import io.unidatum.exchange.gateway.account.Funding;
-import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.auth.ApiKeyDirectory;
 import io.unidatum.exchange.gateway.auth.Caller;
@@ -89,14 +88,12 @@ public final class DropCopy implements FixService {
             final Caller caller = client.prove(
                     key, group.getOptionalString(Tags.FURTHER_SIGNATURE).orElse(null));
             if (!caller.mayRead()) {
-                throw new ApiError(403, "NOT_PERMITTED", "the API key " + key + " may not read its account")
-                        .exception();
+                throw new ApiException(403, "NOT_PERMITTED", "the API key " + key + " may not read its account");
             }
             callers.putIfAbsent(caller.account(), caller);
         }
         if (callers.size() > MAX_ACCOUNTS) {
-            throw new ApiError(400, "TOO_MANY_ACCOUNTS", "a drop copy may follow " + MAX_ACCOUNTS + " accounts")
-                    .exception();
+            throw new ApiException(400, "TOO_MANY_ACCOUNTS", "a drop copy may follow " + MAX_ACCOUNTS + " accounts");
         }
         return callers;
     }

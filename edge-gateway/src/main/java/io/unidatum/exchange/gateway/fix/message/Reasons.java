@@ -1,10 +1,8 @@
 package io.unidatum.exchange.gateway.fix.message;
 
 import io.unidatum.exchange.gateway.api.ApiError;
-import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.Map;
-import java.util.concurrent.CompletionException;
 
 /** Why something was refused: the number that programs decide by, and a text that names the field. Stateless. */
 public final class Reasons {
@@ -34,13 +32,6 @@ public final class Reasons {
             Map.entry("ORDER_CLOSED", "OrigClOrdID (41)"));
 
     private Reasons() {}
-
-    /** What a request failed with; null if it is no answer but a fault. */
-    public static ApiError of(final Throwable failure) {
-        final Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        return cause instanceof ApiException known ? known.error() : null;
-    }
 
     /** Text (58): what to do, behind the field that is wrong if there is one. */
     public static String text(final ApiError error) {

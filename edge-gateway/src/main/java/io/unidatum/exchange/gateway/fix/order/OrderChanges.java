@@ -1,7 +1,6 @@
 package io.unidatum.exchange.gateway.fix.order;
 
 import io.unidatum.exchange.gateway.account.Execution;
-import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.MarketNames;
 import io.unidatum.exchange.gateway.fix.message.Tags;
@@ -87,15 +86,13 @@ final class OrderChanges {
 
     private static OrderRecord requireMeant(final OrderRecord known, final boolean isMeant, final String restriction) {
         if (!isMeant) {
-            throw new ApiError(404, "UNKNOWN_ORDER", "the order with this OrderID (37) has another ClOrdID")
-                    .exception();
+            throw new ApiException(404, "UNKNOWN_ORDER", "the order with this OrderID (37) has another ClOrdID");
         }
         if (known != null && !restriction.isEmpty() && restriction.equals("1") != (known.filledQuantity() == 0)) {
-            throw new ApiError(
-                            409,
-                            "CANCEL_RESTRICTED",
-                            "CancelRestrictions (25002): the order has traded " + Words.decimal(known.filledQuantity()))
-                    .exception();
+            throw new ApiException(
+                    409,
+                    "CANCEL_RESTRICTED",
+                    "CancelRestrictions (25002): the order has traded " + Words.decimal(known.filledQuantity()));
         }
         return known;
     }
@@ -226,7 +223,7 @@ final class OrderChanges {
     }
 
     private static ApiException other(final String field, final String expected) {
-        return new ApiError(400, "OTHER_ORDER", field + ": the order has " + expected + ", which cannot be changed")
-                .exception();
+        return new ApiException(
+                400, "OTHER_ORDER", field + ": the order has " + expected + ", which cannot be changed");
     }
 }

@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway.fix.order;
 import io.unidatum.exchange.gateway.account.Execution;
 import io.unidatum.exchange.gateway.account.Following;
 import io.unidatum.exchange.gateway.api.ApiError;
-import io.unidatum.exchange.gateway.fix.message.Reasons;
+import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.fix.message.ReportWriter;
 import io.unidatum.exchange.gateway.fix.session.FixClient;
 import io.unidatum.exchange.gateway.orders.CommandOrigin;
@@ -27,8 +27,6 @@ import quickfix.Message;
  */
 final class OrderSession {
     private static final Logger LOGGER = LoggerFactory.getLogger(OrderSession.class);
-    private static final ApiError FAULT =
-            new ApiError(500, "INTERNAL", "an internal error occurred: tell the operator");
 
     private static final String ORDER = "order ";
     private static final int MAX_LOOKUPS = 16;
@@ -131,16 +129,9 @@ final class OrderSession {
     <T> void carryOut(
             final int number, final Supplier<CompletableFuture<T>> request, final BiConsumer<T, ApiError> answer) {
         client.owe(number);
-        final Runnable task = () -> {
-            CompletableFuture<T> future;
-            try {
-                future = request.get();
-            } catch (final RuntimeException ex) {
-                future = CompletableFuture.failedFuture(ex);
-            }
-            future.whenComplete((result, failure) ->
-                    client.execute(() -> answer.accept(result, failure == null ? null : errorOf(failure))));
-        };
+        final Runnable task = () -> Failures.attempt(request)
+                .whenComplete((result, failure) ->
+                        client.execute(() -> answer.accept(result, failure == null ? null : errorOf(failure))));
         if (isReady) {
             task.run();
         } else {
@@ -200,10 +191,10 @@ final class OrderSession {
     }
 
     private static ApiError errorOf(final Throwable failure) {
-        final ApiError error = Reasons.of(failure);
+        final ApiError error = Failures.errorOr(failure, null);
         if (error == null) {
             LOGGER.error("event=fix_request_failed", failure);
-            return FAULT;
+            return ApiError.INTERNAL;
         }
         return error;
     }

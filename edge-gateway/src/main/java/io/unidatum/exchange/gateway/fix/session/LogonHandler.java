@@ -1,6 +1,6 @@
 package io.unidatum.exchange.gateway.fix.session;
 
-import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.auth.Caller;
 import io.vertx.core.Context;
 import java.util.HashMap;
@@ -97,8 +97,7 @@ final class LogonHandler {
         try {
             return check.check(logon, purpose, connection.address());
         } catch (final LogonCheck.Refused ex) {
-            throw new ApiError(401, "INVALID_SIGNATURE", "FurtherKey (25202) " + apiKey + ": " + ex.getMessage())
-                    .exception();
+            throw new ApiException(401, "INVALID_SIGNATURE", "FurtherKey (25202) " + apiKey + ": " + ex.getMessage());
         }
     }
 

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.spotapi.rest;
 
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.auth.Access;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.orders.RequestId;
@@ -43,13 +44,13 @@ public final class SpotApiEndpoint implements MountedApi {
         final boolean inMicroseconds = Timestamp.isMicroseconds(http.getHeader("X-MBX-TIME-UNIT"));
         final String accepted = http.getHeader("Accept");
         if (accepted != null && accepted.contains("application/sbe") && !accepted.contains("json")) {
-            throw new ApiError(406, "NO_BINARY_ANSWERS", "SBE is not enabled: ask for application/json").exception();
+            throw new ApiException(406, "NO_BINARY_ANSWERS", "SBE is not enabled: ask for application/json");
         }
         http.response().putHeader("X-MBX-USED-WEIGHT-1M", "0");
         final String method = http.method().name();
         final Operation operation = operations.byRoute((method.equals("HEAD") ? "GET" : method) + ' ' + http.path());
         if (operation == null) {
-            throw new ApiError(404, "NOT_FOUND", "This operation is not supported: see docs/clients.md").exception();
+            throw new ApiException(404, "NOT_FOUND", "This operation is not supported: see docs/clients.md");
         }
         final String form = new String(body, StandardCharsets.UTF_8);
         final Parameters parameters = Parameters.of(http.query(), form);

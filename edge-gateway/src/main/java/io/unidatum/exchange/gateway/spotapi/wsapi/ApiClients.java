@@ -147,7 +147,7 @@ public final class ApiClients {
             final ObjectNode given) {
         final Operation operation = operations.byMethod(method);
         if (operation == null) {
-            throw new ApiError(400, "NOT_FOUND", "This operation is not supported: see docs/clients.md").exception();
+            throw new ApiException(400, "NOT_FOUND", "This operation is not supported: see docs/clients.md");
         }
         parameters.text(LIMITS);
         final Signatures.Signed signed =
@@ -169,11 +169,7 @@ public final class ApiClients {
         if (refusal == null) {
             LOGGER.error("event=dialect_request_failed", failure);
         }
-        client.refuse(
-                question,
-                refusal != null
-                        ? refusal
-                        : Refusal.of(new ApiError(500, "INTERNAL", "an internal error occurred: tell the operator")));
+        client.refuse(question, refusal != null ? refusal : Refusal.of(ApiError.INTERNAL));
     }
 
     /** Who signed the request, or who logged on; then the request has an id of its own all the same. */
@@ -197,22 +193,21 @@ public final class ApiClients {
         final Caller session = client.session();
         if (session == null || !session.isSigned() || !core.authenticator().isUnchanged(session)) {
             client.session(null);
-            throw new ApiError(401, "INVALID_API_KEY", "log on first: this needs a valid API key").exception();
+            throw new ApiException(401, "INVALID_API_KEY", "log on first: this needs a valid API key");
         }
         return session;
     }
 
     private int subscribe(final ApiClient client, final Question question, final Caller caller) {
         if (!caller.mayRead()) {
-            throw new ApiError(403, "NOT_PERMITTED", "this API key may not read").exception();
+            throw new ApiException(403, "NOT_PERMITTED", "this API key may not read");
         }
         if (!core.readModel().hasCaughtUp()) {
             throw ApiError.unavailable(
                     "STARTING", "this gateway is catching up with the journal: try again in a moment");
         }
         if (client.subscriptions().values().stream().anyMatch(known -> known.account() == caller.account())) {
-            throw new ApiError(400, "ALREADY_SUBSCRIBED", "this connection is already subscribed to the account")
-                    .exception();
+            throw new ApiException(400, "ALREADY_SUBSCRIBED", "this connection is already subscribed to the account");
         }
         feed.follow(caller.account(), events);
         final int subscription = client.subscribe(caller);
