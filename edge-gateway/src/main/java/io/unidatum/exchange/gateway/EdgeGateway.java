@@ -22,6 +22,7 @@ import io.unidatum.exchange.gateway.market.Markets;
 import io.unidatum.exchange.gateway.orders.RoundTrips;
 import io.unidatum.exchange.gateway.rest.MountedApi;
 import io.unidatum.exchange.gateway.rest.RequestMetrics;
+import io.unidatum.exchange.gateway.rest.RestLoad;
 import io.unidatum.exchange.gateway.rest.RestVerticle;
 import io.unidatum.exchange.gateway.spotapi.Operations;
 import io.unidatum.exchange.gateway.spotapi.rest.SpotApiEndpoint;
@@ -31,7 +32,6 @@ import io.unidatum.exchange.gateway.spotapi.wsapi.ApiClients;
 import io.unidatum.exchange.gateway.spotapi.wsapi.SpotApiSockets;
 import io.unidatum.exchange.gateway.websocket.AccountStreams;
 import io.unidatum.exchange.gateway.websocket.Subscriptions;
-import io.unidatum.exchange.gateway.websocket.WebSocketSettings;
 import io.unidatum.exchange.gateway.websocket.WebSocketVerticle;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.trace.Tracing;
@@ -148,17 +148,17 @@ public final class EdgeGateway implements AutoCloseable {
         final KnownNetworks networks = KnownNetworks.follow(vertx, ledger);
         startWebSocket(vertx, core, views, trading, networks);
         startBinary(vertx, views, trading, metrics);
-        fix.open(vertx, parts, views, trading, hub, webSocket::loop);
+        fix.open(vertx, parts, views, trading, core, webSocket::loop);
         startFeeds(driver, views, hub);
 
-        final RestVerticle.Load load = new RestVerticle.Load(ctx.limits.drainQuiet);
+        final RestLoad load = new RestLoad(ctx.limits.drainQuiet);
         final HealthMonitor monitor = startHealth(vertx, client, views, hub, load);
         HealthMetrics.register(metrics, monitor);
         final RestApi api = new RestApi(ctx, vertx, parts, monitor, new RequestMetrics(metrics));
         api.openInside();
         rest = api.open(
                 trading, api.endpoints(core, ledger, networks, startSpotApi(core, views)), load, tracing, webSocket);
-        parts.keep(load.drain(), drain -> drain.await(ctx.limits.drainTime));
+        parts.keep(load, served -> served.drain(ctx.limits.drainTime));
         LOGGER.info(
                 "event=gateway_started rest={}:{} websocket={}:{} binary={} development_mode={}",
                 ctx.bindHost,
@@ -207,7 +207,7 @@ public final class EdgeGateway implements AutoCloseable {
         final CandleStreams candles = new CandleStreams(core.history(), core.markets());
         core.markets().hub().listen(candles);
         webSocket = new WebSocketVerticle(
-                webSocketSettings(),
+                ctx.http(ctx.webSocketPort),
                 core,
                 new Subscriptions(
                         core, candles, streams, trading.connections(), ctx.limits.maxSubscriptionsPerConnection));
@@ -220,11 +220,10 @@ public final class EdgeGateway implements AutoCloseable {
         if (!isBinaryServed()) {
             return;
         }
-        final GatewayLimits limits = ctx.limits;
         binary = new BinaryVerticle(
                 ctx.bindHost,
                 ctx.binary,
-                limits.windowSize,
+                ctx.limits.windowSize,
                 ctx.ordersPerSecondOfAnAccount(),
                 new BinaryVerticle.Parts(
                         views.readModel(),
@@ -283,7 +282,7 @@ public final class EdgeGateway implements AutoCloseable {
             final ClusterClient client,
             final Views views,
             final MarketHub hub,
-            final RestVerticle.Load load) {
+            final RestLoad load) {
         return parts.keep(HealthPolling.launch(
                         vertx,
                         ctx.members,
@@ -297,25 +296,11 @@ public final class EdgeGateway implements AutoCloseable {
                                 load::connections,
                                 webSocket::openConnections,
                                 () -> binary == null ? -1 : binary.openSessions(),
-                                load.drain()::hasBegun,
+                                load::isDraining,
                                 ctx.key.publicKeyHex()),
                         ctx.testAccounts,
                         ctx.version))
                 .monitor();
-    }
-
-    private WebSocketSettings webSocketSettings() {
-        final GatewayLimits limits = ctx.limits;
-        return new WebSocketSettings(
-                ctx.bindHost,
-                ctx.webSocketPort,
-                limits.maxWebSocketConnections,
-                limits.maxWebSocketFrameBytes,
-                limits.webSocketQueueBytes,
-                limits.heartbeatInterval,
-                ctx.corsOrigins(),
-                ctx.version,
-                ctx.tls);
     }
 
     private Vertx vertx() {

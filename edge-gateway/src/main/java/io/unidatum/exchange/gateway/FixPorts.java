@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway;
 
 import io.unidatum.exchange.gateway.account.AccountChange;
 import io.unidatum.exchange.gateway.account.Executions;
+import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.fix.copy.DropCopy;
 import io.unidatum.exchange.gateway.fix.market.MarketDataService;
 import io.unidatum.exchange.gateway.fix.order.FixOrders;
@@ -11,7 +12,6 @@ import io.unidatum.exchange.gateway.fix.session.FixService;
 import io.unidatum.exchange.gateway.fix.session.FixVerticle;
 import io.unidatum.exchange.gateway.fix.session.Sessions;
 import io.unidatum.exchange.gateway.history.GatewayPostgres;
-import io.unidatum.exchange.gateway.market.MarketHub;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.util.EnumMap;
@@ -42,7 +42,7 @@ final class FixPorts {
             final StartedParts parts,
             final Views views,
             final Trading trading,
-            final MarketHub hub,
+            final Core core,
             final Supplier<Context> marketLoop) {
         if (!isServed(ctx)) {
             return;
@@ -55,7 +55,7 @@ final class FixPorts {
                         "edge-gateway-fix"),
                 () -> views.readModel().journalEnd().thenApply(AccountChange::positionBehind)));
         final FixVerticle.Parts shared = new FixVerticle.Parts(sessions, trading.keys(), trading.testAccounts());
-        services(views, trading, hub, marketLoop).forEach((purpose, service) -> {
+        services(views, trading, core, marketLoop).forEach((purpose, service) -> {
             final FixVerticle port = new FixVerticle(ctx.bindHost, ctx.fix, purpose, service, shared);
             try {
                 parts.deploy(vertx, port, "FIX", ctx.fix.port + purpose.ordinal(), "FIX_PORT");
@@ -83,27 +83,18 @@ final class FixPorts {
     }
 
     private Map<FixPurpose, FixService> services(
-            final Views views, final Trading trading, final MarketHub hub, final Supplier<Context> marketLoop) {
+            final Views views, final Trading trading, final Core core, final Supplier<Context> marketLoop) {
         final Executions executions =
                 Executions.of(views.feed(), views.history(), views.instruments(), views.readModel()::execute);
         final Map<FixPurpose, FixService> services = new EnumMap<>(FixPurpose.class);
         services.put(
-                FixPurpose.ORDERS,
-                new FixOrders(new OrderParts(
-                        views.instruments(),
-                        trading.entry(),
-                        trading.commands(),
-                        views.readModel(),
-                        views.orders(),
-                        executions,
-                        trading.connections(),
-                        marketLoop)));
+                FixPurpose.ORDERS, new FixOrders(new OrderParts(core, executions, trading.connections(), marketLoop)));
         services.put(
                 FixPurpose.MARKET_DATA,
                 new MarketDataService(
                         views.instruments(),
-                        hub,
-                        task -> marketLoop.get().runOnContext(turn -> task.run()),
+                        core.markets().hub(),
+                        core.markets().loop(),
                         ctx.limits.maxSubscriptionsPerConnection));
         services.put(FixPurpose.DROP_COPY, new DropCopy(executions, views.apiKeys()));
         return services;

@@ -4,6 +4,8 @@ import io.unidatum.exchange.client.ComponentContext;
 import io.unidatum.exchange.gateway.api.Origins;
 import io.unidatum.exchange.gateway.binary.BinaryContext;
 import io.unidatum.exchange.gateway.fix.session.FixContext;
+import io.unidatum.exchange.gateway.settings.GatewayLimits;
+import io.unidatum.exchange.gateway.settings.HttpSettings;
 import io.unidatum.exchange.gateway.settings.Neighbours;
 import io.unidatum.exchange.gateway.settings.TlsFiles;
 import io.unidatum.exchange.runtime.Ed25519Key;
@@ -131,7 +133,11 @@ public final class GatewayContext extends ComponentContext {
         fix.conclude();
     }
 
-    List<String> corsOrigins() {
+    HttpSettings http(final int port) {
+        return new HttpSettings(bindHost, port, limits, corsOrigins(), tls, version);
+    }
+
+    private List<String> corsOrigins() {
         return corsOrigins.equals("none") ? List.of() : List.of(corsOrigins.split(","));
     }
 

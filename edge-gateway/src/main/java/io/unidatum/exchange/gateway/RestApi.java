@@ -11,7 +11,7 @@ import io.unidatum.exchange.gateway.rest.HealthEndpoint;
 import io.unidatum.exchange.gateway.rest.InsideVerticle;
 import io.unidatum.exchange.gateway.rest.MountedApi;
 import io.unidatum.exchange.gateway.rest.RequestMetrics;
-import io.unidatum.exchange.gateway.rest.RestSettings;
+import io.unidatum.exchange.gateway.rest.RestLoad;
 import io.unidatum.exchange.gateway.rest.RestVerticle;
 import io.unidatum.exchange.gateway.web.DocsPages;
 import io.unidatum.exchange.gateway.web.Pages;
@@ -19,12 +19,10 @@ import io.unidatum.exchange.gateway.websocket.WebSocketVerticle;
 import io.unidatum.exchange.runtime.trace.Tracing;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
-import java.time.Duration;
 import java.util.function.Consumer;
 
 /** Everything that a gateway serves over HTTP: the API, its documentation, the pages; and the port for the inside. */
 final class RestApi {
-    private static final Duration DEADLINE_MARGIN = Duration.ofSeconds(4);
 
     private final GatewayContext ctx;
     private final Vertx vertx;
@@ -75,7 +73,7 @@ final class RestApi {
     RestVerticle open(
             final Trading trading,
             final Endpoints endpoints,
-            final RestVerticle.Load load,
+            final RestLoad load,
             final Tracing tracing,
             final WebSocketVerticle webSocket) {
         final PeopleRoutes people =
@@ -94,7 +92,7 @@ final class RestApi {
         int port = ctx.restPort;
         for (int i = 0; i < ctx.restEventLoops; i++) {
             final RestVerticle verticle = new RestVerticle(
-                    settings(port),
+                    ctx.http(port),
                     trading.authenticator(),
                     endpoints,
                     trading.rateLimit(),
@@ -109,18 +107,5 @@ final class RestApi {
             }
         }
         return first;
-    }
-
-    private RestSettings settings(final int port) {
-        final GatewayLimits limits = ctx.limits;
-        return new RestSettings(
-                ctx.bindHost,
-                port,
-                limits.maxRestConnections,
-                limits.maxRequestsInFlight,
-                limits.maxBodyBytes,
-                limits.orderTimeout.plus(limits.readWait).plus(DEADLINE_MARGIN),
-                ctx.corsOrigins(),
-                ctx.tls);
     }
 }

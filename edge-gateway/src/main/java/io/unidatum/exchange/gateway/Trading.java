@@ -14,6 +14,7 @@ import io.unidatum.exchange.gateway.orders.OrderParser;
 import io.unidatum.exchange.gateway.orders.OrderRateLimit;
 import io.unidatum.exchange.gateway.orders.OrderService;
 import io.unidatum.exchange.gateway.orders.RoundTrips;
+import io.unidatum.exchange.gateway.settings.GatewayLimits;
 
 /**
  * The way of an order, from who sends it to the cluster; every public face of the gateway shares it.

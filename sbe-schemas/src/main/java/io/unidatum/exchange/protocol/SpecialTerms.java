@@ -17,6 +17,9 @@ public record SpecialTerms(
         long trailingOffset,
         int trailingRate,
         long linkedOrderId) {
+    /** Clients give a trailing rate in basis points. */
+    public static final int PPM_PER_BIP = 100;
+
     /** None of all that. */
     public static final SpecialTerms NONE = new SpecialTerms(0, 0, 0, 0, 0, 0, 0);
 
@@ -24,5 +27,10 @@ public record SpecialTerms(
     public SpecialTerms withStopPrice(final long newStopPrice) {
         return new SpecialTerms(
                 newStopPrice, displayQuantity, expireTime, quoteAmount, trailingOffset, trailingRate, linkedOrderId);
+    }
+
+    /** The trailing rate in whole basis points. */
+    public int trailingBips() {
+        return trailingRate / PPM_PER_BIP;
     }
 }

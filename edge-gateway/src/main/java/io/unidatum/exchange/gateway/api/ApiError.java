@@ -40,6 +40,16 @@ public record ApiError(int status, String code, String message, int retryAfterSe
         return new ApiException(new ApiError(503, code, message, 1, null));
     }
 
+    /** A field or parameter must be there, and is not. */
+    public static ApiException missing(final String name) {
+        return badRequest("MISSING_FIELD", name + " is missing");
+    }
+
+    /** What is asked for is understood, but not offered. */
+    public static ApiException unsupported(final String message) {
+        return badRequest("UNSUPPORTED", message);
+    }
+
     /** An exception that carries this error. */
     public ApiException exception() {
         return new ApiException(this);

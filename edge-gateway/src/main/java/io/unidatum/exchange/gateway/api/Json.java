@@ -13,6 +13,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.util.Collection;
+import java.util.function.Function;
 
 /**
  * JSON as the gateway reads and writes it. Input is strict and small: no number passes through a double, numbers,
@@ -58,6 +60,15 @@ public final class Json {
     /** A new, empty array. */
     public static ArrayNode array() {
         return JsonNodeFactory.instance.arrayNode();
+    }
+
+    /** A new array with an element for each item. */
+    public static <T> ArrayNode array(final Collection<T> items, final Function<T, ? extends JsonNode> toJson) {
+        final ArrayNode array = JsonNodeFactory.instance.arrayNode(items.size());
+        for (final T item : items) {
+            array.add(toJson.apply(item));
+        }
+        return array;
     }
 
     /**

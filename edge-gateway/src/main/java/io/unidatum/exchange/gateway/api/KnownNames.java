@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Iterator;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The names that one kind of request has, of its parameters or its fields. Any other is refused by name: a request that
@@ -23,6 +24,11 @@ public final class KnownNames {
     /** Declares the names. */
     public static KnownNames of(final String... names) {
         return new KnownNames(Set.of(names));
+    }
+
+    /** These and some more. */
+    public KnownNames and(final String... more) {
+        return of(Stream.concat(names.stream(), Stream.of(more)).toArray(String[]::new));
     }
 
     /**

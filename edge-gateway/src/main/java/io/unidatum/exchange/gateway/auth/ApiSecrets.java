@@ -89,6 +89,11 @@ public final class ApiSecrets {
         }
     }
 
+    /** A secret as the text that its owner was given, which some programs sign with. */
+    public static byte[] asText(final byte[] secret) {
+        return HexFormat.of().formatHex(secret).getBytes(StandardCharsets.US_ASCII);
+    }
+
     @Override
     public String toString() {
         return "ApiSecrets{" + (isConfigured() ? "configured" : "none") + "}";
@@ -100,7 +105,7 @@ public final class ApiSecrets {
      * @param text 64 hex digits.
      * @return 32 bytes, null if it is no such text.
      */
-    static byte[] parseSignature(final String text) {
+    public static byte[] parseSignature(final String text) {
         if (text.length() != 64) {
             return null;
         }

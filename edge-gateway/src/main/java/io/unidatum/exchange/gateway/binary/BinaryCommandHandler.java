@@ -25,15 +25,13 @@ final class BinaryCommandHandler {
     private final Answer[] taken = new Answer[CommandRules.MAX_BATCH_COMMANDS];
 
     BinaryCommandHandler(
-            final CommandSender sender,
-            final MinNotionalRule smallest,
-            final ReadModel readModel,
+            final BinaryVerticle.Parts parts,
             final AnswerQueue answers,
             final BinaryCounters counters,
             final int maxInFlight) {
-        this.sender = sender;
-        this.smallest = smallest;
-        this.readModel = readModel;
+        this.sender = parts.sender();
+        this.smallest = parts.smallest();
+        this.readModel = parts.readModel();
         this.answers = answers;
         this.counters = counters;
         this.maxInFlight = maxInFlight;

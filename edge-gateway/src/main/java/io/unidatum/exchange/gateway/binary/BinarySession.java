@@ -4,6 +4,7 @@ import io.github.bucket4j.Bucket;
 import io.unidatum.exchange.gateway.auth.Caller;
 import io.unidatum.exchange.gateway.connection.ConnectionHold;
 import io.unidatum.exchange.gateway.socket.ProxyLine;
+import io.unidatum.exchange.gateway.socket.Sockets;
 import io.unidatum.exchange.protocol.SimpleOpenFraming;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.session.LogonDecoder;
@@ -11,7 +12,6 @@ import io.unidatum.exchange.sbe.session.LogoutReason;
 import io.unidatum.exchange.sbe.session.RejectCode;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
-import java.time.Duration;
 
 /** One client's connection: what it sends and is sent, whom it acts for. On the binary port's event loop. */
 final class BinarySession {
@@ -76,10 +76,7 @@ final class BinarySession {
         this.serverNonce = serverNonce;
         this.proxyLine = new ProxyLine(settings.tlsByProxy);
         this.queueBytes = settings.queueBytes;
-        final int perSecond = settings.maxCommandsPerSecond;
-        this.commands = Bucket.builder()
-                .addLimit(limit -> limit.capacity(perSecond).refillGreedy(perSecond, Duration.ofSeconds(1)))
-                .build();
+        this.commands = Sockets.perSecond(settings.maxCommandsPerSecond);
     }
 
     String address() {
@@ -133,6 +130,11 @@ final class BinarySession {
         }
     }
 
+    /** Sends the frame that the port's encoder has just written. */
+    void sendEncoded(final int length) {
+        send(server.messages().frame(), 0, length);
+    }
+
     /** Sends a snapshot or a replay: however long, it does not make a slow consumer by itself. */
     void sendAll(final byte[] frames) {
         allowedUntil = written + out.length() + frames.length + queueBytes;
@@ -179,8 +181,7 @@ final class BinarySession {
             final long requestIdLow,
             final String text) {
         server.counters().onReject(code);
-        final int length = server.messages().reject(code, templateId, requestIdHigh, requestIdLow, text);
-        send(server.messages().frame(), 0, length);
+        sendEncoded(server.messages().reject(code, templateId, requestIdHigh, requestIdLow, text));
     }
 
     /** Says good-bye and closes. */
@@ -189,8 +190,7 @@ final class BinarySession {
             return;
         }
         server.counters().onLogout(reason);
-        final int length = server.messages().logout(reason, text);
-        send(server.messages().frame(), 0, length);
+        sendEncoded(server.messages().logout(reason, text));
         finish(BinaryVerticle.FAREWELL_MS);
     }
 
@@ -215,6 +215,6 @@ final class BinarySession {
         } else {
             socket.close();
         }
-        server.closeFor(socket, farewellMs);
+        Sockets.closeAfter(server.vertx(), socket, farewellMs);
     }
 }

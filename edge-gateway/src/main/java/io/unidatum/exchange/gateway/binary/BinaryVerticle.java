@@ -6,6 +6,7 @@ import io.unidatum.exchange.gateway.auth.TestAccounts;
 import io.unidatum.exchange.gateway.connection.LogicalConnections;
 import io.unidatum.exchange.gateway.orders.CommandSender;
 import io.unidatum.exchange.gateway.orders.MinNotionalRule;
+import io.unidatum.exchange.gateway.socket.Sockets;
 import io.unidatum.exchange.gateway.view.ReadModel;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.protocol.SessionSignature;
@@ -19,9 +20,8 @@ import io.unidatum.exchange.sbe.session.RejectCode;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
-import io.vertx.core.internal.net.NetSocketInternal;
+import io.vertx.core.Vertx;
 import io.vertx.core.net.NetServer;
-import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -46,6 +46,7 @@ public final class BinaryVerticle extends VerticleBase {
     private final BinaryContext settings;
     private final String host;
     private final CommandSender sender;
+    private final KeyCheck keys;
     private final PrivateEvents events;
     private final int maxOrdersPerSecond;
     private final AnswerQueue answers;
@@ -91,22 +92,15 @@ public final class BinaryVerticle extends VerticleBase {
         this.host = host;
         this.settings = settings;
         this.sender = parts.sender();
+        this.keys = parts.keys();
         this.events = new PrivateEvents(
                 parts.feed(), settings.replayBytes, batch -> loop.runOnContext(done -> onEvents(batch)));
         this.maxOrdersPerSecond = maxOrdersPerSecond;
         // The other half is REST's, whatever market makers do.
         this.answers = new AnswerQueue(Math.max(1, windowSize / 2), () -> loop.runOnContext(done -> drain()));
         this.counters = new BinaryCounters(parts.metrics(), this::openSessions, answers::underWay);
-        this.commands = new BinaryCommandHandler(
-                sender, parts.smallest(), parts.readModel(), answers, counters, settings.maxInFlight);
-        this.logons = new LogonHandler(
-                this,
-                new LogonCheck(parts.keys(), parts.testAccounts()),
-                sender,
-                parts.readModel(),
-                events,
-                parts.connections(),
-                parts.connectionsLoop());
+        this.commands = new BinaryCommandHandler(parts, answers, counters, settings.maxInFlight);
+        this.logons = new LogonHandler(this, parts, events);
     }
 
     public int port() {
@@ -118,18 +112,14 @@ public final class BinaryVerticle extends VerticleBase {
         return sessions;
     }
 
+    Vertx vertx() {
+        return vertx;
+    }
+
     @Override
     public Future<?> start() {
         loop = context;
-        final NetServerOptions options = new NetServerOptions()
-                .setHost(host)
-                .setPort(settings.port)
-                .setTcpNoDelay(true)
-                .setReuseAddress(true);
-        options.setSslHandshakeTimeout(settings.logonTimeout.toMillis())
-                .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
-        settings.tls.secure(options);
-        server = vertx.createNetServer(options);
+        server = Sockets.server(vertx, host, settings.port, settings.tls, settings.logonTimeout);
         server.connectHandler(this::onConnected);
         server.exceptionHandler(ex -> LOGGER.debug("event=binary_not_connected reason={}", ex.toString()));
         vertx.setPeriodic(TICK_MS, timer -> onTick());
@@ -181,32 +171,20 @@ public final class BinaryVerticle extends VerticleBase {
 
     void accepted(final BinarySession session, final boolean isResumed, final byte[] proof) {
         counters.onLogon();
-        final int length = messages.accepted(
+        session.sendEncoded(messages.accepted(
                 session,
                 isResumed,
                 proof,
                 sender.clusterTimeNs(),
                 sender.lastSequence(),
                 maxOrdersPerSecond,
-                settings.maxInFlight);
-        session.send(messages.frame(), 0, length);
+                settings.maxInFlight));
         LOGGER.info(
                 "event=binary_logon account={} key={} connection={} resumed={}",
                 Long.toUnsignedString(session.caller.account()),
                 Long.toUnsignedString(session.caller.apiKeyId()),
                 session.connectionId,
                 isResumed);
-    }
-
-    /** Closes a socket for good, whether or not the client has read everything by then. */
-    void closeFor(final NetSocket socket, final long afterMs) {
-        if (afterMs == 0) {
-            ((NetSocketInternal) socket).channelHandlerContext().close();
-        } else {
-            vertx.setTimer(afterMs, timer -> ((NetSocketInternal) socket)
-                    .channelHandlerContext()
-                    .close());
-        }
     }
 
     private void onConnected(final NetSocket socket) {
@@ -226,8 +204,7 @@ public final class BinaryVerticle extends VerticleBase {
             session.onBytes(bytes, (buffer, offset, length) -> onMessage(session, buffer, offset, length));
             flush();
         });
-        final int length = messages.challenge(nonce, sender.clusterTimeNs(), settings.logonTimeout.toMillis());
-        session.send(messages.frame(), 0, length);
+        session.sendEncoded(messages.challenge(nonce, sender.clusterTimeNs(), settings.logonTimeout.toMillis()));
         flush();
     }
 
@@ -325,12 +302,11 @@ public final class BinaryVerticle extends VerticleBase {
         final long intervalNs = TimeUnit.MILLISECONDS.toNanos(session.heartbeatMs);
         if (nowNs - session.lastReadNs > ProtocolLimits.SILENT_INTERVALS * intervalNs) {
             session.end(LogoutReason.HEARTBEAT_TIMEOUT, "silent for three heartbeat intervals");
-        } else if (!logons.isKeyUnchanged(session)) {
+        } else if (!keys.isUnchanged(session.caller)) {
             session.end(LogoutReason.KEY_CHANGED, "the API key was changed: log on again");
         } else if (nowNs - session.nextHeartbeatNs >= 0) {
             session.nextHeartbeatNs = nowNs + intervalNs;
-            final int length = messages.heartbeat(sender.clusterTimeNs(), session.isStreaming ? eventsThrough : 0);
-            session.send(messages.frame(), 0, length);
+            session.sendEncoded(messages.heartbeat(sender.clusterTimeNs(), session.isStreaming ? eventsThrough : 0));
         }
     }
 

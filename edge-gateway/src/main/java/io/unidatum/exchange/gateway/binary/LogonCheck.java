@@ -57,16 +57,6 @@ final class LogonCheck {
         return isPermitted ? result : Result.refused(RejectCode.NOT_PERMITTED);
     }
 
-    /** Whether the key is still as it was when a session logged on with it. */
-    boolean isUnchanged(final Caller caller) {
-        return keys.isUnchanged(caller);
-    }
-
-    /** Whether a key that was switched off is known to be. */
-    boolean knowsKeys() {
-        return keys.isComplete();
-    }
-
     private Result ofTestAccount(final long account) {
         if (!testAccounts.enabled()) {
             return Result.refused(RejectCode.INVALID_CREDENTIALS);

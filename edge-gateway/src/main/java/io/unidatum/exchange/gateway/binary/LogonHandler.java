@@ -2,17 +2,12 @@ package io.unidatum.exchange.gateway.binary;
 
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.connection.ConnectionHold;
-import io.unidatum.exchange.gateway.connection.LogicalConnections;
-import io.unidatum.exchange.gateway.orders.CommandSender;
-import io.unidatum.exchange.gateway.view.ReadModel;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.session.LogonDecoder;
 import io.unidatum.exchange.sbe.session.LogoutReason;
 import io.unidatum.exchange.sbe.session.RejectCode;
-import io.vertx.core.Context;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 
 /**
@@ -21,30 +16,17 @@ import org.agrona.DirectBuffer;
  */
 final class LogonHandler {
     private final LogonCheck check;
-    private final CommandSender sender;
-    private final ReadModel readModel;
+    private final BinaryVerticle.Parts parts;
     private final PrivateEvents events;
-    private final LogicalConnections connections;
-    private final Supplier<Context> connectionsLoop;
     private final BinaryVerticle server;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final LogonDecoder logon = new LogonDecoder();
 
-    LogonHandler(
-            final BinaryVerticle server,
-            final LogonCheck check,
-            final CommandSender sender,
-            final ReadModel readModel,
-            final PrivateEvents events,
-            final LogicalConnections connections,
-            final Supplier<Context> connectionsLoop) {
+    LogonHandler(final BinaryVerticle server, final BinaryVerticle.Parts parts, final PrivateEvents events) {
         this.server = server;
-        this.check = check;
-        this.sender = sender;
-        this.readModel = readModel;
+        this.parts = parts;
         this.events = events;
-        this.connections = connections;
-        this.connectionsLoop = connectionsLoop;
+        this.check = new LogonCheck(parts.keys(), parts.testAccounts());
     }
 
     /** Handles the client's first message; returns false if the session has ended because of it. */
@@ -59,7 +41,9 @@ final class LogonHandler {
             session.refuse(RejectCode.BAD_MESSAGE, header.templateId());
             return false;
         }
-        if (!readModel.status().ready() || !check.knowsKeys() || !sender.isConnected()) {
+        if (!parts.readModel().status().ready()
+                || !parts.keys().isComplete()
+                || !parts.sender().isConnected()) {
             session.refuse(RejectCode.UNAVAILABLE_YET, header.templateId());
             return false;
         }
@@ -96,15 +80,10 @@ final class LogonHandler {
         }
     }
 
-    /** Whether the key that a session logged on with is still what it was. */
-    boolean isKeyUnchanged(final BinarySession session) {
-        return check.isUnchanged(session.caller);
-    }
-
     private void open(final BinarySession session, final long wantedId, final long gracePeriodNs, final byte[] proof) {
         session.hold = new ConnectionHold(
-                connections,
-                connectionsLoop,
+                parts.connections(),
+                parts.connectionsLoop(),
                 error -> server.onLoop(
                         () -> session.end(LogoutReason.SUPERSEDED, "another session has taken over this connection")));
         session.connectionId = session.hold.open(
@@ -144,7 +123,7 @@ final class LogonHandler {
         final long account = session.caller.account();
         final long after = session.eventsAfter;
         events.begin(
-                        readModel,
+                        parts.readModel(),
                         account,
                         after,
                         frames -> server.onLoop(() -> {

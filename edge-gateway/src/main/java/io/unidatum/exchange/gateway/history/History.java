@@ -50,20 +50,14 @@ public final class History implements AutoCloseable {
 
     public History(final String url, final String user, final String password, final InstrumentDirectory instruments) {
         this.orderRows = new OrderRows(instruments);
-        final HikariConfig config = new HikariConfig();
-        config.setDataSource(GatewayPostgres.connectTo(url, user, password, "edge-gateway"));
-        config.setPoolName("gateway-history");
+        final HikariConfig config = GatewayPostgres.pool(
+                "gateway-history", GatewayPostgres.connectTo(url, user, password, "edge-gateway"), THREADS);
         config.setReadOnly(true);
         // A plan for any market and time is right for none: it reads a whole table for who traded little.
         config.setConnectionInitSql("SET plan_cache_mode = force_custom_plan");
-        config.setMaximumPoolSize(THREADS);
-        // To keep one idle, the pool would look for PostgreSQL on its own, in the end every 5 s, and each question
-        // would wait for that after its return.
-        config.setMinimumIdle(0);
         // Shorter than a health probe waits, so that the probe learns why there is no connection, and at once.
         config.setConnectionTimeout(1_000);
         config.setValidationTimeout(750);
-        config.setInitializationFailTimeout(-1);
         this.dataSource = new HikariDataSource(config);
         this.executor = new ThreadPoolExecutor(
                 THREADS, THREADS, 30, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING), task -> {

@@ -31,7 +31,7 @@ public final class AccountRequests {
     public static long timeoutMs(final ObjectNode json) {
         BodyFields.TIMER.refuseOthers(json);
         if (!Fields.isGiven(json, "timeout_ms")) {
-            throw Fields.missing("timeout_ms");
+            throw ApiError.missing("timeout_ms");
         }
         final long timeoutMs = Fields.number(json, "timeout_ms", 0, 0, MOST_TIMEOUT_MS);
         if (timeoutMs != 0 && timeoutMs < LEAST_TIMEOUT_MS) {

@@ -26,7 +26,7 @@ public final class BatchParser {
         BodyFields.BATCH.refuseOthers(json);
         final JsonNode list = json.get("orders");
         if (list == null || list.isNull()) {
-            throw Fields.missing("orders");
+            throw ApiError.missing("orders");
         }
         if (!list.isArray() || list.isEmpty() || list.size() > CommandRules.MAX_BATCH_COMMANDS) {
             throw ApiError.badRequest(

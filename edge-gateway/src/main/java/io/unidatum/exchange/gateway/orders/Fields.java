@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.ApiError;
-import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Times;
 import java.math.BigDecimal;
 
@@ -12,7 +11,7 @@ import java.math.BigDecimal;
  * Reads fields of a client's object, strictly. A field that is JSON null is as if it were not there, and so is an
  * amount or a time of 0 that may be left out: many clients fill in all fields. Stateless.
  */
-final class Fields {
+public final class Fields {
     private Fields() {}
 
     static boolean isGiven(final ObjectNode json, final String field) {
@@ -23,7 +22,7 @@ final class Fields {
     static String requiredText(final ObjectNode json, final String field) {
         final String text = text(json, field);
         if (text == null) {
-            throw missing(field);
+            throw ApiError.missing(field);
         }
         return text;
     }
@@ -40,7 +39,7 @@ final class Fields {
         return node.textValue();
     }
 
-    static boolean flag(final ObjectNode json, final String field) {
+    public static boolean flag(final ObjectNode json, final String field) {
         if (!isGiven(json, field)) {
             return false;
         }
@@ -54,7 +53,7 @@ final class Fields {
     /** An amount that must be there and above 0. */
     static long requiredAmount(final ObjectNode json, final String field, final String code) {
         if (!isGiven(json, field)) {
-            throw missing(field);
+            throw ApiError.missing(field);
         }
         return above0(Amounts.parse(json.get(field), field, code, 0), field, code);
     }
@@ -111,7 +110,7 @@ final class Fields {
     }
 
     /** An order's id, a text or a number above 0; 0 if it is not there. */
-    static long orderId(final ObjectNode json, final String field) {
+    public static long orderId(final ObjectNode json, final String field) {
         if (!isGiven(json, field)) {
             return 0;
         }
@@ -144,6 +143,17 @@ final class Fields {
     /** A whole number within bounds. */
     static long number(
             final ObjectNode json, final String field, final long absent, final long least, final long most) {
+        return number(json, field, absent, least, most, "INVALID_FIELD");
+    }
+
+    /** The same with an error code of its own. */
+    public static long number(
+            final ObjectNode json,
+            final String field,
+            final long absent,
+            final long least,
+            final long most,
+            final String code) {
         if (!isGiven(json, field)) {
             return absent;
         }
@@ -152,12 +162,8 @@ final class Fields {
         if (value == null
                 || value.compareTo(BigDecimal.valueOf(least)) < 0
                 || value.compareTo(BigDecimal.valueOf(most)) > 0) {
-            throw ApiError.badRequest("INVALID_FIELD", field + " must be a whole number from " + least + " to " + most);
+            throw ApiError.badRequest(code, field + " must be a whole number from " + least + " to " + most);
         }
         return value.longValueExact();
-    }
-
-    static ApiException missing(final String field) {
-        return ApiError.badRequest("MISSING_FIELD", field + " is missing");
     }
 }

@@ -170,7 +170,7 @@ public final class OrderParser {
     private static long expireTime(final ObjectNode json, final TimeInForce timeInForce) {
         final long time = Fields.time(json, "expire_time", "INVALID_EXPIRE_TIME");
         if (timeInForce == TimeInForce.GTD && time == 0) {
-            throw Fields.missing("expire_time");
+            throw ApiError.missing("expire_time");
         }
         if (timeInForce != TimeInForce.GTD && time != 0) {
             throw ApiError.badRequest("INVALID_EXPIRE_TIME", "expire_time is only for time_in_force GTD");

@@ -35,7 +35,7 @@ final class OrderWords {
         }
         final String text = type != null ? type : alias;
         if (text == null) {
-            throw Fields.missing("type");
+            throw ApiError.missing("type");
         }
         return switch (normal(text)) {
             case "limit" -> OrderType.LIMIT;

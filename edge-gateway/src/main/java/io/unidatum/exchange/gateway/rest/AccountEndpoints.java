@@ -24,10 +24,10 @@ final class AccountEndpoints {
     }
 
     CompletableFuture<Reply> balance(final ApiRequest request) {
-        return ask(request, request.reader(), (account, json) -> {
-            final ArrayNode list = json.putArray("balances");
-            account.balances().forEach(balance -> list.add(balance.toJson()));
-        });
+        return ask(
+                request,
+                request.reader(),
+                (account, json) -> json.set("balances", Json.array(account.balances(), Balance::toJson)));
     }
 
     CompletableFuture<Reply> positions(final ApiRequest request) {

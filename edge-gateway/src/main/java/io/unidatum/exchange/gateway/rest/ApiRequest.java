@@ -14,6 +14,8 @@ import io.unidatum.exchange.gateway.orders.OrderParser;
 import io.unidatum.exchange.gateway.orders.RequestId;
 import io.unidatum.exchange.gateway.people.ClientAddress;
 import io.unidatum.exchange.gateway.people.SessionCookie;
+import io.unidatum.exchange.gateway.view.Instrument;
+import io.unidatum.exchange.gateway.view.InstrumentDirectory;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.charset.StandardCharsets;
@@ -71,14 +73,7 @@ final class ApiRequest {
     /** The id of the logical connection that the request belongs to; 0 for none. */
     long connectionId() {
         final String text = header("X-Connection-Id");
-        if (text == null) {
-            return 0;
-        }
-        final long id = number(text, -1);
-        if (id <= 0) {
-            throw ApiError.badRequest("INVALID_CONNECTION_ID", "X-Connection-Id must be a whole number above 0");
-        }
-        return id;
+        return text == null ? 0 : id(text, "INVALID_CONNECTION_ID", "X-Connection-Id");
     }
 
     /** Whether there is a body that says something: some clients send one with every request. */
@@ -104,14 +99,10 @@ final class ApiRequest {
         return ctx.request().path().endsWith("/");
     }
 
-    private String path(final String name) {
-        return ctx.pathParam(name);
-    }
-
-    /** The symbol that the path names, whose slash may stand there as it is. */
-    String symbolInPath() {
-        final String symbol = path("symbol");
-        return symbol != null ? symbol : path("base") + "/" + path("quote");
+    /** The market that the path names, whose slash may stand there as it is. */
+    Instrument marketInPath(final InstrumentDirectory instruments) {
+        final String symbol = ctx.pathParam("symbol");
+        return instruments.require(symbol != null ? symbol : ctx.pathParam("base") + "/" + ctx.pathParam("quote"));
     }
 
     /** A path parameter that is an order's id, above 0. */
@@ -147,7 +138,7 @@ final class ApiRequest {
         if (text == null) {
             return absent;
         }
-        final long value = number(text, -1);
+        final long value = wholeNumber(text);
         if (value < least || value > most) {
             throw ApiError.badRequest(
                     "INVALID_PARAMETER",
@@ -208,21 +199,22 @@ final class ApiRequest {
     }
 
     private static long id(final String text, final String code, final String kind) {
-        final long id = number(text, -1);
+        final long id = wholeNumber(text);
         if (id <= 0) {
             throw ApiError.badRequest(code, kind + " must be a whole number above 0");
         }
         return id;
     }
 
-    private static long number(final String text, final long wrong) {
+    /** Digits as a number; -1 for anything else. */
+    private static long wholeNumber(final String text) {
         if (text == null || text.isEmpty() || text.length() > MAX_DIGITS) {
-            return wrong;
+            return -1;
         }
         try {
-            return text.chars().allMatch(c -> c >= '0' && c <= '9') ? Long.parseLong(text) : wrong;
+            return text.chars().allMatch(c -> c >= '0' && c <= '9') ? Long.parseLong(text) : -1;
         } catch (final NumberFormatException ex) {
-            return wrong;
+            return -1;
         }
     }
 }

@@ -15,58 +15,52 @@ final class BodyCollector {
 
     private final Vertx vertx;
     private final int maxBytes;
-
-    BodyCollector(final Vertx vertx, final int maxBytes) {
-        this.vertx = vertx;
-        this.maxBytes = maxBytes;
-    }
+    private final Consumer<byte[]> onBody;
+    private final Consumer<ApiError> onFailure;
+    private final Buffer buffer = Buffer.buffer();
+    private long timer;
+    private boolean done;
 
     /** Calls one of the two, once. */
-    void collect(final HttpServerRequest request, final Consumer<byte[]> onBody, final Consumer<ApiError> onFailure) {
-        final Collection collection = new Collection(onBody, onFailure);
-        collection.timer = vertx.setTimer(
-                DEADLINE_MS,
-                timer -> collection.fail(new ApiError(
-                        408, "REQUEST_TIMEOUT", "the body did not arrive in 10 s: send the request again")));
-        request.exceptionHandler(ex -> collection.fail(new ApiError(400, "REQUEST_BROKEN", "the request was cut off")));
-        request.handler(collection::add);
-        request.endHandler(done -> collection.end());
+    BodyCollector(
+            final Vertx vertx, final int maxBytes, final Consumer<byte[]> onBody, final Consumer<ApiError> onFailure) {
+        this.vertx = vertx;
+        this.maxBytes = maxBytes;
+        this.onBody = onBody;
+        this.onFailure = onFailure;
     }
 
-    private final class Collection {
-        private final Consumer<byte[]> onBody;
-        private final Consumer<ApiError> onFailure;
-        private final Buffer buffer = Buffer.buffer();
-        private long timer;
-        private boolean done;
+    void collect(final HttpServerRequest request) {
+        timer = vertx.setTimer(
+                DEADLINE_MS,
+                id -> fail(new ApiError(
+                        408, "REQUEST_TIMEOUT", "the body did not arrive in 10 s: send the request again")));
+        request.exceptionHandler(ex -> fail(new ApiError(400, "REQUEST_BROKEN", "the request was cut off")));
+        request.handler(this::add);
+        request.endHandler(ended -> end());
+    }
 
-        private Collection(final Consumer<byte[]> onBody, final Consumer<ApiError> onFailure) {
-            this.onBody = onBody;
-            this.onFailure = onFailure;
+    private void add(final Buffer piece) {
+        if (!done && buffer.length() + piece.length() > maxBytes) {
+            fail(new ApiError(413, "BODY_TOO_LARGE", "a body can have " + maxBytes + " bytes at most"));
+        } else if (!done) {
+            buffer.appendBuffer(piece);
         }
+    }
 
-        private void add(final Buffer piece) {
-            if (!done && buffer.length() + piece.length() > maxBytes) {
-                fail(new ApiError(413, "BODY_TOO_LARGE", "a body can have " + maxBytes + " bytes at most"));
-            } else if (!done) {
-                buffer.appendBuffer(piece);
-            }
+    private void end() {
+        if (!done) {
+            done = true;
+            vertx.cancelTimer(timer);
+            onBody.accept(buffer.getBytes());
         }
+    }
 
-        private void end() {
-            if (!done) {
-                done = true;
-                vertx.cancelTimer(timer);
-                onBody.accept(buffer.getBytes());
-            }
-        }
-
-        private void fail(final ApiError error) {
-            if (!done) {
-                done = true;
-                vertx.cancelTimer(timer);
-                onFailure.accept(error);
-            }
+    private void fail(final ApiError error) {
+        if (!done) {
+            done = true;
+            vertx.cancelTimer(timer);
+            onFailure.accept(error);
         }
     }
 }

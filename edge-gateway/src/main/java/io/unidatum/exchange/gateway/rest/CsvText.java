@@ -7,8 +7,9 @@ import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.commons.csv.CSVFormat;
-import org.apache.commons.csv.CSVPrinter;
 
 /** Lines of CSV as spreadsheets read them: numbers are numbers, and no text is a formula. Not thread safe. */
 final class CsvText {
@@ -16,16 +17,11 @@ final class CsvText {
     private static final DateTimeFormatter LOCAL_TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS");
 
     private final StringBuilder text = new StringBuilder();
-    private final CSVPrinter printer;
+    private final List<Object> cells = new ArrayList<>();
     private final ZoneId zone;
 
     CsvText(final ZoneId zone) {
         this.zone = zone;
-        try {
-            printer = new CSVPrinter(text, CSVFormat.RFC4180);
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
     }
 
     /** Text that somebody chose, or nothing. */
@@ -61,7 +57,8 @@ final class CsvText {
 
     CsvText end() {
         try {
-            printer.println();
+            CSVFormat.RFC4180.printRecord(text, cells.toArray());
+            cells.clear();
             return this;
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
@@ -76,11 +73,7 @@ final class CsvText {
     }
 
     private CsvText print(final Object value) {
-        try {
-            printer.print(value);
-            return this;
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        cells.add(value);
+        return this;
     }
 }

@@ -1,6 +1,5 @@
 package io.unidatum.exchange.gateway.rest;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.Json;
@@ -39,15 +38,14 @@ final class HistoryEndpoints {
                 .thenApply(candles -> {
                     final ObjectNode json =
                             Json.object().put("symbol", instrument.symbol()).put("interval", interval.text());
-                    final ArrayNode list = json.putArray("candles");
                     final long nowNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
-                    candles.forEach(candle -> list.add(candle.toJson(candle.endNs() <= nowNs)));
+                    json.set("candles", Json.array(candles, candle -> candle.toJson(candle.endNs() <= nowNs)));
                     return Reply.ok(json);
                 });
     }
 
     CompletableFuture<Reply> averagePrice(final ApiRequest request) {
-        final Instrument instrument = core.instruments().require(request.symbolInPath());
+        final Instrument instrument = request.marketInPath(core.instruments());
         return core.history()
                 .averagePrice(instrument)
                 .thenApply(price -> Reply.ok(Json.object()
@@ -61,10 +59,7 @@ final class HistoryEndpoints {
         final String symbol = request.query("symbol");
         final Span span = SpanParameters.of(request, DEFAULT_ROWS, TradingHistory.MAX_ROWS);
         final FillFilter filter = new FillFilter(
-                account,
-                symbol == null ? 0 : core.instruments().require(symbol).instrumentId(),
-                request.number("order_id", 0, 1, Long.MAX_VALUE),
-                span);
+                account, core.instruments().idOrAll(symbol), request.number("order_id", 0, 1, Long.MAX_VALUE), span);
         return core.history()
                 .fills(filter, request.minSequence())
                 .thenApply(page ->

@@ -1,7 +1,6 @@
 package io.unidatum.exchange.gateway.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.Core;
@@ -30,21 +29,20 @@ final class MarketEndpoints {
     }
 
     CompletableFuture<Reply> symbols(final ApiRequest request) {
-        final ObjectNode json = Json.object();
-        final ArrayNode list = json.putArray("symbols");
-        core.instruments().all().forEach(instrument -> list.add(instrument.toJson()));
+        final ObjectNode json =
+                Json.object().set("symbols", Json.array(core.instruments().all(), Instrument::toJson));
         return CompletableFuture.completedFuture(Reply.ok(json));
     }
 
     CompletableFuture<Reply> orderBook(final ApiRequest request) {
-        final Instrument instrument = instrument(request);
+        final Instrument instrument = request.marketInPath(core.instruments());
         final int depth = (int) request.number("depth", DEFAULT_DEPTH, 1, MAX_DEPTH);
         return ask(answers -> answers.book(instrument, depth));
     }
 
     /** The last ones are in memory; all others are the history's. */
     CompletableFuture<Reply> trades(final ApiRequest request) {
-        final Instrument instrument = instrument(request);
+        final Instrument instrument = request.marketInPath(core.instruments());
         if (SpanParameters.isGiven(request) || request.number("limit", 0, 1, TradingHistory.MAX_ROWS) > MAX_TRADES) {
             final Span span = SpanParameters.of(request, DEFAULT_PAST_TRADES, TradingHistory.MAX_ROWS);
             return core.history()
@@ -69,7 +67,7 @@ final class MarketEndpoints {
     }
 
     CompletableFuture<Reply> ticker(final ApiRequest request) {
-        final Instrument instrument = instrument(request);
+        final Instrument instrument = request.marketInPath(core.instruments());
         return ask(answers -> answers.ticker(instrument));
     }
 
@@ -80,15 +78,12 @@ final class MarketEndpoints {
     }
 
     CompletableFuture<Reply> bestPrices(final ApiRequest request) {
-        final String symbol = request.query("symbol");
-        final List<Instrument> asked = symbol == null
-                ? core.instruments().all()
-                : List.of(core.instruments().require(symbol));
+        final List<Instrument> asked = core.instruments().oneOrAll(request.query("symbol"));
         return ask(answers -> Json.object().set("best_prices", answers.bestPrices(asked)));
     }
 
     CompletableFuture<Reply> auction(final ApiRequest request) {
-        final Instrument instrument = instrument(request);
+        final Instrument instrument = request.marketInPath(core.instruments());
         return ask(answers -> answers.auction(instrument));
     }
 
@@ -96,9 +91,5 @@ final class MarketEndpoints {
         return CompletableFuture.supplyAsync(
                 () -> Reply.ok(question.apply(new MarketAnswers(core.markets().hub()))),
                 core.markets().loop());
-    }
-
-    private Instrument instrument(final ApiRequest request) {
-        return core.instruments().require(request.symbolInPath());
     }
 }

@@ -115,10 +115,9 @@ final class OrderEndpoints {
 
     CompletableFuture<Reply> list(final ApiRequest request) {
         final long account = request.reader().account();
-        final String symbol = request.query("symbol");
         final OrderFilter filter = new OrderFilter(
                 account,
-                symbol == null ? 0 : core.instruments().require(symbol).instrumentId(),
+                core.instruments().idOrAll(request.query("symbol")),
                 statuses(request.query("status")),
                 request.query("client_order_id"),
                 SpanParameters.of(request, DEFAULT_LIMIT, MAX_LIMIT));

@@ -7,6 +7,7 @@ import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.Origins;
 import io.unidatum.exchange.gateway.auth.Authenticator;
 import io.unidatum.exchange.gateway.orders.OrderRateLimit;
+import io.unidatum.exchange.gateway.settings.HttpSettings;
 import io.unidatum.exchange.gateway.web.OwnOrigin;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.trace.Tracing;
@@ -17,7 +18,6 @@ import io.vertx.core.http.Http2Settings;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
-import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.Router;
@@ -32,8 +32,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -46,7 +44,7 @@ public final class RestVerticle extends VerticleBase {
     private static final Pattern REQUEST_ID = Pattern.compile("[A-Za-z0-9._:-]{1,64}");
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int IDLE_SECONDS = 75;
-    private static final long WARNING_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long MARGIN_MS = 4_000;
     private static final int MAX_STREAMS = 100;
     private static final String TRANSLATION = "translation";
     /** An order's answer is not worth the time. */
@@ -56,74 +54,33 @@ public final class RestVerticle extends VerticleBase {
             "X-Request-Id, Retry-After, RateLimit-Limit, RateLimit-Remaining, RateLimit-Reset, Idempotent-Replayed,"
                     + " Content-Disposition";
 
-    private final RestSettings settings;
+    private final HttpSettings settings;
+    private final long deadlineMs;
     private final Authenticator authenticator;
     private final Endpoints endpoints;
     private final OrderRateLimit rateLimit;
-    private final Load load;
+    private final RestLoad load;
     private final RequestMetrics metrics;
     private final RequestTrace trace;
     private final Consumer<Router> pages;
     private HttpServer server;
     private volatile int port;
 
-    /** What all event loops carry together. Thread safe. */
-    public static final class Load {
-        private final AtomicInteger connections = new AtomicInteger();
-        private final AtomicInteger inFlight = new AtomicInteger();
-        private final AtomicInteger refused = new AtomicInteger();
-        private final AtomicLong nextWarningNs = new AtomicLong(System.nanoTime());
-        private final Drain drain;
-
-        /** Constructs with how long nobody must have asked until the gateway may stop. */
-        public Load(final Duration drainQuiet) {
-            drain = new Drain(this, drainQuiet);
-        }
-
-        /** A client that connects over and over must not fill the log: one line a second says how many there were. */
-        private void onRefused(final int limit) {
-            refused.incrementAndGet();
-            final long nowNs = System.nanoTime();
-            final long dueNs = nextWarningNs.get();
-            if (nowNs - dueNs >= 0 && nextWarningNs.compareAndSet(dueNs, nowNs + WARNING_INTERVAL_NS)) {
-                LOGGER.warn("event=rest_refused reason=connections limit={} refused={}", limit, refused.getAndSet(0));
-            }
-        }
-
-        /** A connection has become a WebSocket, which has a limit of its own: Vert.x does not tell when it ends. */
-        public void onUpgraded() {
-            connections.decrementAndGet();
-        }
-
-        /** The number of open connections. */
-        public int connections() {
-            return connections.get();
-        }
-
-        /** The number of requests in progress. */
-        public int inFlight() {
-            return inFlight.get();
-        }
-
-        /** How service ends; the same for all event loops. */
-        public Drain drain() {
-            return drain;
-        }
-    }
-
     /** Constructs a server; it starts when it is deployed. */
     public RestVerticle(
-            final RestSettings settings,
+            final HttpSettings settings,
             final Authenticator authenticator,
             final Endpoints endpoints,
             final OrderRateLimit rateLimit,
-            final Load load,
+            final RestLoad load,
             final RequestMetrics metrics,
             final Tracing tracing,
             final Consumer<Router> pages) {
         this.pages = pages;
         this.trace = new RequestTrace(tracing);
         this.settings = settings;
+        this.deadlineMs =
+                settings.limits().orderTimeout.plus(settings.limits().readWait).toMillis() + MARGIN_MS;
         this.authenticator = authenticator;
         this.endpoints = endpoints;
         this.rateLimit = rateLimit;
@@ -138,28 +95,21 @@ public final class RestVerticle extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        server = vertx.createHttpServer(settings.tls()
-                .applyTo(new HttpServerOptions()
-                        .setHost(settings.host())
-                        .setPort(settings.port())
-                        .setMaxInitialLineLength(16_384)
-                        .setMaxHeaderSize(8192)
-                        // An id of a client's may have one.
-                        .setUseSemicolonAsQueryParamDelimiter(false)
-                        .setIdleTimeout(IDLE_SECONDS)
-                        .setIdleTimeoutUnit(TimeUnit.SECONDS)
-                        .setTcpNoDelay(true)
-                        .setPerMessageWebSocketCompressionSupported(false)
-                        .setPerFrameWebSocketCompressionSupported(false)
-                        .setCompressionSupported(true)
-                        .setCompressionLevel(1)
-                        .setCompressionContentSizeThreshold(COMPRESSED_BYTES)
-                        // Some clients wait for it with every body, a second at least.
-                        .setHandle100ContinueAutomatically(true)
-                        // Without TLS too: a client that sends many requests on one connection has them carried out in
-                        // order.
-                        .setHttp2ClearTextEnabled(true)
-                        .setInitialSettings(new Http2Settings().setMaxConcurrentStreams(MAX_STREAMS))));
+        server = vertx.createHttpServer(settings.serverOptions()
+                .setMaxInitialLineLength(16_384)
+                // An id of a client's may have one.
+                .setUseSemicolonAsQueryParamDelimiter(false)
+                .setIdleTimeout(IDLE_SECONDS)
+                .setIdleTimeoutUnit(TimeUnit.SECONDS)
+                .setCompressionSupported(true)
+                .setCompressionLevel(1)
+                .setCompressionContentSizeThreshold(COMPRESSED_BYTES)
+                // Some clients wait for it with every body, a second at least.
+                .setHandle100ContinueAutomatically(true)
+                // Without TLS too: a client that sends many requests on one connection has them carried out in
+                // order.
+                .setHttp2ClearTextEnabled(true)
+                .setInitialSettings(new Http2Settings().setMaxConcurrentStreams(MAX_STREAMS)));
         server.connectionHandler(this::onConnection);
         server.requestHandler(router());
         return server.listen().onSuccess(listening -> port = listening.actualPort());
@@ -174,21 +124,18 @@ public final class RestVerticle extends VerticleBase {
     private Router router() {
         final Router router = Router.router(vertx);
         router.route().handler(this::prepare);
-        final BodyCollector bodies = new BodyCollector(vertx, settings.maxBodyBytes());
         for (final Route route : endpoints.routes()) {
             add(
                     router,
                     route.method(),
                     route.path(),
-                    ctx -> serve(ctx, bodies, body -> route.endpoint()
-                            .serve(new ApiRequest(ctx, authenticator, route, body))));
+                    ctx -> serve(ctx, body -> route.endpoint().serve(new ApiRequest(ctx, authenticator, route, body))));
         }
         final MountedApi translation = endpoints.translation();
         if (translation != null) {
             translation.paths().forEach(path -> router.route(path)
                     .handler(ctx -> serve(
                             ctx.put(TRANSLATION, translation),
-                            bodies,
                             body -> translation.serve(ctx.request(), body, id -> RequestTrace.onCommand(ctx, id)))));
         }
         if (!settings.tls().isPresent()) {
@@ -225,8 +172,8 @@ public final class RestVerticle extends VerticleBase {
     }
 
     private void onConnection(final HttpConnection connection) {
-        if (load.connections.incrementAndGet() > settings.maxConnections()) {
-            load.onRefused(settings.maxConnections());
+        if (load.connections.incrementAndGet() > settings.limits().maxRestConnections) {
+            load.onRefused(settings.limits().maxRestConnections);
             connection.close();
         }
         connection.closeHandler(done -> load.connections.decrementAndGet());
@@ -249,7 +196,7 @@ public final class RestVerticle extends VerticleBase {
                 .putHeader("X-Frame-Options", "DENY")
                 .putHeader("Referrer-Policy", "no-referrer")
                 .putHeader("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'");
-        if (load.drain.onRequest() && ctx.request().version() != HttpVersion.HTTP_2) {
+        if (load.onRequest() && ctx.request().version() != HttpVersion.HTTP_2) {
             response.putHeader("Connection", "close");
         }
         final String origin = ctx.request().getHeader("Origin");
@@ -279,19 +226,14 @@ public final class RestVerticle extends VerticleBase {
         }
     }
 
-    private void serve(
-            final RoutingContext ctx,
-            final BodyCollector bodies,
-            final Function<byte[], CompletableFuture<Reply>> endpoint) {
-        bodies.collect(
-                ctx.request(),
+    private void serve(final RoutingContext ctx, final Function<byte[], CompletableFuture<Reply>> endpoint) {
+        final BodyCollector collector = new BodyCollector(
+                vertx,
+                settings.limits().maxBodyBytes,
                 body -> {
-                    if (load.inFlight.incrementAndGet() > settings.maxInFlight()) {
+                    if (load.inFlight.incrementAndGet() > settings.limits().maxRequestsInFlight) {
                         load.inFlight.decrementAndGet();
-                        fail(
-                                ctx,
-                                ApiError.unavailable("OVERLOADED", "too many requests at once: send it again")
-                                        .error());
+                        fail(ctx, new ApiError(503, "OVERLOADED", "too many requests at once: send it again", 1, null));
                         return;
                     }
                     answer(ctx, endpoint, body);
@@ -302,6 +244,7 @@ public final class RestVerticle extends VerticleBase {
                     }
                     fail(ctx, error);
                 });
+        collector.collect(ctx.request());
     }
 
     private void answer(
@@ -316,8 +259,7 @@ public final class RestVerticle extends VerticleBase {
             finish(ctx, future);
             return;
         }
-        final CompletableFuture<Reply> pending =
-                future.orTimeout(settings.deadline().toMillis(), TimeUnit.MILLISECONDS);
+        final CompletableFuture<Reply> pending = future.orTimeout(deadlineMs, TimeUnit.MILLISECONDS);
         pending.whenComplete((reply, failure) -> context.runOnContext(done -> finish(ctx, pending)));
     }
 

@@ -55,12 +55,15 @@ final class RiskEndpoints {
 
     CompletableFuture<Reply> quote(final ApiRequest request) {
         final CommandOrigin origin = request.origin(Access.CANCEL);
-        return quote(origin, QuoteParser.parse(instrument(request), request.json()));
+        return quote(origin, QuoteParser.parse(request.marketInPath(core.instruments()), request.json()));
     }
 
     CompletableFuture<Reply> withdrawQuotes(final ApiRequest request) {
         final CommandOrigin origin = request.origin(Access.CANCEL);
-        return quote(origin, new QuoteRequest(instrument(request), false, SelfTradePrevention.NULL_VAL, List.of()));
+        return quote(
+                origin,
+                new QuoteRequest(
+                        request.marketInPath(core.instruments()), false, SelfTradePrevention.NULL_VAL, List.of()));
     }
 
     private CompletableFuture<Reply> quote(final CommandOrigin origin, final QuoteRequest quote) {
@@ -79,7 +82,7 @@ final class RiskEndpoints {
 
     CompletableFuture<Reply> quotes(final ApiRequest request) {
         final Caller caller = request.reader();
-        final Instrument instrument = instrument(request);
+        final Instrument instrument = request.marketInPath(core.instruments());
         return core.readModel()
                 .quotes(caller.account(), instrument.instrumentId(), request.minSequence(), core.readWait())
                 .thenApply(open -> Reply.ok(quotes(
@@ -116,10 +119,6 @@ final class RiskEndpoints {
                     }
                     return reply(receipt, json.put("sequence", receipt.sequence()));
                 }));
-    }
-
-    private Instrument instrument(final ApiRequest request) {
-        return core.instruments().require(request.symbolInPath());
     }
 
     private static ObjectNode quotes(

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.rest;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.history.Page;
 import io.unidatum.exchange.gateway.view.Span;
 import java.util.function.Function;
@@ -43,8 +43,7 @@ final class SpanParameters {
             final Page<T> page,
             final Function<T, Long> id,
             final Function<T, ObjectNode> toJson) {
-        final ArrayNode list = json.putArray(name);
-        page.rows().forEach(row -> list.add(toJson.apply(row)));
+        json.set(name, Json.array(page.rows(), toJson));
         if (page.hasMore()) {
             json.put(span.oldestFirst() ? "next_after" : "next_before", Long.toUnsignedString(page.lastId(id)));
         }

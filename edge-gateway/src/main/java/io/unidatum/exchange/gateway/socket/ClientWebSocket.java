@@ -10,6 +10,11 @@ import java.time.Duration;
  * nothing. On the event loop.
  */
 public class ClientWebSocket {
+    public static final short POLICY_VIOLATION = 1008;
+    public static final short TRY_AGAIN_LATER = 1013;
+
+    private static final short GOING_AWAY = 1001;
+
     private static final int MESSAGES_PER_SECOND = 50;
     private static final int MESSAGE_BURST = 200;
 
@@ -65,6 +70,11 @@ public class ClientWebSocket {
         if (isOpen()) {
             socket.writeTextMessage(text);
         }
+    }
+
+    /** Closes it because the gateway stops. */
+    public final void goAway() {
+        close(GOING_AWAY, "the gateway is closing");
     }
 
     public final void close(final short status, final String reason) {

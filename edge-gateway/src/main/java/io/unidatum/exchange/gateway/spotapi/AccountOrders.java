@@ -35,7 +35,7 @@ final class AccountOrders {
 
     CompletableFuture<JsonNode> order(final Request request) {
         final Parameters parameters = request.parameters();
-        final Instrument instrument = core.instruments().require(parameters.required("symbol"));
+        final Instrument instrument = parameters.market(core.instruments());
         final Target target = Target.of(parameters, "orderId", "origClientOrderId");
         parameters.refuseOthers();
         return find(request.account(), target.name()).thenApply(found -> {
@@ -50,27 +50,25 @@ final class AccountOrders {
     }
 
     CompletableFuture<JsonNode> open(final Request request) {
-        final String symbol = request.parameters().text("symbol");
-        final int instrumentId =
-                symbol == null ? 0 : core.instruments().require(symbol).instrumentId();
+        final int instrumentId = core.instruments().idOrAll(request.parameters().text("symbol"));
         request.parameters().refuseOthers();
-        return open(request.account(), instrumentId).thenApply(AccountOrders::list);
+        return open(request.account(), instrumentId).thenApply(orders -> Json.array(orders, OrderJson::found));
     }
 
     CompletableFuture<JsonNode> all(final Request request) {
         final Parameters parameters = request.parameters();
-        final Instrument instrument = core.instruments().require(parameters.required("symbol"));
+        final Instrument instrument = parameters.market(core.instruments());
         final int limit = parameters.limit(500, TradingHistory.MAX_ROWS);
         final long fromId = parameters.number("orderId", 0, 0);
         final Span times = PastMarket.span(parameters, limit);
         parameters.refuseOthers();
         return past(request.account(), instrument.instrumentId(), fromId == 0 ? times : times.startingAt(fromId))
-                .thenApply(AccountOrders::list);
+                .thenApply(orders -> Json.array(orders, OrderJson::found));
     }
 
     CompletableFuture<JsonNode> fills(final Request request) {
         final Parameters parameters = request.parameters();
-        final Instrument instrument = core.instruments().require(parameters.required("symbol"));
+        final Instrument instrument = parameters.market(core.instruments());
         final int limit = parameters.limit(500, TradingHistory.MAX_ROWS);
         final long orderId = parameters.number("orderId", 0, 0);
         final Span span = PastMarket.span(parameters, limit);
@@ -105,8 +103,7 @@ final class AccountOrders {
 
     /** An account's open orders, oldest first; instrument 0 stands for all instruments. */
     CompletableFuture<List<OrderRecord>> open(final long account, final int instrumentId) {
-        final OrderFilter open =
-                new OrderFilter(account, instrumentId, OrderFilter.OPEN, null, Long.MAX_VALUE, MAX_OPEN);
+        final OrderFilter open = OrderFilter.open(account, instrumentId, MAX_OPEN);
         return core.readModel().orders(open, 0, core.readWait()).thenApply(known -> oldestFirst(known.orders()));
     }
 
@@ -132,11 +129,5 @@ final class AccountOrders {
         return orders.stream()
                 .sorted(Comparator.comparingLong(OrderRecord::orderId))
                 .toList();
-    }
-
-    private static ArrayNode list(final List<OrderRecord> orders) {
-        final ArrayNode list = Json.array();
-        orders.forEach(order -> list.add(OrderJson.found(order)));
-        return list;
     }
 }

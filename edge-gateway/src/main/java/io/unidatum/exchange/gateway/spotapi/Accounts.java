@@ -51,8 +51,7 @@ final class Accounts {
     }
 
     CompletableFuture<JsonNode> commission(final Request request) {
-        final Instrument instrument =
-                core.instruments().require(request.parameters().required("symbol"));
+        final Instrument instrument = request.parameters().market(core.instruments());
         request.parameters().refuseOthers();
         return core.account(request.account(), 0, account -> {
             final Fees fees = Fees.of(account);
@@ -67,10 +66,8 @@ final class Accounts {
 
     /** The same rates as one list, which clients look for among the wallets. */
     CompletableFuture<JsonNode> tradeFees(final Request request) {
-        final String symbol = request.parameters().text("symbol");
-        final List<Instrument> wanted = symbol == null
-                ? core.instruments().all()
-                : List.of(core.instruments().require(symbol));
+        final List<Instrument> wanted =
+                core.instruments().oneOrAll(request.parameters().text("symbol"));
         request.parameters().refuseOthers();
         return core.account(request.account(), 0, account -> {
             final ObjectNode rates = Fees.of(account).toJson(false);

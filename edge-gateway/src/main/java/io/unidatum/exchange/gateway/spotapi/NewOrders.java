@@ -6,6 +6,7 @@ import io.unidatum.exchange.gateway.auth.Caller;
 import io.unidatum.exchange.gateway.orders.NewOrderRequest;
 import io.unidatum.exchange.gateway.orders.OrderParser;
 import io.unidatum.exchange.gateway.view.Instrument;
+import io.unidatum.exchange.gateway.view.InstrumentDirectory;
 import io.unidatum.exchange.protocol.OrderTerms;
 import io.unidatum.exchange.protocol.OrderTerms.Term;
 import io.unidatum.exchange.protocol.SpecialTerms;
@@ -14,30 +15,17 @@ import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 import java.util.HexFormat;
 
-/** Reads new orders. Thread safe. */
+/** Reads new orders. Stateless. */
 final class NewOrders {
-    private static final int PPM_PER_BIP = 100;
     private static final int MAX_BIPS = 9_999;
     private static final int NAME_BYTES = 11;
 
-    private final OrderParser parser;
-
-    NewOrders(final OrderParser parser) {
-        this.parser = parser;
-    }
-
-    /** The market that is named. */
-    Instrument instrument(final Parameters parameters) {
-        return instrument(parameters.required("symbol"));
-    }
-
-    Instrument instrument(final String symbol) {
-        return parser.instrument(symbol);
-    }
+    private NewOrders() {}
 
     /** The order that is asked for; every parameter of it is taken. */
-    NewOrderRequest read(final Parameters parameters, final Caller caller) {
-        final Instrument instrument = instrument(parameters);
+    static NewOrderRequest read(
+            final Parameters parameters, final Caller caller, final InstrumentDirectory instruments) {
+        final Instrument instrument = parameters.market(instruments);
         final Side side = Words.side(parameters.requiredWord("side"));
         final String typeWord = parameters.requiredWord("type");
         final long trailingBips = parameters.number("trailingDelta", 0, 1);
@@ -76,16 +64,12 @@ final class NewOrders {
         return caller.isSigned() ? HexFormat.of().formatHex(caller.signature(), 0, NAME_BYTES) : "";
     }
 
-    static ApiException unsupported(final String message) {
-        return new ApiException(400, "UNSUPPORTED", message);
-    }
-
     /** Orders without a limit have none, but may say GTC. */
     private static TimeInForce timeInForce(final Parameters parameters, final OrderType type, final boolean isMaker) {
         final String word = parameters.word("timeInForce");
         if (Term.PRICE.isOf(type) && !isMaker) {
             if (word == null) {
-                throw Parameters.missing("timeInForce");
+                throw ApiError.missing("timeInForce");
             }
             return Words.timeInForce(word);
         }
@@ -99,6 +83,6 @@ final class NewOrders {
         if (bips > MAX_BIPS) {
             throw ApiError.badRequest("INVALID_PARAMETER", "trailingDelta must be 1 to " + MAX_BIPS);
         }
-        return (int) bips * PPM_PER_BIP;
+        return (int) bips * SpecialTerms.PPM_PER_BIP;
     }
 }

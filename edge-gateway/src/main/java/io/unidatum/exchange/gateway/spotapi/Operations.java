@@ -6,7 +6,6 @@ import io.unidatum.exchange.gateway.auth.Access;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.orders.OrderEntry;
 import io.unidatum.exchange.gateway.orders.OrderOnce;
-import io.unidatum.exchange.gateway.orders.OrderParser;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -22,13 +21,12 @@ public final class Operations {
 
     public Operations(final Core core) {
         addMarkets(new Rules(core), new PresentMarket(core), new PastMarket(core));
-        final NewOrders newOrders = new NewOrders(new OrderParser(core.instruments()));
         final ClientNames newNames = new ClientNames();
         final OrderListJson lists = new OrderListJson(listNames);
         final AccountOrders orders = new AccountOrders(core, newNames);
         final OrderOnce once = new OrderOnce(core.entry(), core.readModel(), core.instruments());
-        addOrders(new Trading(core, newOrders, once, newNames, lists), core.entry());
-        addLists(new OrderLists(core.entry(), once, new OrderPairs(newOrders), orders, lists));
+        addOrders(new Trading(core, once, newNames, lists), core.entry());
+        addLists(new OrderLists(core, once, orders, lists));
         addAccount(new Accounts(core), orders);
     }
 

@@ -15,8 +15,6 @@ import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 public final class OrderJson {
     static final int NO_LIST = -1;
 
-    private static final int PPM_PER_BIP = 100;
-
     private OrderJson() {}
 
     /** What answers a new order: who asked for an acknowledgement alone gets no more. */
@@ -90,9 +88,7 @@ public final class OrderJson {
 
     /** The pair that an order belongs to, named by the id of its first order; -1 if the order belongs to none. */
     public static long listId(final OrderRecord order) {
-        final long linked =
-                order.details() == null ? 0 : order.details().terms().linkedOrderId();
-        return linked == 0 ? NO_LIST : Math.min(linked, order.orderId());
+        return order.pairId() == 0 ? NO_LIST : order.pairId();
     }
 
     private static ObjectNode head(final OrderRecord order) {
@@ -103,8 +99,7 @@ public final class OrderJson {
     }
 
     private static void putTerms(final ObjectNode json, final OrderRecord order) {
-        final SpecialTerms terms =
-                order.details() == null ? SpecialTerms.NONE : order.details().terms();
+        final SpecialTerms terms = order.terms();
         json.put("price", Decimals.text(OrderTypes.hasLimitPrice(order.type()) ? order.price() : 0));
         json.put("origQty", Decimals.text(order.quantity()));
         json.put("executedQty", Decimals.text(order.filledQuantity()));
@@ -128,7 +123,7 @@ public final class OrderJson {
             json.put("icebergQty", Decimals.text(terms.displayQuantity()));
         }
         if (terms.trailingRate() != 0) {
-            json.put("trailingDelta", terms.trailingRate() / PPM_PER_BIP);
+            json.put("trailingDelta", terms.trailingBips());
         }
         json.put(
                 "selfTradePreventionMode",

@@ -6,9 +6,12 @@ import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.MarketNames;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.sbe.common.CancelReason;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Pairs of orders as the spot API's clients see them: the stop first, though the limit order, whose number the pair
@@ -42,10 +45,7 @@ final class OrderListJson {
     }
 
     private ObjectNode reported(final List<OrderRecord> pair, final Function<OrderRecord, ObjectNode> report) {
-        final ObjectNode json = of(pair);
-        final ArrayNode reports = json.putArray("orderReports");
-        stopFirst(pair).forEach(order -> reports.add(report.apply(order)));
-        return json;
+        return of(pair).set("orderReports", Json.array(stopFirst(pair), report));
     }
 
     ObjectNode of(final List<OrderRecord> pair) {
@@ -66,6 +66,14 @@ final class OrderListJson {
                 .put("orderId", order.orderId())
                 .put("clientOrderId", order.clientOrderId()));
         return json;
+    }
+
+    /** Those of the orders that belong to pairs, together and by the pair's number. */
+    static Collection<List<OrderRecord>> pairs(final List<OrderRecord> orders) {
+        return orders.stream()
+                .filter(order -> order.pairId() != 0)
+                .collect(Collectors.groupingBy(OrderRecord::pairId, TreeMap::new, Collectors.toList()))
+                .values();
     }
 
     private static List<OrderRecord> stopFirst(final List<OrderRecord> pair) {

@@ -3,64 +3,56 @@ package io.unidatum.exchange.gateway.spotapi;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.history.TradingHistory;
 import io.unidatum.exchange.gateway.orders.OcoRequest;
-import io.unidatum.exchange.gateway.orders.OrderEntry;
 import io.unidatum.exchange.gateway.orders.OrderName;
 import io.unidatum.exchange.gateway.orders.OrderOnce;
 import io.unidatum.exchange.gateway.orders.PlacedOrder;
+import io.unidatum.exchange.gateway.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.gateway.view.Span;
 import io.unidatum.exchange.sbe.common.OrderType;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /**
  * Pairs of orders of which one cancels the other. A pair has the number of its limit order, and its client's id if the
  * client gives it none of its own. Thread safe.
  */
 final class OrderLists {
-    private final OrderEntry entry;
+    private final Core core;
     private final OrderOnce once;
-    private final OrderPairs pairs;
     private final AccountOrders orders;
     private final OrderListJson json;
 
-    OrderLists(
-            final OrderEntry entry,
-            final OrderOnce once,
-            final OrderPairs pairs,
-            final AccountOrders orders,
-            final OrderListJson json) {
-        this.entry = entry;
+    OrderLists(final Core core, final OrderOnce once, final AccountOrders orders, final OrderListJson json) {
+        this.core = core;
         this.once = once;
-        this.pairs = pairs;
         this.orders = orders;
         this.json = json;
     }
 
     /** By prices above and below the market's. */
     CompletableFuture<JsonNode> place(final Request request) {
-        return place(request, pairs::read);
+        return place(request, OrderPairs::read);
     }
 
     /** By limit and stop, as older clients do. */
     CompletableFuture<JsonNode> placeOld(final Request request) {
-        return place(request, pairs::readOld);
+        return place(request, OrderPairs::readOld);
     }
 
-    private CompletableFuture<JsonNode> place(final Request request, final Function<Request, OcoRequest> reader) {
+    private CompletableFuture<JsonNode> place(
+            final Request request, final BiFunction<Request, InstrumentDirectory, OcoRequest> reader) {
         final String name = request.parameters().peek("listClientOrderId");
-        final OcoRequest oco = reader.apply(request);
+        final OcoRequest oco = reader.apply(request, core.instruments());
         final String word = request.parameters().word("newOrderRespType");
         final ResponseType type = word == null ? ResponseType.RESULT : ResponseType.of(word, OrderType.LIMIT, true);
         request.parameters().refuseOthers();
         final boolean isNamed = name != null && !name.equals(oco.clientOrderId());
-        final Request counted = request.counted(entry);
+        final Request counted = request.counted(core.entry());
         return once.checkStop(request, oco)
                 .thenCompose(earlier -> {
                     if (earlier != null) {
@@ -90,11 +82,13 @@ final class OrderLists {
         parameters.refuseOthers();
         return pair(request.account(), target)
                 .thenCompose(pair -> {
-                    if (!pair.get(0).symbol().equals(pairs.symbol(symbol))) {
+                    if (!pair.get(0)
+                            .symbol()
+                            .equals(core.instruments().require(symbol).symbol())) {
                         throw Trading.rejected();
                     }
                     final OrderRecord open = pair.get(pair.get(0).isOpen() ? 0 : 1);
-                    return entry.cancel(request.origin(), OrderName.of(open.orderId()));
+                    return core.entry().cancel(request.origin(), OrderName.of(open.orderId()));
                 })
                 .thenCompose(cancelled -> pair(
                         request.account(),
@@ -125,7 +119,7 @@ final class OrderLists {
         final long named = json.names().find(account, target.name().clientOrderId());
         return orders.find(account, named == 0 ? target.name() : OrderName.of(named))
                 .thenCompose(one -> {
-                    if (one == null || OrderJson.listId(one) == OrderJson.NO_LIST) {
+                    if (one == null || one.pairId() == 0) {
                         throw AccountOrders.unknown();
                     }
                     return pair(one);
@@ -139,21 +133,16 @@ final class OrderLists {
     }
 
     private CompletableFuture<List<OrderRecord>> pair(final OrderRecord one) {
-        final long other = one.details().terms().linkedOrderId();
+        final long other = one.terms().linkedOrderId();
         return orders.find(one.account(), OrderName.of(other))
                 .thenApply(two -> one.orderId() < other ? List.of(one, two) : List.of(two, one));
     }
 
     private ArrayNode lists(final List<OrderRecord> orders) {
-        final Map<Long, List<OrderRecord>> byId = new TreeMap<>();
-        for (final OrderRecord order : orders) {
-            if (OrderJson.listId(order) != OrderJson.NO_LIST) {
-                byId.computeIfAbsent(OrderJson.listId(order), id -> new ArrayList<>())
-                        .add(order);
-            }
-        }
-        final ArrayNode list = Json.array();
-        byId.values().stream().filter(pair -> pair.size() == 2).forEach(pair -> list.add(json.of(pair)));
-        return list;
+        return Json.array(
+                OrderListJson.pairs(orders).stream()
+                        .filter(pair -> pair.size() == 2)
+                        .toList(),
+                json::of);
     }
 }

@@ -1,28 +1,21 @@
 package io.unidatum.exchange.gateway.spotapi;
 
+import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.orders.OcoRequest;
 import io.unidatum.exchange.gateway.orders.OrderParser;
 import io.unidatum.exchange.gateway.view.Instrument;
+import io.unidatum.exchange.gateway.view.InstrumentDirectory;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 
-/** Reads pairs of orders, in either of the two ways that clients write them. Thread safe. */
+/** Reads pairs of orders, in either of the two ways that clients write them. Stateless. */
 final class OrderPairs {
-    private final NewOrders orders;
+    private OrderPairs() {}
 
-    OrderPairs(final NewOrders orders) {
-        this.orders = orders;
-    }
-
-    /** What the exchange calls a market. */
-    String symbol(final String text) {
-        return orders.instrument(text).symbol();
-    }
-
-    OcoRequest readOld(final Request request) {
+    static OcoRequest readOld(final Request request, final InstrumentDirectory instruments) {
         final Parameters parameters = request.parameters();
-        final Common common = common(request, "limitClientOrderId");
+        final Common common = common(request, instruments, "limitClientOrderId");
         parameters.skipLabels("limitStrategy");
         parameters.skipLabels("stopStrategy");
         requireGtc(parameters.word("stopLimitTimeInForce"));
@@ -34,21 +27,21 @@ final class OrderPairs {
                 parameters.text("stopClientOrderId"));
     }
 
-    OcoRequest read(final Request request) {
+    static OcoRequest read(final Request request, final InstrumentDirectory instruments) {
         final Parameters parameters = request.parameters();
         final boolean isSell = "SELL".equalsIgnoreCase(parameters.peek("side"));
         // Who sells takes a profit above the market and stops a loss below it.
         final String limit = isSell ? "above" : "below";
         final String stop = isSell ? "below" : "above";
-        final Common common = common(request, limit + "ClientOrderId");
+        final Common common = common(request, instruments, limit + "ClientOrderId");
         parameters.skipLabels("aboveStrategy");
         parameters.skipLabels("belowStrategy");
         if (!"LIMIT_MAKER".equals(parameters.word(limit + "Type"))) {
-            throw NewOrders.unsupported(limit + "Type must be LIMIT_MAKER: a pair is a limit order and a stop");
+            throw ApiError.unsupported(limit + "Type must be LIMIT_MAKER: a pair is a limit order and a stop");
         }
         final String stopType = parameters.word(stop + "Type");
         if (!"STOP_LOSS".equals(stopType) && !"STOP_LOSS_LIMIT".equals(stopType)) {
-            throw NewOrders.unsupported(stop + "Type must be STOP_LOSS or STOP_LOSS_LIMIT");
+            throw ApiError.unsupported(stop + "Type must be STOP_LOSS or STOP_LOSS_LIMIT");
         }
         requireGtc(parameters.word(stop + "TimeInForce"));
         return pair(
@@ -62,7 +55,7 @@ final class OrderPairs {
     private record Common(
             Instrument instrument, Side side, long quantity, SelfTradePrevention prevention, String name) {}
 
-    private Common common(final Request request, final String limitName) {
+    private static Common common(final Request request, final InstrumentDirectory instruments, final String limitName) {
         final Parameters parameters = request.parameters();
         final String listName = parameters.text("listClientOrderId");
         final String ownName = parameters.text(limitName);
@@ -70,7 +63,7 @@ final class OrderPairs {
             OrderParser.checkClientOrderId(listName);
         }
         return new Common(
-                orders.instrument(parameters),
+                parameters.market(instruments),
                 Words.side(parameters.requiredWord("side")),
                 parameters.requiredAmount("quantity"),
                 Words.prevention(parameters.word("selfTradePreventionMode")),
@@ -101,7 +94,7 @@ final class OrderPairs {
 
     private static void requireGtc(final String timeInForce) {
         if (timeInForce != null && !timeInForce.equals("GTC")) {
-            throw NewOrders.unsupported("both orders of a pair last until they are cancelled: GTC");
+            throw ApiError.unsupported("both orders of a pair last until they are cancelled: GTC");
         }
     }
 }

@@ -3,7 +3,6 @@ package io.unidatum.exchange.gateway.spotapi;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiError;
-import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.KnownNames;
 import io.unidatum.exchange.gateway.view.Instrument;
@@ -78,7 +77,7 @@ public final class Parameters {
     public String required(final String name) {
         final String value = text(name);
         if (value == null) {
-            throw missing(name);
+            throw ApiError.missing(name);
         }
         return value;
     }
@@ -109,7 +108,7 @@ public final class Parameters {
     long requiredAmount(final String name) {
         final long value = amount(name);
         if (value == 0) {
-            throw missing(name);
+            throw ApiError.missing(name);
         }
         return value;
     }
@@ -177,6 +176,11 @@ public final class Parameters {
         return list;
     }
 
+    /** Takes the market that {@code symbol} must name. */
+    Instrument market(final InstrumentDirectory instruments) {
+        return instruments.require(required("symbol"));
+    }
+
     /** Takes the markets that {@code symbol} or {@code symbols} names; null if neither was sent. */
     List<Instrument> markets(final InstrumentDirectory instruments) {
         final String one = text("symbol");
@@ -200,10 +204,6 @@ public final class Parameters {
                     "UNKNOWN_PARAMETER",
                     "\"" + KnownNames.shown(name) + "\" is not supported here, and nothing was done: leave it out");
         }
-    }
-
-    static ApiException missing(final String name) {
-        return ApiError.badRequest("MISSING_FIELD", name + " is missing");
     }
 
     private void addAll(final String encoded) {

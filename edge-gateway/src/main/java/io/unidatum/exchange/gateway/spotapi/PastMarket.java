@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.spotapi;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.history.AggregateReader;
@@ -28,42 +28,38 @@ final class PastMarket {
 
     /** The latest trades: the feed has told them, or the tables have them. */
     CompletableFuture<JsonNode> trades(final Request request) {
-        final Instrument instrument = instrument(request.parameters());
+        final Instrument instrument = request.parameters().market(core.instruments());
         final int limit = request.parameters().limit(500, TradingHistory.MAX_ROWS);
         request.parameters().refuseOthers();
-        return latest(instrument, limit).thenApply(trades -> list(trades));
+        return latest(instrument, limit).thenApply(trades -> Json.array(trades, TradeJson::trade));
     }
 
     CompletableFuture<JsonNode> olderTrades(final Request request) {
-        final Instrument instrument = instrument(request.parameters());
+        final Instrument instrument = request.parameters().market(core.instruments());
         final int limit = request.parameters().limit(500, TradingHistory.MAX_ROWS);
         final long fromId = request.parameters().number("fromId", -1, 0);
         request.parameters().refuseOthers();
         return (fromId < 0
                         ? latest(instrument, limit)
                         : read(instrument, Span.newest(limit).startingAt(fromId)))
-                .thenApply(trades -> list(trades));
+                .thenApply(trades -> Json.array(trades, TradeJson::trade));
     }
 
     CompletableFuture<JsonNode> aggregates(final Request request) {
         final Parameters parameters = request.parameters();
-        final Instrument instrument = instrument(parameters);
+        final Instrument instrument = parameters.market(core.instruments());
         final int limit = parameters.limit(500, TradingHistory.MAX_ROWS);
         final Span span = span(parameters, limit);
         parameters.refuseOthers();
         final var found = span.equals(Span.newest(limit))
                 ? aggregates.latest(instrument, limit)
                 : aggregates.read(instrument, span);
-        return found.thenApply(trades -> {
-            final ArrayNode list = Json.array();
-            trades.forEach(trade -> list.add(TradeJson.aggregate(trade)));
-            return list;
-        });
+        return found.thenApply(trades -> Json.array(trades, TradeJson::aggregate));
     }
 
     CompletableFuture<JsonNode> candles(final Request request) {
         final Parameters parameters = request.parameters();
-        final Instrument instrument = instrument(parameters);
+        final Instrument instrument = parameters.market(core.instruments());
         final CandleInterval interval = CandleInterval.require(parameters.required("interval"));
         final int limit = parameters.limit(500, TradingHistory.MAX_ROWS);
         final long fromMs = parameters.time("startTime");
@@ -71,7 +67,7 @@ final class PastMarket {
         final String zone = parameters.text("timeZone");
         parameters.refuseOthers();
         if (zone != null && !zone.matches("[+-]?0{1,2}(:00)?")) {
-            throw NewOrders.unsupported("candles are in UTC: leave out timeZone");
+            throw ApiError.unsupported("candles are in UTC: leave out timeZone");
         }
         return core.history()
                 .candles(
@@ -80,15 +76,11 @@ final class PastMarket {
                         fromMs < 0 ? TradingHistory.LATEST : ns(fromMs),
                         toMs < 0 ? Long.MAX_VALUE : ns(toMs + 1),
                         limit)
-                .thenApply(candles -> {
-                    final ArrayNode list = Json.array();
-                    candles.forEach(candle -> list.add(TradeJson.candle(candle)));
-                    return list;
-                });
+                .thenApply(candles -> Json.array(candles, TradeJson::candle));
     }
 
     CompletableFuture<JsonNode> averagePrice(final Request request) {
-        final Instrument instrument = instrument(request.parameters());
+        final Instrument instrument = request.parameters().market(core.instruments());
         request.parameters().refuseOthers();
         return core.history().averagePrice(instrument).thenApply(price -> Json.object()
                 .put("mins", TradingHistory.AVERAGED_MINUTES)
@@ -129,16 +121,6 @@ final class PastMarket {
             return span.startingAt(fromId);
         }
         return fromMs >= 0 ? span.fromTheOldest() : span;
-    }
-
-    private Instrument instrument(final Parameters parameters) {
-        return core.instruments().require(parameters.required("symbol"));
-    }
-
-    private static ArrayNode list(final List<FeedMessage.Trade> trades) {
-        final ArrayNode list = Json.array();
-        trades.forEach(trade -> list.add(TradeJson.trade(trade)));
-        return list;
     }
 
     private static long ns(final long ms) {

@@ -23,8 +23,7 @@ final class PresentMarket {
     }
 
     CompletableFuture<JsonNode> depth(final Request request) {
-        final Instrument instrument =
-                core.instruments().require(request.parameters().required("symbol"));
+        final Instrument instrument = request.parameters().market(core.instruments());
         final int depth = request.parameters().limit(DEFAULT_DEPTH, MAX_DEPTH);
         request.parameters().refuseOthers();
         return core.markets().ask(instrument, market -> MarketJson.depth(market, depth));

@@ -10,7 +10,6 @@ import io.unidatum.exchange.gateway.auth.TestAccounts;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.util.HexFormat;
 import java.util.List;
 
 /**
@@ -59,7 +58,7 @@ public final class Signatures {
             throw new ApiException(401, "INVALID_CREDENTIALS", "the API key must be one of this exchange's: a number");
         }
         if (signature == null || timestamp == null) {
-            throw Parameters.missing(signature == null ? "signature" : "timestamp");
+            throw ApiError.missing(signature == null ? "signature" : "timestamp");
         }
         final long timeMs = timeMs(timestamp);
         final long nowMs = System.currentTimeMillis();
@@ -73,7 +72,7 @@ public final class Signatures {
 
     private Caller verified(
             final String apiKey, final String signature, final List<String> texts, final String address) {
-        final byte[] given = bytes(signature);
+        final byte[] given = ApiSecrets.parseSignature(signature);
         final KeyCheck.Signer signer = keys.signer(apiKey, address, given, secret -> isSigned(given, texts, secret));
         if (signer != null) {
             return signer.caller();
@@ -95,18 +94,10 @@ public final class Signatures {
     }
 
     private static boolean isSigned(final byte[] given, final List<String> texts, final byte[] bytes) {
-        final byte[] secret = HexFormat.of().formatHex(bytes).getBytes(StandardCharsets.US_ASCII);
+        final byte[] secret = ApiSecrets.asText(bytes);
         return texts.stream()
                 .map(text -> ApiSecrets.hmac(secret, text.getBytes(StandardCharsets.UTF_8)))
                 .anyMatch(expected -> MessageDigest.isEqual(expected, given));
-    }
-
-    private static byte[] bytes(final String signature) {
-        try {
-            return HexFormat.of().parseHex(signature);
-        } catch (final IllegalArgumentException ex) {
-            return new byte[0];
-        }
     }
 
     private static long timeMs(final String text) {

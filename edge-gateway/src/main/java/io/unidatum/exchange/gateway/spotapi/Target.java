@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.spotapi;
 
+import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.orders.OrderName;
 import io.unidatum.exchange.gateway.orders.OrderParser;
 import io.unidatum.exchange.gateway.view.OrderRecord;
@@ -11,7 +12,7 @@ record Target(OrderName name, String clientOrderId) {
         final long id = parameters.number(idName, 0, 0);
         final String clientId = parameters.text(clientIdName);
         if (id == 0 && clientId == null) {
-            throw Parameters.missing(idName + " or " + clientIdName);
+            throw ApiError.missing(idName + " or " + clientIdName);
         }
         if (clientId != null) {
             OrderParser.checkClientOrderId(clientId);

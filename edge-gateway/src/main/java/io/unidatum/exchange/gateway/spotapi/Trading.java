@@ -19,10 +19,7 @@ import io.unidatum.exchange.gateway.view.OrderFilter;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.Side;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /** Places, amends and cancels orders. Thread safe. */
@@ -30,19 +27,12 @@ final class Trading {
     private static final int MAX_CANCELLED = 1_000;
 
     private final Core core;
-    private final NewOrders orders;
     private final OrderOnce once;
     private final ClientNames newNames;
     private final OrderListJson lists;
 
-    Trading(
-            final Core core,
-            final NewOrders orders,
-            final OrderOnce once,
-            final ClientNames newNames,
-            final OrderListJson lists) {
+    Trading(final Core core, final OrderOnce once, final ClientNames newNames, final OrderListJson lists) {
         this.core = core;
-        this.orders = orders;
         this.once = once;
         this.newNames = newNames;
         this.lists = lists;
@@ -61,7 +51,7 @@ final class Trading {
         final Parameters parameters = request.parameters();
         final boolean isNamed = parameters.has("newClientOrderId");
         final String responseType = parameters.word("newOrderRespType");
-        final NewOrderRequest order = orders.read(parameters, request.caller());
+        final NewOrderRequest order = NewOrders.read(parameters, request.caller(), core.instruments());
         return new Wanted(order, ResponseType.of(responseType, order.type(), order.postOnly()), isNamed);
     }
 
@@ -105,7 +95,7 @@ final class Trading {
 
     CompletableFuture<JsonNode> cancel(final Request request) {
         final Parameters parameters = request.parameters();
-        final Instrument instrument = orders.instrument(parameters);
+        final Instrument instrument = parameters.market(core.instruments());
         final Target target = Target.of(parameters, "orderId", "origClientOrderId");
         final String cancelId = parameters.text("newClientOrderId");
         final String restriction = parameters.word("cancelRestrictions");
@@ -131,10 +121,9 @@ final class Trading {
 
     /** Cancels all of a market, and tells of each order. */
     CompletableFuture<JsonNode> cancelAll(final Request request) {
-        final Instrument instrument = orders.instrument(request.parameters());
+        final Instrument instrument = request.parameters().market(core.instruments());
         request.parameters().refuseOthers();
-        final OrderFilter open = new OrderFilter(
-                request.account(), instrument.instrumentId(), OrderFilter.OPEN, null, Long.MAX_VALUE, MAX_CANCELLED);
+        final OrderFilter open = OrderFilter.open(request.account(), instrument.instrumentId(), MAX_CANCELLED);
         return core.readModel().orders(open, 0, core.readWait()).thenCompose(before -> {
             if (before.orders().isEmpty()) {
                 throw rejected();
@@ -149,23 +138,17 @@ final class Trading {
 
     private JsonNode cancelled(final List<OrderRecord> orders) {
         final ArrayNode list = Json.array();
-        final Map<Long, List<OrderRecord>> pairs = new TreeMap<>();
-        for (final OrderRecord order : orders) {
-            final long listId = OrderJson.listId(order);
-            if (listId == OrderJson.NO_LIST) {
-                list.add(OrderJson.cancelled(order, null));
-            } else {
-                pairs.computeIfAbsent(listId, id -> new ArrayList<>()).add(order);
-            }
-        }
-        pairs.values().forEach(pair -> list.add(lists.cancelled(pair, null)));
+        orders.stream()
+                .filter(order -> order.pairId() == 0)
+                .forEach(order -> list.add(OrderJson.cancelled(order, null)));
+        OrderListJson.pairs(orders).forEach(pair -> list.add(lists.cancelled(pair, null)));
         return list;
     }
 
     /** Makes an order smaller; it keeps its place. */
     CompletableFuture<JsonNode> amend(final Request request) {
         final Parameters parameters = request.parameters();
-        final Instrument instrument = orders.instrument(parameters);
+        final Instrument instrument = parameters.market(core.instruments());
         final Target target = Target.of(parameters, "orderId", "origClientOrderId");
         final long quantity = parameters.requiredAmount("newQty");
         final String newName = parameters.text("newClientOrderId");
@@ -181,7 +164,7 @@ final class Trading {
                         throw rejected();
                     }
                     if (quantity > known.quantity()) {
-                        throw NewOrders.unsupported("an order can only be made smaller here: cancel and replace it");
+                        throw ApiError.unsupported("an order can only be made smaller here: cancel and replace it");
                     }
                     final OrderName name = OrderName.of(known.orderId());
                     return core.entry()

@@ -49,7 +49,7 @@ public final class Words {
             }
         }
         throw isTrailing
-                ? NewOrders.unsupported("only a STOP_LOSS order has a trailingDelta")
+                ? ApiError.unsupported("only a STOP_LOSS order has a trailingDelta")
                 : ApiError.badRequest(
                         "INVALID_TYPE",
                         "type must be LIMIT, LIMIT_MAKER, MARKET, STOP_LOSS, STOP_LOSS_LIMIT, TAKE_PROFIT or"

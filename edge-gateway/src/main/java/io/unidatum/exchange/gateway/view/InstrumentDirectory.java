@@ -120,4 +120,14 @@ public final class InstrumentDirectory {
         throw new ApiException(
                 404, "UNKNOWN_SYMBOL", "there is no symbol " + KnownNames.shown(text) + ": see /api/v1/market/symbols");
     }
+
+    /** The id of the instrument that a client names, as {@link #require} finds it; 0, for all, if the text is null. */
+    public int idOrAll(final String text) {
+        return text == null ? 0 : require(text).instrumentId();
+    }
+
+    /** The instrument that a client names, as {@link #require} finds it; all of them if the text is null. */
+    public List<Instrument> oneOrAll(final String text) {
+        return text == null ? all() : List.of(require(text));
+    }
 }

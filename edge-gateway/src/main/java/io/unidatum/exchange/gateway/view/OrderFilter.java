@@ -50,4 +50,9 @@ public record OrderFilter(long account, int instrumentId, Set<OrderStatus> statu
     public boolean wantsClosed() {
         return statuses.stream().anyMatch(CLOSED::contains);
     }
+
+    /** Asks for open orders, newest first; instrument 0 stands for any. */
+    public static OrderFilter open(final long account, final int instrumentId, final int limit) {
+        return new OrderFilter(account, instrumentId, OPEN, null, Long.MAX_VALUE, limit);
+    }
 }

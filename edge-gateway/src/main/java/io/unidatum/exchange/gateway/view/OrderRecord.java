@@ -8,6 +8,7 @@ import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.Times;
 import io.unidatum.exchange.protocol.OrderTypes;
+import io.unidatum.exchange.protocol.SpecialTerms;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.OrderType;
@@ -156,6 +157,17 @@ public record OrderRecord(
     /** Whether the order can still trade. */
     public boolean isOpen() {
         return status == OrderStatus.NEW || status == OrderStatus.PARTIALLY_FILLED;
+    }
+
+    /** Its stop price and the like; none if they are not known. */
+    public SpecialTerms terms() {
+        return details == null ? SpecialTerms.NONE : details.terms();
+    }
+
+    /** The pair that it belongs to, which has the id of its first order; 0 for none. */
+    public long pairId() {
+        final long linked = terms().linkedOrderId();
+        return linked == 0 ? 0 : Math.min(linked, orderId);
     }
 
     /**

@@ -188,8 +188,7 @@ public final class AccountStreams implements AccountListener {
         json.put("account", Long.toUnsignedString(account.id()));
         json.put("sequence", account.sequence());
         json.put("time", Times.text(account.timeNs()));
-        final ArrayNode balances = json.putArray("balances");
-        account.balances().forEach(balance -> balances.add(balance.toJson()));
+        json.set("balances", Json.array(account.balances(), Balance::toJson));
         final ArrayNode orders = json.putArray("orders");
         final List<AccountText> texts = new ArrayList<>();
         int length = 0;

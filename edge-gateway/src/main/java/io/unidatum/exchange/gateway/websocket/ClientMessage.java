@@ -7,6 +7,7 @@ import io.unidatum.exchange.gateway.api.KnownNames;
 import io.unidatum.exchange.gateway.auth.Credentials;
 import io.unidatum.exchange.gateway.history.CandleInterval;
 import io.unidatum.exchange.gateway.market.Channel;
+import io.unidatum.exchange.gateway.orders.Fields;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,8 +57,7 @@ record ClientMessage(
         private final KnownNames fields;
 
         Kind(final String... own) {
-            fields = KnownNames.of(Stream.concat(Stream.of("type", "action", "id"), Stream.of(own))
-                    .toArray(String[]::new));
+            fields = KnownNames.of("type", "action", "id").and(own);
         }
     }
 
@@ -79,7 +79,7 @@ record ClientMessage(
                 kind,
                 channels,
                 needsSymbol ? symbols(json) : List.of(),
-                depth(json),
+                (int) Fields.number(json, "depth", DEFAULT_DEPTH, 1, MAX_DEPTH, "INVALID_DEPTH"),
                 interval(json),
                 fromSequence(json, channels),
                 new Credentials(
@@ -141,10 +141,6 @@ record ClientMessage(
         return symbols;
     }
 
-    private static int depth(final ObjectNode json) {
-        return number(json, "depth", DEFAULT_DEPTH, 1, MAX_DEPTH, "INVALID_DEPTH");
-    }
-
     private static CandleInterval interval(final ObjectNode json) {
         final String text = scalar(json, "interval");
         return text == null ? CandleInterval.MINUTE : CandleInterval.require(text);
@@ -164,12 +160,9 @@ record ClientMessage(
 
     /** The two other fields without the switch would be a protection that is not there. */
     private static CancelOnDisconnect cancelOnDisconnect(final ObjectNode json) {
-        final JsonNode wanted = json.get("cancel_on_disconnect");
-        if (wanted != null && !wanted.isNull() && !wanted.isBoolean()) {
-            throw ApiError.badRequest("INVALID_FIELD", "cancel_on_disconnect must be true or false");
-        }
+        final boolean isWanted = Fields.flag(json, "cancel_on_disconnect");
         final String connectionId = scalar(json, "connection_id");
-        if (wanted == null || !wanted.booleanValue()) {
+        if (!isWanted) {
             if (connectionId != null || json.hasNonNull("grace_ms")) {
                 throw ApiError.badRequest(
                         "INVALID_FIELD", "connection_id and grace_ms need \"cancel_on_disconnect\":true");
@@ -183,26 +176,8 @@ record ClientMessage(
                     "INVALID_FIELD",
                     "connection_id must be a whole number above 0 of at most " + MAX_CONNECTION_ID_DIGITS + " digits");
         }
-        return new CancelOnDisconnect(
-                connectionId == null ? 0 : Long.parseLong(connectionId),
-                number(json, "grace_ms", DEFAULT_GRACE_MS, 0, ProtocolLimits.MAX_GRACE_PERIOD_MS, "INVALID_FIELD"));
-    }
-
-    private static int number(
-            final ObjectNode json,
-            final String field,
-            final int absent,
-            final int least,
-            final int most,
-            final String code) {
-        final JsonNode node = json.get(field);
-        if (node == null || node.isNull()) {
-            return absent;
-        }
-        if (!node.canConvertToInt() || !node.isIntegralNumber() || node.intValue() < least || node.intValue() > most) {
-            throw ApiError.badRequest(code, field + " must be a whole number from " + least + " to " + most);
-        }
-        return node.intValue();
+        return new CancelOnDisconnect(connectionId == null ? 0 : Long.parseLong(connectionId), (int) Fields.number(
+                json, "grace_ms", DEFAULT_GRACE_MS, 0, ProtocolLimits.MAX_GRACE_PERIOD_MS, "INVALID_FIELD"));
     }
 
     private static List<String> texts(final ObjectNode json, final String one, final String many) {

@@ -18,8 +18,6 @@ import java.util.Map;
 
 /** One client: its socket, its subscriptions, whom it acts for. Lives on the server's event loop. */
 final class Connection extends ClientWebSocket implements MarketListener, ConnectionHolder {
-    static final short TRY_AGAIN_LATER = 1013;
-    static final short POLICY_VIOLATION = 1008;
     static final short SUPERSEDED = 4001;
     static final short NO_PONG = 4002;
     static final short KEY_CHANGED = 4003;

@@ -5,13 +5,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Failures;
-import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.KnownNames;
 import io.unidatum.exchange.gateway.auth.Authenticator;
 import io.unidatum.exchange.gateway.auth.Caller;
 import io.unidatum.exchange.gateway.connection.LogicalConnection;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.orders.CommandOrigin;
+import io.unidatum.exchange.gateway.orders.Fields;
 import io.unidatum.exchange.gateway.orders.OrderName;
 import io.unidatum.exchange.gateway.orders.OrderParser;
 import io.unidatum.exchange.gateway.orders.OrderService;
@@ -22,14 +22,12 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Orders over WebSocket: reads whom and what a message is about, and leaves the rest to the service that REST uses. */
 final class OrderMessages {
     private static final Logger LOGGER = LoggerFactory.getLogger(OrderMessages.class);
-    private static final String[] OF_ALL = {"type", "action", "id", "account", "idempotency_key"};
 
     private final OrderService orders;
     private final Authenticator authenticator;
@@ -46,8 +44,8 @@ final class OrderMessages {
         private final KnownNames fields;
 
         Kind(final String... own) {
-            fields = KnownNames.of(
-                    Stream.concat(Stream.of(OF_ALL), Stream.of(own)).toArray(String[]::new));
+            fields = KnownNames.of("type", "action", "id", "account", "idempotency_key")
+                    .and(own);
         }
 
         /** The kind that a message's type names; null if the message is about something else. */
@@ -153,10 +151,7 @@ final class OrderMessages {
         if (orderId == null) {
             return OrderName.of(OrderParser.checkClientOrderId(clientOrderId));
         }
-        if (!orderId.matches("[0-9]{1,18}") || Long.parseLong(orderId) == 0) {
-            throw ApiError.badRequest("INVALID_ORDER_ID", "order_id must be a whole number above 0");
-        }
-        return OrderName.of(Long.parseLong(orderId));
+        return OrderName.of(Fields.orderId(json, "order_id"));
     }
 
     private static ObjectNode object(final ObjectNode json, final String field) {
@@ -167,11 +162,7 @@ final class OrderMessages {
     }
 
     private static ObjectNode text(final OrderService.Answer answer, final JsonNode id) {
-        final ObjectNode json = Json.object().put("type", "response");
-        if (id != null) {
-            json.set("id", id);
-        }
-        json.put("status", answer.status());
+        final ObjectNode json = Subscriptions.answer("response", id).put("status", answer.status());
         if (answer.replayed()) {
             json.put("replayed", true);
         }

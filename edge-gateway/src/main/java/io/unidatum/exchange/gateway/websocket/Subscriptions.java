@@ -87,28 +87,11 @@ public final class Subscriptions {
         }
     }
 
-    /** Whether whoever a socket acts for may still do so. */
-    boolean isKeyUnchanged(final Connection connection) {
-        return connection.caller() == null || core.authenticator().isUnchanged(connection.caller());
-    }
-
     private void warn(final String lateness) {
         accountListeners
                 .values()
                 .forEach(listeners ->
                         listeners.forEach(connection -> connection.account().warn(lateness)));
-    }
-
-    List<String> symbols() {
-        return core.instruments().symbols();
-    }
-
-    boolean isBehindProxy() {
-        return core.authenticator().isBehindProxy();
-    }
-
-    boolean isDevelopmentMode() {
-        return core.authenticator().isDevelopmentMode();
     }
 
     void onMessage(final Connection connection, final ClientMessage message) {
@@ -389,7 +372,7 @@ public final class Subscriptions {
         }
     }
 
-    private static ObjectNode answer(final String type, final JsonNode id) {
+    static ObjectNode answer(final String type, final JsonNode id) {
         final ObjectNode json = Json.object().put("type", type);
         if (id != null) {
             json.set("id", id);

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.gateway.websocket;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Json;
@@ -12,6 +12,8 @@ import io.unidatum.exchange.gateway.connection.LogicalConnections;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.market.Channel;
 import io.unidatum.exchange.gateway.people.ClientAddress;
+import io.unidatum.exchange.gateway.settings.GatewayLimits;
+import io.unidatum.exchange.gateway.settings.HttpSettings;
 import io.unidatum.exchange.gateway.web.OwnOrigin;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -19,7 +21,6 @@ import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServer;
-import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.http.ServerWebSocketHandshake;
@@ -42,10 +43,11 @@ public final class WebSocketVerticle extends VerticleBase {
     private static final int MAX_PLAIN_CONNECTIONS = 1_000;
 
     private static final int IDLE_HEARTBEATS = 4;
-    private static final short GOING_AWAY = 1001;
     private static final short TOO_LARGE = 1009;
 
-    private final WebSocketSettings settings;
+    private final HttpSettings settings;
+    private final GatewayLimits limits;
+    private final Core core;
     private final Subscriptions subscriptions;
     private final OrderMessages orders;
     private final SecureRandom random = new SecureRandom();
@@ -60,8 +62,10 @@ public final class WebSocketVerticle extends VerticleBase {
     private volatile int open;
 
     /** Constructs the server; it starts when it is deployed. */
-    public WebSocketVerticle(final WebSocketSettings settings, final Core core, final Subscriptions subscriptions) {
+    public WebSocketVerticle(final HttpSettings settings, final Core core, final Subscriptions subscriptions) {
         this.settings = settings;
+        this.limits = settings.limits();
+        this.core = core;
         this.subscriptions = subscriptions;
         this.orders = new OrderMessages(core);
     }
@@ -89,33 +93,27 @@ public final class WebSocketVerticle extends VerticleBase {
     @Override
     public Future<?> start() {
         loop = context;
-        server = vertx.createHttpServer(settings.tls()
-                .applyTo(new HttpServerOptions()
-                        .setHost(settings.host())
-                        .setPort(settings.port())
-                        .setMaxWebSocketFrameSize(settings.maxFrameBytes())
-                        .setMaxWebSocketMessageSize(settings.maxFrameBytes())
-                        .setPerMessageWebSocketCompressionSupported(false)
-                        .setPerFrameWebSocketCompressionSupported(false)
-                        .setMaxInitialLineLength(32_768)
-                        .setMaxHeaderSize(8192)
-                        // Heartbeats keep WebSockets alive.
-                        .setIdleTimeout((int) settings.heartbeatInterval().toMillis() * IDLE_HEARTBEATS)
-                        .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
-                        .setTcpNoDelay(true)));
+        server = vertx.createHttpServer(settings.serverOptions()
+                .setMaxWebSocketFrameSize(limits.maxWebSocketFrameBytes)
+                .setMaxWebSocketMessageSize(limits.maxWebSocketFrameBytes)
+                .setMaxInitialLineLength(32_768)
+                // Heartbeats keep WebSockets alive.
+                .setIdleTimeout((int) limits.heartbeatInterval.toMillis() * IDLE_HEARTBEATS)
+                .setIdleTimeoutUnit(TimeUnit.MILLISECONDS));
         server.connectionHandler(this::onConnection);
         server.webSocketHandshakeHandler(this::onHandshake);
-        server.webSocketHandler(socket -> onConnected(socket, ClientAddress.of(socket, subscriptions.isBehindProxy())));
+        server.webSocketHandler(socket -> onConnected(
+                socket, ClientAddress.of(socket, core.authenticator().isBehindProxy())));
         server.requestHandler(WebSocketVerticle::askForUpgrade);
         vertx.setPeriodic(LogicalConnections.TIMER_MS, timer -> onTimer());
         heartbeatNs = System.nanoTime();
-        vertx.setPeriodic(settings.heartbeatInterval().toMillis(), timer -> onHeartbeat());
+        vertx.setPeriodic(limits.heartbeatInterval.toMillis(), timer -> onHeartbeat());
         return server.listen().onSuccess(listening -> port = listening.actualPort());
     }
 
     @Override
     public Future<?> stop() {
-        List.copyOf(connections).forEach(connection -> connection.close(GOING_AWAY, "the gateway is closing"));
+        List.copyOf(connections).forEach(Connection::goAway);
         if (other != null) {
             other.close();
         }
@@ -126,11 +124,12 @@ public final class WebSocketVerticle extends VerticleBase {
     public void accept(final HttpServerRequest request, final Runnable onUpgraded) {
         if (!"websocket".equalsIgnoreCase(request.getHeader("Upgrade"))) {
             askForUpgrade(request);
-        } else if (open >= settings.maxConnections()) {
+        } else if (open >= limits.maxWebSocketConnections) {
             LOGGER.warn("event=websocket_refused reason=limit open={}", open);
             request.response().setStatusCode(503).end();
         } else {
-            final String address = ClientAddress.of(request, subscriptions.isBehindProxy());
+            final String address =
+                    ClientAddress.of(request, core.authenticator().isBehindProxy());
             request.toWebSocket().onSuccess(socket -> {
                 onUpgraded.run();
                 socket.pause();
@@ -169,11 +168,11 @@ public final class WebSocketVerticle extends VerticleBase {
         final String origin = handshake.headers().get("Origin");
         if (origin != null
                 && !Origins.allow(settings.origins(), origin)
-                && !new OwnOrigin(subscriptions.isDevelopmentMode()).isOwn(origin, handshake.authority())) {
+                && !new OwnOrigin(core.authenticator().isDevelopmentMode()).isOwn(origin, handshake.authority())) {
             // A page in a browser must not act for whoever looks at it.
             LOGGER.info("event=websocket_refused reason=origin origin={}", origin.replaceAll("[^!-~]", "?"));
             handshake.reject(403);
-        } else if (openConnections() >= settings.maxConnections()) {
+        } else if (openConnections() >= limits.maxWebSocketConnections) {
             LOGGER.warn("event=websocket_refused reason=limit open={}", openConnections());
             handshake.reject(503);
         } else {
@@ -197,7 +196,7 @@ public final class WebSocketVerticle extends VerticleBase {
     }
 
     private Connection greet(final ServerWebSocket socket, final String address) {
-        socket.setWriteQueueMaxSize(settings.queueBytes());
+        socket.setWriteQueueMaxSize(limits.webSocketQueueBytes);
         final byte[] id = new byte[16];
         random.nextBytes(id);
         final Connection connection = new Connection(HexFormat.of().formatHex(id), address, socket);
@@ -214,7 +213,7 @@ public final class WebSocketVerticle extends VerticleBase {
         socket.pongHandler(here(data -> connection.onSign()));
         socket.textMessageHandler(here(text -> {
             connection.onSign();
-            if (text.length() > settings.maxFrameBytes()) {
+            if (text.length() > limits.maxWebSocketFrameBytes) {
                 // The port of REST lets longer ones in.
                 connection.close(TOO_LARGE, "MESSAGE_NOT_ACCEPTED");
                 return;
@@ -277,15 +276,11 @@ public final class WebSocketVerticle extends VerticleBase {
     private String welcome(final Connection connection) {
         final ObjectNode json = Json.object();
         json.put("type", "welcome");
-        final ArrayNode symbols = json.putArray("symbols");
-        subscriptions.symbols().forEach(symbols::add);
-        final ArrayNode channels = json.putArray("channels");
-        for (final Channel channel : Channel.values()) {
-            channels.add(channel.text());
-        }
+        json.set("symbols", Json.array(core.instruments().symbols(), TextNode::valueOf));
+        json.set("channels", Json.array(List.of(Channel.values()), channel -> TextNode.valueOf(channel.text())));
         json.put("connection_id", connection.id());
-        json.put("heartbeat_seconds", settings.heartbeatInterval().toMillis() / 1000.0);
-        json.put("development_mode", subscriptions.isDevelopmentMode());
+        json.put("heartbeat_seconds", limits.heartbeatInterval.toMillis() / 1000.0);
+        json.put("development_mode", core.authenticator().isDevelopmentMode());
         json.put("version", settings.version());
         json.put("time", Times.now());
         return Json.text(json);
@@ -295,7 +290,8 @@ public final class WebSocketVerticle extends VerticleBase {
         subscriptions.onTimer();
         tellOfNewSymbols();
         final List<Connection> revoked = connections.stream()
-                .filter(connection -> !subscriptions.isKeyUnchanged(connection))
+                .filter(connection ->
+                        connection.caller() != null && !core.authenticator().isUnchanged(connection.caller()))
                 .toList();
         for (final Connection connection : revoked) {
             connection.sendError(new ApiError(401, "KEY_CHANGED", "the API key was changed: authenticate again"), null);
@@ -304,7 +300,7 @@ public final class WebSocketVerticle extends VerticleBase {
     }
 
     private void tellOfNewSymbols() {
-        final List<String> present = subscriptions.symbols();
+        final List<String> present = core.instruments().symbols();
         if (!present.equals(symbols)) {
             symbols = present;
             final ObjectNode json = Json.object().put("type", "symbols");
@@ -316,7 +312,7 @@ public final class WebSocketVerticle extends VerticleBase {
 
     private void onHeartbeat() {
         final long nowNs = System.nanoTime();
-        if (nowNs - heartbeatNs < settings.heartbeatInterval().toNanos() / 2) {
+        if (nowNs - heartbeatNs < limits.heartbeatInterval.toNanos() / 2) {
             // This process stood still, and the timer makes up for it: clients had no time to answer.
             return;
         }

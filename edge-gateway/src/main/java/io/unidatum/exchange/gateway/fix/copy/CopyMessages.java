@@ -7,11 +7,9 @@ import io.unidatum.exchange.gateway.fix.message.ReportWriter;
 import io.unidatum.exchange.gateway.fix.message.Tags;
 import io.unidatum.exchange.gateway.fix.message.Words;
 import quickfix.Message;
-import quickfix.UtcTimestampPrecision;
 import quickfix.field.Account;
 import quickfix.field.Currency;
 import quickfix.field.ExecID;
-import quickfix.field.MsgType;
 import quickfix.field.Text;
 import quickfix.field.TransactTime;
 
@@ -34,8 +32,7 @@ final class CopyMessages {
     }
 
     private static Message funding(final Funding funding) {
-        final Message message = new Message();
-        message.getHeader().setString(MsgType.FIELD, Tags.FUNDING_REPORT);
+        final Message message = Words.message(Tags.FUNDING_REPORT);
         message.setString(Account.FIELD, Long.toUnsignedString(funding.account()));
         message.setString(ExecID.FIELD, Long.toString(funding.position()));
         message.setInt(Tags.FUNDING_TYPE, funding.kind().ordinal() + 1);
@@ -51,7 +48,7 @@ final class CopyMessages {
         if (!funding.reason().isEmpty()) {
             message.setString(Text.FIELD, funding.reason());
         }
-        message.setUtcTimeStamp(TransactTime.FIELD, Words.time(funding.timeNs()), UtcTimestampPrecision.MICROS);
+        Words.putTime(message, TransactTime.FIELD, funding.timeNs());
         return message;
     }
 }

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.fix.market;
 
 import io.unidatum.exchange.gateway.api.MarketNames;
+import io.unidatum.exchange.gateway.fix.message.Tags;
 import io.unidatum.exchange.gateway.fix.message.Words;
 import io.unidatum.exchange.gateway.market.FeedMessage;
 import io.unidatum.exchange.gateway.market.FeedMessage.Levels;
@@ -11,7 +12,6 @@ import io.unidatum.exchange.sbe.common.Side;
 import java.util.List;
 import quickfix.Group;
 import quickfix.Message;
-import quickfix.UtcTimestampPrecision;
 import quickfix.field.MDEntryPx;
 import quickfix.field.MDEntrySize;
 import quickfix.field.MDEntryType;
@@ -25,7 +25,6 @@ import quickfix.fix44.MarketDataSnapshotFullRefresh;
 
 /** Writes books, changes of them, and trades. Stateless. */
 final class MarketMessages {
-    private static final int TRADE_ID = 1003;
     private static final int AGGRESSOR_SIDE = 2446;
     private static final int FIRST_UPDATE = 25043;
     private static final int LAST_UPDATE = 25044;
@@ -41,7 +40,7 @@ final class MarketMessages {
         MDEntryType.FIELD,
         Symbol.FIELD,
         TransactTime.FIELD,
-        TRADE_ID,
+        Tags.TRADE_ID,
         AGGRESSOR_SIDE,
         FIRST_UPDATE,
         LAST_UPDATE,
@@ -99,8 +98,8 @@ final class MarketMessages {
         for (final FeedMessage.Trade trade : trades) {
             final Group group = entry(
                     message, subscription, MDUpdateAction.NEW, MDEntryType.TRADE, trade.price(), trade.quantity());
-            group.setUtcTimeStamp(TransactTime.FIELD, Words.time(trade.timeNs()), UtcTimestampPrecision.MICROS);
-            group.setString(TRADE_ID, Long.toUnsignedString(trade.tradeId()));
+            Words.putTime(group, TransactTime.FIELD, trade.timeNs());
+            group.setString(Tags.TRADE_ID, Long.toUnsignedString(trade.tradeId()));
             group.setChar(AGGRESSOR_SIDE, trade.takerSide() == Side.BUY ? '1' : '2');
             message.addGroupRef(group);
         }

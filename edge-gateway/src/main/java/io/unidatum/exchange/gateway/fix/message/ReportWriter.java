@@ -6,10 +6,10 @@ import io.unidatum.exchange.gateway.view.Fill;
 import io.unidatum.exchange.gateway.view.OrderDetails;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.protocol.OrderTypes;
+import io.unidatum.exchange.protocol.SpecialTerms;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import quickfix.Group;
-import quickfix.UtcTimestampPrecision;
 import quickfix.field.CashOrderQty;
 import quickfix.field.ClOrdID;
 import quickfix.field.CumQty;
@@ -45,8 +45,6 @@ public final class ReportWriter {
     /** ExecType (150) of an answer to the question how an order stands. */
     private static final char ORDER_STATUS = 'I';
 
-    private static final int PPM_PER_BIP = 100;
-
     private ReportWriter() {}
 
     /** Says what happened to an order. */
@@ -66,7 +64,7 @@ public final class ReportWriter {
         final ExecutionReport report = order(order, name);
         report.setString(ExecID.FIELD, Long.toString(execution.position()));
         report.setChar(ExecType.FIELD, type(execution));
-        report.setUtcTimeStamp(TransactTime.FIELD, Words.time(execution.timeNs()), UtcTimestampPrecision.MICROS);
+        Words.putTime(report, TransactTime.FIELD, execution.timeNs());
         if (original != null) {
             report.setString(OrigClOrdID.FIELD, original);
         }
@@ -83,7 +81,7 @@ public final class ReportWriter {
         final ExecutionReport report = order(order, name);
         report.setString(ExecID.FIELD, "0");
         report.setChar(ExecType.FIELD, ORDER_STATUS);
-        report.setUtcTimeStamp(TransactTime.FIELD, Words.time(order.updatedNs()), UtcTimestampPrecision.MICROS);
+        Words.putTime(report, TransactTime.FIELD, order.updatedNs());
         report.setString(LastQty.FIELD, "0");
         return report;
     }
@@ -106,7 +104,7 @@ public final class ReportWriter {
         report.setString(CumQty.FIELD, Words.decimal(order.filledQuantity()));
         report.setString(LeavesQty.FIELD, Words.decimal(order.leaves()));
         report.setString(Tags.CUM_QUOTE_QTY, Words.decimal(order.filledNotional()));
-        report.setUtcTimeStamp(Tags.ORDER_CREATION_TIME, Words.time(order.createdNs()), UtcTimestampPrecision.MICROS);
+        Words.putTime(report, Tags.ORDER_CREATION_TIME, order.createdNs());
         if (order.details() != null) {
             putDetails(report, order, order.details());
         }
@@ -117,35 +115,31 @@ public final class ReportWriter {
     }
 
     private static void putDetails(final ExecutionReport report, final OrderRecord order, final OrderDetails details) {
+        final SpecialTerms terms = details.terms();
         if (details.postOnly()) {
             report.setChar(ExecInst.FIELD, ExecInst.PARTICIPATE_DONT_INITIATE);
         }
         report.setChar(Tags.SELF_TRADE_PREVENTION, Words.prevention(details.prevention()));
         report.setBoolean(WorkingIndicator.FIELD, order.isOpen() && !details.waiting());
-        if (details.terms().displayQuantity() != 0) {
-            report.setString(MaxFloor.FIELD, Words.decimal(details.terms().displayQuantity()));
+        if (terms.displayQuantity() != 0) {
+            report.setString(MaxFloor.FIELD, Words.decimal(terms.displayQuantity()));
         }
-        if (details.terms().expireTime() != 0) {
-            report.setUtcTimeStamp(
-                    ExpireTime.FIELD, Words.time(details.terms().expireTime()), UtcTimestampPrecision.MICROS);
+        if (terms.expireTime() != 0) {
+            Words.putTime(report, ExpireTime.FIELD, terms.expireTime());
         }
-        if (details.terms().quoteAmount() != 0) {
-            report.setString(CashOrderQty.FIELD, Words.decimal(details.terms().quoteAmount()));
+        if (terms.quoteAmount() != 0) {
+            report.setString(CashOrderQty.FIELD, Words.decimal(terms.quoteAmount()));
         }
-        if (details.terms().linkedOrderId() != 0) {
-            report.setString(
-                    ListID.FIELD,
-                    Long.toUnsignedString(
-                            Math.min(order.orderId(), details.terms().linkedOrderId())));
+        if (order.pairId() != 0) {
+            report.setString(ListID.FIELD, Long.toUnsignedString(order.pairId()));
         }
         if (OrderTypes.isConditional(order.type())) {
             report.setChar(Tags.TRIGGER_DIRECTION, Words.direction(order.type(), order.side()));
-            if (details.terms().stopPrice() != 0) {
-                report.setString(
-                        Tags.TRIGGER_PRICE, Words.decimal(details.terms().stopPrice()));
+            if (terms.stopPrice() != 0) {
+                report.setString(Tags.TRIGGER_PRICE, Words.decimal(terms.stopPrice()));
             }
-            if (details.terms().trailingRate() != 0) {
-                report.setInt(Tags.TRAILING_BIPS, details.terms().trailingRate() / PPM_PER_BIP);
+            if (terms.trailingRate() != 0) {
+                report.setInt(Tags.TRAILING_BIPS, terms.trailingBips());
             }
         }
     }

@@ -33,7 +33,7 @@ public final class StandardMessages {
 
     /** Changes a message to one of FIX 4.4. */
     public static void reduce(final Message message) {
-        switch (message.getHeader().getOptionalString(MsgType.FIELD).orElse("")) {
+        switch (Words.typeOf(message)) {
             case MsgType.EXECUTION_REPORT -> {
                 message.getOptionalString(Tags.TRIGGER_PRICE)
                         .ifPresent(price -> message.setString(StopPx.FIELD, price));

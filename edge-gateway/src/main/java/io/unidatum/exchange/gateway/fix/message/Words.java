@@ -10,6 +10,10 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.concurrent.TimeUnit;
+import quickfix.FieldMap;
+import quickfix.Message;
+import quickfix.UtcTimestampPrecision;
+import quickfix.field.MsgType;
 
 /** What FIX calls symbols, amounts, times and the terms of orders. Stateless. */
 public final class Words {
@@ -20,11 +24,29 @@ public final class Words {
         return Decimal8.format(value);
     }
 
-    /** Turns the cluster's time, ns, into that of FIX. */
-    public static LocalDateTime time(final long timeNs) {
+    /** Sets a field to a time of the cluster, given in ns. */
+    public static void putTime(final FieldMap fields, final int field, final long timeNs) {
         final long seconds = Math.floorDiv(timeNs, TimeUnit.SECONDS.toNanos(1));
-        return LocalDateTime.ofEpochSecond(
+        final LocalDateTime time = LocalDateTime.ofEpochSecond(
                 seconds, (int) Math.floorMod(timeNs, TimeUnit.SECONDS.toNanos(1)), ZoneOffset.UTC);
+        fields.setUtcTimeStamp(field, time, UtcTimestampPrecision.MICROS);
+    }
+
+    /** A new message of a type. */
+    public static Message message(final String type) {
+        final Message message = new Message();
+        message.getHeader().setString(MsgType.FIELD, type);
+        return message;
+    }
+
+    /** MsgType (35); empty if it is missing. */
+    public static String typeOf(final Message message) {
+        return message.getHeader().getOptionalString(MsgType.FIELD).orElse("");
+    }
+
+    /** Whether a flag is there, and says Y. */
+    public static boolean isYes(final FieldMap fields, final int flag) {
+        return fields.getOptionalString(flag).orElse("N").equals("Y");
     }
 
     /** The character for Side (54). */

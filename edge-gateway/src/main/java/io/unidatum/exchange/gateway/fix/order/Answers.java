@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway.fix.order;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.fix.message.Reasons;
 import io.unidatum.exchange.gateway.fix.message.Tags;
+import io.unidatum.exchange.gateway.fix.message.Words;
 import quickfix.FieldMap;
 import quickfix.Message;
 import quickfix.field.ClOrdID;
@@ -37,7 +38,7 @@ final class Answers {
     private Answers() {}
 
     static Message orderRejected(final FieldMap order, final ApiError error) {
-        final Message report = message(MsgType.EXECUTION_REPORT);
+        final Message report = Words.message(MsgType.EXECUTION_REPORT);
         copy(order, report, ClOrdID.FIELD, Symbol.FIELD, Side.FIELD, OrdType.FIELD, OrderQty.FIELD);
         report.setChar(ExecType.FIELD, ExecType.REJECTED);
         report.setChar(OrdStatus.FIELD, OrdStatus.REJECTED);
@@ -48,7 +49,7 @@ final class Answers {
     }
 
     static Message changeRejected(final Message request, final String type, final ApiError error) {
-        final Message reject = message(type.equals(AMEND) ? AMEND_REJECT : MsgType.ORDER_CANCEL_REJECT);
+        final Message reject = Words.message(type.equals(AMEND) ? AMEND_REJECT : MsgType.ORDER_CANCEL_REJECT);
         copy(request, reject, OF_CHANGE);
         if (type.equals(AMEND)) {
             copy(request, reject, OrderQty.FIELD);
@@ -63,7 +64,7 @@ final class Answers {
     }
 
     static Message massCancelled(final Message request, final long count) {
-        final Message report = message(MsgType.ORDER_MASS_CANCEL_REPORT);
+        final Message report = Words.message(MsgType.ORDER_MASS_CANCEL_REPORT);
         copy(request, report, ClOrdID.FIELD, Symbol.FIELD, Side.FIELD, MassCancelRequestType.FIELD);
         report.setString(
                 MassCancelResponse.FIELD,
@@ -73,17 +74,11 @@ final class Answers {
     }
 
     static Message massCancelRejected(final Message request, final ApiError error) {
-        final Message report = message(MsgType.ORDER_MASS_CANCEL_REPORT);
+        final Message report = Words.message(MsgType.ORDER_MASS_CANCEL_REPORT);
         copy(request, report, ClOrdID.FIELD, Symbol.FIELD, Side.FIELD, MassCancelRequestType.FIELD);
         report.setChar(MassCancelResponse.FIELD, MassCancelResponse.CANCEL_REQUEST_REJECTED_SEE_MASSCANCELREJECTREASON);
         report.setInt(MassCancelRejectReason.FIELD, OTHER);
         return explained(report, error);
-    }
-
-    static Message message(final String type) {
-        final Message message = new Message();
-        message.getHeader().setString(MsgType.FIELD, type);
-        return message;
     }
 
     static <T extends FieldMap> T explained(final T message, final ApiError error) {

@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway.fix.order;
 
 import io.unidatum.exchange.gateway.connection.ConnectionHold;
 import io.unidatum.exchange.gateway.fix.message.Tags;
+import io.unidatum.exchange.gateway.fix.message.Words;
 import io.unidatum.exchange.gateway.fix.session.FixClient;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import java.nio.charset.StandardCharsets;
@@ -22,11 +23,7 @@ final class ConnectionWatch {
         this.client = client;
         this.hold = new ConnectionHold(
                 parts.connections(), parts.connectionsLoop(), error -> client.logout(error.message()));
-        final boolean isWanted = client.logon()
-                .getOptionalString(Tags.CANCEL_ON_DISCONNECT)
-                .orElse("N")
-                .equals("Y");
-        this.connectionId = isWanted ? idOf(client) : 0;
+        this.connectionId = Words.isYes(client.logon(), Tags.CANCEL_ON_DISCONNECT) ? idOf(client) : 0;
     }
 
     /** The id of the logical connection that the session's orders belong to; 0 for none. */

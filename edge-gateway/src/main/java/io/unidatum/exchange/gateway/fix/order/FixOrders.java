@@ -9,6 +9,7 @@ import quickfix.IncorrectTagValue;
 import quickfix.Message;
 import quickfix.UnsupportedMessageType;
 import quickfix.field.Account;
+import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
 
 /** Orders over FIX. For one event loop. */
@@ -22,10 +23,10 @@ public final class FixOrders implements FixService {
 
     public FixOrders(final OrderParts parts) {
         this.parts = parts;
-        this.orders = new NewOrders(parts);
-        this.changes = new OrderChanges(parts);
-        this.lists = new OrderLists(parts, orders);
-        this.questions = new OrderQuestions(parts);
+        this.orders = new NewOrders(parts.core());
+        this.changes = new OrderChanges(parts.core());
+        this.lists = new OrderLists(parts.core());
+        this.questions = new OrderQuestions(parts.core());
     }
 
     @Override
@@ -50,14 +51,15 @@ public final class FixOrders implements FixService {
             throw new IncorrectTagValue(Account.FIELD, account, "must be the account of this session, or left out");
         }
         final String type = message.getHeader().getString(MsgType.FIELD);
+        final int number = message.getHeader().getInt(MsgSeqNum.FIELD);
         switch (type) {
-            case MsgType.ORDER_SINGLE -> orders.place(session, message);
-            case MsgType.ORDER_CANCEL_REQUEST -> changes.cancel(session, message);
-            case MsgType.ORDER_CANCEL_REPLACE_REQUEST, Answers.AMEND -> changes.amend(session, message, type);
-            case MsgType.ORDER_MASS_CANCEL_REQUEST -> changes.cancelMany(session, message);
-            case MsgType.ORDER_LIST -> lists.place(session, message);
-            case MsgType.ORDER_STATUS_REQUEST -> questions.status(session, message);
-            case MsgType.ORDER_MASS_STATUS_REQUEST -> questions.manyStatus(session, message);
+            case MsgType.ORDER_SINGLE -> orders.place(session, number, message);
+            case MsgType.ORDER_CANCEL_REQUEST -> changes.cancel(session, number, message);
+            case MsgType.ORDER_CANCEL_REPLACE_REQUEST, Answers.AMEND -> changes.amend(session, number, message, type);
+            case MsgType.ORDER_MASS_CANCEL_REQUEST -> changes.cancelMany(session, number, message);
+            case MsgType.ORDER_LIST -> lists.place(session, number, message);
+            case MsgType.ORDER_STATUS_REQUEST -> questions.status(session, number, message);
+            case MsgType.ORDER_MASS_STATUS_REQUEST -> questions.manyStatus(session, number, message);
             default -> throw new UnsupportedMessageType();
         }
     }

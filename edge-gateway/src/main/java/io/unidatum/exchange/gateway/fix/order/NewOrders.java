@@ -3,6 +3,8 @@ package io.unidatum.exchange.gateway.fix.order;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.RejectTable;
+import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.fix.message.Words;
 import io.unidatum.exchange.gateway.orders.NewOrderRequest;
 import io.unidatum.exchange.gateway.orders.OrderEntry;
 import io.unidatum.exchange.gateway.orders.SaleByAmount;
@@ -19,7 +21,6 @@ import java.util.function.Supplier;
 import quickfix.FieldNotFound;
 import quickfix.IncorrectTagValue;
 import quickfix.Message;
-import quickfix.field.MsgSeqNum;
 import quickfix.field.OrigSendingTime;
 import quickfix.field.PossDupFlag;
 import quickfix.field.PossResend;
@@ -52,22 +53,18 @@ final class NewOrders {
     /** An order that was not there so long ago may have been placed since, and the cluster may soon forget its name. */
     private static final long FRESH_NS = TimeUnit.SECONDS.toNanos(5);
 
-    private final OrderParts parts;
+    private final Core core;
     private final OrderReader reader;
     private final SaleByAmount sales;
 
-    NewOrders(final OrderParts parts) {
-        this.parts = parts;
-        this.reader = new OrderReader(parts.instruments());
-        this.sales = new SaleByAmount(parts.readModel());
+    NewOrders(final Core core) {
+        this.core = core;
+        this.reader = new OrderReader(core.instruments());
+        this.sales = new SaleByAmount(core.readModel());
     }
 
-    OrderReader reader() {
-        return reader;
-    }
-
-    void place(final OrderSession session, final Message message) throws FieldNotFound, IncorrectTagValue {
-        final int number = message.getHeader().getInt(MsgSeqNum.FIELD);
+    void place(final OrderSession session, final int number, final Message message)
+            throws FieldNotFound, IncorrectTagValue {
         final Placement placement;
         try {
             placement =
@@ -101,14 +98,10 @@ final class NewOrders {
         BY_CLIENT;
 
         static Repetition of(final Message.Header header) {
-            if (isSet(header, PossDupFlag.FIELD)) {
+            if (Words.isYes(header, PossDupFlag.FIELD)) {
                 return ASKED_FOR;
             }
-            return isSet(header, PossResend.FIELD) ? BY_CLIENT : NONE;
-        }
-
-        private static boolean isSet(final Message.Header header, final int flag) {
-            return header.getOptionalString(flag).orElse("N").equals("Y");
+            return Words.isYes(header, PossResend.FIELD) ? BY_CLIENT : NONE;
         }
     }
 
@@ -127,7 +120,7 @@ final class NewOrders {
     private record Outcome(RejectReason reason, boolean isReplayed, OrderRecord known) {}
 
     private CompletableFuture<Outcome> submit(final OrderSession session, final NewOrderRequest order) {
-        return parts.entry()
+        return core.entry()
                 .submit(session.origin("order", order.clientOrderId()), order)
                 .thenApply(result -> new Outcome(result.rejectReason(), result.replayed(), null));
     }

@@ -1,7 +1,6 @@
 package io.unidatum.exchange.gateway.fix.order;
 
 import io.unidatum.exchange.gateway.fix.session.FixClient;
-import io.unidatum.exchange.gateway.view.OrderRecord;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -47,12 +46,6 @@ final class OpenLists {
             onClosed(firstOrderId);
         }
         return closed > 0 && onClosed(firstOrderId) != null;
-    }
-
-    /** The id of an order's list, which is that of its first order; 0 if it is in none. */
-    static long listOf(final OrderRecord order) {
-        final long other = order.details() == null ? 0 : order.details().terms().linkedOrderId();
-        return other == 0 ? 0 : Math.min(order.orderId(), other);
     }
 
     /** An order of a list is closed; returns the list's name if it has ended with that, else null. */

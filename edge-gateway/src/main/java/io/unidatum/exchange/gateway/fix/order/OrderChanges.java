@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway.fix.order;
 import io.unidatum.exchange.gateway.account.Execution;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.MarketNames;
+import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.fix.message.Tags;
 import io.unidatum.exchange.gateway.fix.message.Words;
 import io.unidatum.exchange.gateway.orders.AccountCommands;
@@ -22,7 +23,6 @@ import quickfix.Message;
 import quickfix.field.ClOrdID;
 import quickfix.field.ListID;
 import quickfix.field.MassCancelRequestType;
-import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
 import quickfix.field.OrdType;
 import quickfix.field.OrderID;
@@ -33,23 +33,24 @@ import quickfix.field.Symbol;
 final class OrderChanges {
     private static final Duration VIEW_WAIT = Duration.ofSeconds(1);
 
-    private final OrderParts parts;
+    private final Core core;
 
-    OrderChanges(final OrderParts parts) {
-        this.parts = parts;
+    OrderChanges(final Core core) {
+        this.core = core;
     }
 
-    void cancel(final OrderSession session, final Message message) throws FieldNotFound, IncorrectTagValue {
+    void cancel(final OrderSession session, final int number, final Message message)
+            throws FieldNotFound, IncorrectTagValue {
         final String name = message.getString(ClOrdID.FIELD);
         final OrderName target = target(session, message);
-        change(session, message, MsgType.ORDER_CANCEL_REQUEST, target, Execution.Kind.CANCELLED, () -> {
+        change(session, number, message, MsgType.ORDER_CANCEL_REQUEST, target, Execution.Kind.CANCELLED, () -> {
             final Instrument instrument = instrument(message);
             final var origin = session.origin("change", name);
             final boolean isSure = !message.isSetField(Tags.CANCEL_RESTRICTIONS)
                     && !(message.isSetField(OrderID.FIELD) && message.isSetField(OrigClOrdID.FIELD));
             final Supplier<CompletableFuture<PlacedOrder>> cancel = () -> instrument == null
-                    ? parts.entry().cancel(origin, target)
-                    : parts.entry().cancel(origin, target, instrument);
+                    ? core.entry().cancel(origin, target)
+                    : core.entry().cancel(origin, target, instrument);
             return isSure
                     ? cancel.get()
                     : session.lookUp(requireMeant(session, message, target), meant -> cancel.get());
@@ -66,7 +67,7 @@ final class OrderChanges {
                 message.getOptionalString(Tags.CANCEL_RESTRICTIONS).orElse("");
         final long account = session.client().caller().account();
         final CompletableFuture<OrderRecord> lookup = restriction.isEmpty()
-                ? parts.readModel()
+                ? core.readModel()
                         .orderNow(account, target.orderId(), target.clientOrderId())
                         .exceptionally(failure -> null)
                 : asOfNow(account, target);
@@ -99,30 +100,31 @@ final class OrderChanges {
 
     /** With all that the cluster has done to it so far. */
     private CompletableFuture<OrderRecord> asOfNow(final long account, final OrderName target) {
-        return parts.readModel()
+        return core.readModel()
                 .journalEnd()
-                .thenCompose(end ->
-                        parts.readModel().find(account, target.orderId(), target.clientOrderId(), end, VIEW_WAIT))
+                .thenCompose(
+                        end -> core.readModel().find(account, target.orderId(), target.clientOrderId(), end, VIEW_WAIT))
                 .thenApply(found ->
                         found.orders().isEmpty() ? null : found.orders().get(0));
     }
 
     /** Gives an order new terms, and its name is that of the request from then on. */
-    void amend(final OrderSession session, final Message message, final String type)
+    void amend(final OrderSession session, final int number, final Message message, final String type)
             throws FieldNotFound, IncorrectTagValue {
         final String name = message.getString(ClOrdID.FIELD);
         final OrderName target = target(session, message);
         final AmendRequest terms = OrderReader.terms(message);
-        change(session, message, type, target, Execution.Kind.REPLACED, () -> {
+        change(session, number, message, type, target, Execution.Kind.REPLACED, () -> {
             OrderParser.checkClientOrderId(name);
             return session.lookUp(requireMeant(session, message, target), known -> {
                 requireSame(message, known);
-                return parts.entry().amend(session.origin("change", name), target, terms);
+                return core.entry().amend(session.origin("change", name), target, terms);
             });
         });
     }
 
-    void cancelMany(final OrderSession session, final Message message) throws FieldNotFound, IncorrectTagValue {
+    void cancelMany(final OrderSession session, final int number, final Message message)
+            throws FieldNotFound, IncorrectTagValue {
         final String type = message.getString(MassCancelRequestType.FIELD);
         final boolean isAll = type.equals(String.valueOf(MassCancelRequestType.CANCEL_ALL_ORDERS));
         if (!isAll && !type.equals(String.valueOf(MassCancelRequestType.CANCEL_ORDERS_FOR_A_SECURITY))) {
@@ -133,10 +135,9 @@ final class OrderChanges {
         }
         final Side side = message.isSetField(quickfix.field.Side.FIELD) ? OrderReader.side(message) : Side.NULL_VAL;
         final String name = message.getString(ClOrdID.FIELD);
-        final int number = message.getHeader().getInt(MsgSeqNum.FIELD);
         session.carryOut(
                 number,
-                () -> parts.commands()
+                () -> core.commands()
                         .massCancel(
                                 session.origin("mass cancel", name),
                                 isAll ? 0 : instrument(message).instrumentId(),
@@ -150,13 +151,13 @@ final class OrderChanges {
 
     private static void change(
             final OrderSession session,
+            final int number,
             final Message message,
             final String type,
             final OrderName target,
             final Execution.Kind effect,
             final Supplier<CompletableFuture<PlacedOrder>> request)
             throws FieldNotFound {
-        final int number = message.getHeader().getInt(MsgSeqNum.FIELD);
         final Changes.Change change = new Changes.Change(number, target, effect, message.getString(ClOrdID.FIELD));
         // Before it is sent: the journal may be faster than the answer.
         session.changes().add(change);
@@ -198,7 +199,7 @@ final class OrderChanges {
 
     private Instrument instrument(final Message message) {
         return message.getOptionalString(Symbol.FIELD)
-                .map(parts.instruments()::require)
+                .map(core.instruments()::require)
                 .orElse(null);
     }
 

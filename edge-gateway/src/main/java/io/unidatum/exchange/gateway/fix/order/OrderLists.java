@@ -3,7 +3,9 @@ package io.unidatum.exchange.gateway.fix.order;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.MarketNames;
+import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.fix.message.Tags;
+import io.unidatum.exchange.gateway.fix.message.Words;
 import io.unidatum.exchange.gateway.orders.NewOrderRequest;
 import io.unidatum.exchange.gateway.orders.OcoRequest;
 import io.unidatum.exchange.gateway.orders.PlacedOrder;
@@ -19,7 +21,6 @@ import quickfix.field.ClOrdID;
 import quickfix.field.ListID;
 import quickfix.field.ListOrderStatus;
 import quickfix.field.ListStatusType;
-import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
 import quickfix.field.NoOrders;
 import quickfix.field.OrdRejReason;
@@ -44,28 +45,28 @@ final class OrderLists {
         ClOrdID.FIELD, Symbol.FIELD, OrderID.FIELD, OrdRejReason.FIELD, Tags.ERROR_CODE, Text.FIELD, 0
     };
 
-    private final OrderParts parts;
-    private final NewOrders orders;
+    private final Core core;
+    private final OrderReader reader;
 
-    OrderLists(final OrderParts parts, final NewOrders orders) {
-        this.parts = parts;
-        this.orders = orders;
+    OrderLists(final Core core) {
+        this.core = core;
+        this.reader = new OrderReader(core.instruments());
     }
 
-    void place(final OrderSession session, final Message message) throws FieldNotFound, IncorrectTagValue {
-        final int number = message.getHeader().getInt(MsgSeqNum.FIELD);
+    void place(final OrderSession session, final int number, final Message message)
+            throws FieldNotFound, IncorrectTagValue {
         final List<Group> entries = message.getGroups(NoOrders.FIELD);
         final String name = message.getString(Tags.CLIENT_LIST_ID);
         final OcoRequest pair;
         try {
             requirePair(message, entries);
-            pair = pair(orders.reader().read(entries.get(0)), orders.reader().read(entries.get(1)));
+            pair = pair(reader.read(entries.get(0)), reader.read(entries.get(1)));
         } catch (final ApiException ex) {
             session.answer(number, rejected(session, message, ex.error()));
             return;
         }
         session.lists().begin();
-        session.carryOut(number, () -> parts.entry().place(session.origin("list", name), pair), (placed, error) -> {
+        session.carryOut(number, () -> core.entry().place(session.origin("list", name), pair), (placed, error) -> {
             if (error != null) {
                 session.lists().refused();
                 session.answer(number, rejected(session, message, error));
@@ -83,9 +84,9 @@ final class OrderLists {
     /** Refuses all lists but those of two orders where anything that happens to one cancels the other. */
     private static void requirePair(final Message message, final List<Group> entries) throws FieldNotFound {
         if (!message.getString(Tags.CONTINGENCY_TYPE).equals(ONE_CANCELS_THE_OTHER)
-                || message.getOptionalString(OPO).orElse("N").equals("Y")
+                || Words.isYes(message, OPO)
                 || entries.size() != 2) {
-            throw OrderReader.unsupported(
+            throw ApiError.unsupported(
                     "ContingencyType (1385): only lists of 2 orders are supported, of which one cancels the other (1)");
         }
         for (int i = 0; i < entries.size(); i++) {
@@ -93,9 +94,8 @@ final class OrderLists {
                 if (instruction.getString(Tags.LIST_TRIGGER).equals(FILLED)
                         || !instruction.getString(Tags.LIST_TRIGGER_INDEX).equals(String.valueOf(1 - i))
                         || !instruction.getString(Tags.LIST_ACTION).equals(CANCEL)) {
-                    throw OrderReader.unsupported(
-                            "NoListTriggeringInstructions (25010): each order must be cancelled (2) "
-                                    + "when the other one is activated (1) or partially filled (2)");
+                    throw ApiError.unsupported("NoListTriggeringInstructions (25010): each order must be cancelled (2) "
+                            + "when the other one is activated (1) or partially filled (2)");
                 }
             }
         }
@@ -187,7 +187,7 @@ final class OrderLists {
     }
 
     private static Message status(final String name, final int type, final int listStatus) {
-        final Message status = Answers.message(MsgType.LIST_STATUS);
+        final Message status = Words.message(MsgType.LIST_STATUS);
         status.setString(Tags.CLIENT_LIST_ID, name);
         status.setString(Tags.CONTINGENCY_TYPE, ONE_CANCELS_THE_OTHER);
         status.setInt(ListStatusType.FIELD, type);

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.gateway.fix.order;
 
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.orders.OrderName;
-import io.unidatum.exchange.gateway.view.Instrument;
 import io.unidatum.exchange.gateway.view.OrderFilter;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import java.util.List;
@@ -14,7 +14,6 @@ import quickfix.field.ClOrdID;
 import quickfix.field.LastRptRequested;
 import quickfix.field.MassStatusReqID;
 import quickfix.field.MassStatusReqType;
-import quickfix.field.MsgSeqNum;
 import quickfix.field.OrdStatusReqID;
 import quickfix.field.OrderID;
 import quickfix.field.Symbol;
@@ -25,16 +24,16 @@ final class OrderQuestions {
     private static final int MAX_ORDERS = 10_000;
     private static final ApiError UNKNOWN =
             new ApiError(404, "UNKNOWN_ORDER", "your account has never had an order with this id");
+    private static final ApiError NONE_OPEN = new ApiError(404, "UNKNOWN_ORDER", "there is no such open order");
 
-    private final OrderParts parts;
+    private final Core core;
 
-    OrderQuestions(final OrderParts parts) {
-        this.parts = parts;
+    OrderQuestions(final Core core) {
+        this.core = core;
     }
 
     /** One order, by its id or by a name that it has or had. */
-    void status(final OrderSession session, final Message message) throws FieldNotFound {
-        final int number = message.getHeader().getInt(MsgSeqNum.FIELD);
+    void status(final OrderSession session, final int number, final Message message) throws FieldNotFound {
         final String id = message.getOptionalString(OrderID.FIELD).orElse("");
         final String name = id.isEmpty() ? message.getString(ClOrdID.FIELD) : "";
         session.carryOut(
@@ -42,7 +41,7 @@ final class OrderQuestions {
                 () -> {
                     final OrderName order =
                             id.matches("[1-9][0-9]{0,17}") ? OrderName.of(Long.parseLong(id)) : session.named(name);
-                    return parts.orders()
+                    return core.finder()
                             .latest(session.client().caller().account(), order.orderId(), order.clientOrderId());
                 },
                 (known, error) -> {
@@ -56,8 +55,8 @@ final class OrderQuestions {
     }
 
     /** All open orders, or those of a symbol. */
-    void manyStatus(final OrderSession session, final Message message) throws FieldNotFound, IncorrectTagValue {
-        final int number = message.getHeader().getInt(MsgSeqNum.FIELD);
+    void manyStatus(final OrderSession session, final int number, final Message message)
+            throws FieldNotFound, IncorrectTagValue {
         final String request = message.getString(MassStatusReqID.FIELD);
         final String type = message.getString(MassStatusReqType.FIELD);
         final boolean isAll = type.equals(String.valueOf(MassStatusReqType.STATUS_FOR_ALL_ORDERS));
@@ -71,37 +70,27 @@ final class OrderQuestions {
                 return;
             }
             for (int i = 0; i < orders.size(); i++) {
-                final OrderRecord order = orders.get(i);
-                final Message report = session.statusOf(order);
-                report.setString(MassStatusReqID.FIELD, request);
-                report.setInt(TotNumReports.FIELD, orders.size());
-                report.setBoolean(LastRptRequested.FIELD, i == orders.size() - 1);
-                session.answer(number, report);
+                session.answer(number, counted(session.statusOf(orders.get(i)), request, orders.size(), i + 1));
             }
             if (orders.isEmpty()) {
-                final Message report = Answers.orderRejected(
-                        message, new ApiError(404, "UNKNOWN_ORDER", "there is no such open order"));
-                report.setString(MassStatusReqID.FIELD, request);
-                report.setInt(TotNumReports.FIELD, 0);
-                report.setBoolean(LastRptRequested.FIELD, true);
-                session.answer(number, report);
+                session.answer(number, counted(Answers.orderRejected(message, NONE_OPEN), request, 0, 0));
             }
         });
     }
 
+    private static Message counted(final Message report, final String request, final int total, final int place) {
+        report.setString(MassStatusReqID.FIELD, request);
+        report.setInt(TotNumReports.FIELD, total);
+        report.setBoolean(LastRptRequested.FIELD, place == total);
+        return report;
+    }
+
     private CompletableFuture<List<OrderRecord>> openOrders(final OrderSession session, final String symbol) {
-        final Instrument instrument =
-                symbol == null ? null : parts.instruments().require(symbol);
-        final OrderFilter filter = new OrderFilter(
-                session.client().caller().account(),
-                instrument == null ? 0 : instrument.instrumentId(),
-                OrderFilter.OPEN,
-                null,
-                Long.MAX_VALUE,
-                MAX_ORDERS);
-        return parts.readModel()
+        final OrderFilter filter = OrderFilter.open(
+                session.client().caller().account(), core.instruments().idOrAll(symbol), MAX_ORDERS);
+        return core.readModel()
                 .journalEnd()
-                .thenCompose(end -> parts.orders().orders(filter, end))
+                .thenCompose(end -> core.finder().orders(filter, end))
                 .thenApply(page -> page.orders());
     }
 }

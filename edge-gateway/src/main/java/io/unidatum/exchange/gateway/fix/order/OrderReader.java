@@ -1,7 +1,6 @@
 package io.unidatum.exchange.gateway.fix.order;
 
 import io.unidatum.exchange.gateway.api.ApiError;
-import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.fix.message.Tags;
 import io.unidatum.exchange.gateway.fix.message.Words;
 import io.unidatum.exchange.gateway.orders.AmendRequest;
@@ -42,7 +41,6 @@ import quickfix.field.Symbol;
 final class OrderReader {
     private static final int PEG_PRICE_TYPE = 1094;
     private static final int SOR = 25032;
-    private static final int PPM_PER_BIP = 100;
     private static final int MAX_BIPS = 9_999;
 
     /** Fields that ask for what this exchange does not do, unless they say no. */
@@ -67,7 +65,7 @@ final class OrderReader {
     NewOrderRequest read(final FieldMap fields) throws FieldNotFound, IncorrectTagValue {
         UNSUPPORTED.forEach((field, name) -> {
             if (!fields.getOptionalString(field).orElse("N").equals("N")) {
-                throw unsupported(name + " (" + field + "): is not supported, leave it out");
+                throw ApiError.unsupported(name + " (" + field + "): is not supported, leave it out");
             }
         });
         final String name = OrderParser.checkClientOrderId(fields.getString(ClOrdID.FIELD));
@@ -117,13 +115,9 @@ final class OrderReader {
                         expireTime(fields, timeInForce),
                         quoteAmount,
                         0,
-                        bips * PPM_PER_BIP,
+                        bips * SpecialTerms.PPM_PER_BIP,
                         0),
                 name);
-    }
-
-    static ApiException unsupported(final String message) {
-        return ApiError.badRequest("UNSUPPORTED", message);
     }
 
     /** The new terms of an order; what is missing stays as it is. */
@@ -192,7 +186,7 @@ final class OrderReader {
         return switch (text) {
             case "" -> SelfTradePrevention.NULL_VAL;
             case "1", "6" ->
-                throw unsupported(
+                throw ApiError.unsupported(
                         "SelfTradePreventionMode (25001): self-trades are always prevented, choose 2, 3, 4 or 5");
             case "2" -> SelfTradePrevention.CANCEL_NEWEST;
             case "3" -> SelfTradePrevention.CANCEL_OLDEST;

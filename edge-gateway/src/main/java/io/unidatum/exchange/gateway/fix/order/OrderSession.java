@@ -187,7 +187,7 @@ final class OrderSession {
 
     /** Finds the newest order of a name, open or closed; null if there is certainly none. */
     CompletableFuture<OrderRecord> find(final String name) {
-        return parts.orders().latest(client.caller().account(), 0, name);
+        return parts.core().finder().latest(client.caller().account(), 0, name);
     }
 
     private static ApiError errorOf(final Throwable failure) {
@@ -220,7 +220,7 @@ final class OrderSession {
                         ? ReportWriter.of(execution, before, null)
                         : ReportWriter.of(execution, change.name(), before),
                 execution.position());
-        final long list = OpenLists.listOf(order);
+        final long list = order.pairId();
         if (!order.isOpen() && list != 0) {
             final String ended = lists.onClosed(list);
             if (ended != null) {

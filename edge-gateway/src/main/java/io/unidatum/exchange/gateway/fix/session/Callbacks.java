@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.fix.session;
 
 import io.unidatum.exchange.gateway.fix.message.Tags;
+import io.unidatum.exchange.gateway.fix.message.Words;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quickfix.Application;
@@ -48,7 +49,7 @@ final class Callbacks implements Application {
 
     @Override
     public void toAdmin(final Message message, final SessionID id) {
-        final String type = message.getHeader().getOptionalString(MsgType.FIELD).orElse("");
+        final String type = Words.typeOf(message);
         // Where nothing is stored, nothing can be sent again as FieldSet does it: who lacks the dictionary must see it
         // here.
         if (type.equals(MsgType.LOGON) && (!isKept || connection.fields().isOwn())) {
@@ -60,7 +61,7 @@ final class Callbacks implements Application {
 
     @Override
     public void fromAdmin(final Message message, final SessionID id) {
-        final String type = message.getHeader().getOptionalString(MsgType.FIELD).orElse("");
+        final String type = Words.typeOf(message);
         if (isKept && type.equals(MsgType.REJECT)) {
             connection.fields().onReject(message);
         } else if (type.equals(MsgType.LOGOUT)) {

@@ -2,12 +2,13 @@ package io.unidatum.exchange.gateway.fix.session;
 
 import io.github.bucket4j.Bucket;
 import io.unidatum.exchange.gateway.auth.Caller;
+import io.unidatum.exchange.gateway.fix.message.Words;
 import io.unidatum.exchange.gateway.socket.ProxyLine;
+import io.unidatum.exchange.gateway.socket.Sockets;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
@@ -45,10 +46,7 @@ final class FixConnection implements FixClient, Responder {
     private final MessageFrames frames = new MessageFrames();
     private final Deque<String> received = new ArrayDeque<>();
     private final Outbox outbox;
-    private final Bucket messages = Bucket.builder()
-            .addLimit(limit ->
-                    limit.capacity(MESSAGES_PER_SECOND).refillGreedy(MESSAGES_PER_SECOND, Duration.ofSeconds(1)))
-            .build();
+    private final Bucket messages = Sockets.perSecond(MESSAGES_PER_SECOND);
     private final long connectedNs = System.nanoTime();
     private final Thread thread = Thread.currentThread();
     private SessionState.Key key;
@@ -182,7 +180,7 @@ final class FixConnection implements FixClient, Responder {
         } catch (final Exception ex) {
             onFault(ex);
         }
-        if (MsgType.LOGOUT.equals(typeOf(message))) {
+        if (MsgType.LOGOUT.equals(Words.typeOf(message))) {
             // QuickFIX/J answers before it counts the client's last message. Who comes back at once must not be asked
             // for that one.
             store.storeNumbers();
@@ -230,15 +228,11 @@ final class FixConnection implements FixClient, Responder {
             leave("more than " + MESSAGES_PER_SECOND + " messages a second");
         } else if (numberOf(message) > session.getExpectedTargetNum() + MAX_AHEAD) {
             leave("more than " + MAX_AHEAD + " messages are missing: send them, or log on with ResetSeqNumFlag (141)");
-        } else if (key.purpose().isKept() && MsgType.RESEND_REQUEST.equals(typeOf(message))) {
+        } else if (key.purpose().isKept() && MsgType.RESEND_REQUEST.equals(Words.typeOf(message))) {
             new Resend(this, port.sessions(), loop, message).next();
         } else {
             give(message);
         }
-    }
-
-    private static String typeOf(final Message message) {
-        return message.getHeader().getOptionalString(MsgType.FIELD).orElse("");
     }
 
     private void onFault(final Exception fault) {

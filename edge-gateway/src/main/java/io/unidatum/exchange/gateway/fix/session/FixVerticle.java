@@ -2,12 +2,12 @@ package io.unidatum.exchange.gateway.fix.session;
 
 import io.unidatum.exchange.gateway.auth.KeyCheck;
 import io.unidatum.exchange.gateway.auth.TestAccounts;
+import io.unidatum.exchange.gateway.socket.Sockets;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetServer;
-import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -38,7 +38,7 @@ public final class FixVerticle extends VerticleBase {
     private NetServer server;
     private long tickNs;
     private volatile int port;
-    private volatile int sessions;
+    private int sessions;
 
     /** What all connections share. */
     public record Parts(Sessions sessions, KeyCheck keys, TestAccounts testAccounts) {}
@@ -61,11 +61,6 @@ public final class FixVerticle extends VerticleBase {
         return port;
     }
 
-    /** The number of sessions that are logged on. Any thread may ask. */
-    public int openSessions() {
-        return sessions;
-    }
-
     @Override
     public Future<?> start() {
         // Reads a dictionary: the event loop has other ports to serve meanwhile.
@@ -73,17 +68,9 @@ public final class FixVerticle extends VerticleBase {
     }
 
     private Future<?> open(final SessionMaker maker) {
-        logons = new LogonHandler(
-                this, purpose, new LogonCheck(parts.keys(), parts.testAccounts()), parts.sessions(), maker, context);
-        final NetServerOptions options = new NetServerOptions()
-                .setHost(host)
-                .setPort(settings.port == 0 ? 0 : settings.port + purpose.ordinal())
-                .setTcpNoDelay(true)
-                .setReuseAddress(true)
-                .setSslHandshakeTimeout(LOGON_NS)
-                .setSslHandshakeTimeoutUnit(TimeUnit.NANOSECONDS);
-        settings.tls.secure(options);
-        server = vertx.createNetServer(options);
+        logons = new LogonHandler(this, purpose, parts, maker, context);
+        final int wanted = settings.port == 0 ? 0 : settings.port + purpose.ordinal();
+        server = Sockets.server(vertx, host, wanted, settings.tls, Duration.ofNanos(LOGON_NS));
         server.connectHandler(this::onConnected);
         server.exceptionHandler(ex -> LOGGER.debug("event=fix_not_connected reason={}", ex.toString()));
         tickNs = System.nanoTime();
@@ -159,9 +146,7 @@ public final class FixVerticle extends VerticleBase {
 
     /** Closes a socket for good, whether or not the client has read everything by then. */
     void closeLater(final NetSocket socket) {
-        vertx.setTimer(
-                FAREWELL_MS,
-                timer -> ((NetSocketInternal) socket).channelHandlerContext().close());
+        Sockets.closeAfter(vertx, socket, FAREWELL_MS);
     }
 
     private void count() {
@@ -191,7 +176,7 @@ public final class FixVerticle extends VerticleBase {
                 if (nowNs - connection.connectedNs() > LOGON_NS) {
                     connection.end(null);
                 }
-            } else if (!logons.isKeyUnchanged(connection)) {
+            } else if (!parts.keys().isUnchanged(connection.caller())) {
                 connection.leave("the API key was changed: log on again");
             } else {
                 connection.onTick();

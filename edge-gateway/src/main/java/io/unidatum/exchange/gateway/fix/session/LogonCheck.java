@@ -6,6 +6,7 @@ import io.unidatum.exchange.gateway.auth.Caller;
 import io.unidatum.exchange.gateway.auth.KeyCheck;
 import io.unidatum.exchange.gateway.auth.TestAccounts;
 import io.unidatum.exchange.gateway.fix.message.Tags;
+import io.unidatum.exchange.gateway.fix.message.Words;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Instant;
@@ -85,11 +86,6 @@ final class LogonCheck {
         }
     }
 
-    /** Whether the key that a session logged on with is still what it was. */
-    boolean isUnchanged(final Caller caller) {
-        return keys.isUnchanged(caller);
-    }
-
     private static void checkFields(final Message logon, final FixPurpose purpose) throws FieldNotFound, Refused {
         if (!logon.getHeader().getString(TargetCompID.FIELD).equals(COMP_ID)) {
             throw new Refused("TargetCompID (56) must be " + COMP_ID);
@@ -118,7 +114,7 @@ final class LogonCheck {
 
     /** Whether both sides begin at 1. */
     static boolean isReset(final Message logon) {
-        return logon.getOptionalString(ResetSeqNumFlag.FIELD).orElse("N").equals("Y");
+        return Words.isYes(logon, ResetSeqNumFlag.FIELD);
     }
 
     /** RawData, or a Password that can be a signature: some programs have no other place for it. Null for none. */
@@ -175,9 +171,8 @@ final class LogonCheck {
 
     /** Owners have the secret as text. Some programs take it as it stands, others turn it into its 32 bytes. */
     private static boolean isSigned(final byte[] signature, final byte[] signed, final byte[] secret) {
-        final byte[] secretText = HexFormat.of().formatHex(secret).getBytes(StandardCharsets.US_ASCII);
         return MessageDigest.isEqual(ApiSecrets.hmac(secret, signed), signature)
-                | MessageDigest.isEqual(ApiSecrets.hmac(secretText, signed), signature);
+                | MessageDigest.isEqual(ApiSecrets.hmac(ApiSecrets.asText(secret), signed), signature);
     }
 
     private static byte[] signed(final Message logon) throws FieldNotFound {

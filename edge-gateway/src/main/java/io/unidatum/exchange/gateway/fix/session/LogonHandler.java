@@ -34,14 +34,13 @@ final class LogonHandler {
     LogonHandler(
             final FixVerticle port,
             final FixPurpose purpose,
-            final LogonCheck check,
-            final Sessions sessions,
+            final FixVerticle.Parts parts,
             final SessionMaker maker,
             final Context loop) {
         this.port = port;
         this.purpose = purpose;
-        this.check = check;
-        this.sessions = sessions;
+        this.check = new LogonCheck(parts.keys(), parts.testAccounts());
+        this.sessions = parts.sessions();
         this.loop = loop;
         this.maker = maker;
     }
@@ -99,11 +98,6 @@ final class LogonHandler {
         } catch (final LogonCheck.Refused ex) {
             throw new ApiException(401, "INVALID_SIGNATURE", "FurtherKey (25202) " + apiKey + ": " + ex.getMessage());
         }
-    }
-
-    /** Whether the key that a session logged on with is still what it was. */
-    boolean isKeyUnchanged(final FixConnection connection) {
-        return check.isUnchanged(connection.caller());
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.fix.session;
 
+import io.unidatum.exchange.gateway.fix.message.Words;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import quickfix.Message;
@@ -21,10 +22,9 @@ final class LogoutText {
 
     /** The whole message; the log-on is null if the client did not get that far. */
     static String text(final Message logon, final String reason) {
-        final Message logout = new Message();
+        final Message logout = Words.message(MsgType.LOGOUT);
         final Message.Header header = logout.getHeader();
         header.setString(BeginString.FIELD, "FIX.4.4");
-        header.setString(MsgType.FIELD, MsgType.LOGOUT);
         header.setString(SenderCompID.FIELD, LogonCheck.COMP_ID);
         header.setString(TargetCompID.FIELD, client(logon));
         header.setInt(MsgSeqNum.FIELD, 0);

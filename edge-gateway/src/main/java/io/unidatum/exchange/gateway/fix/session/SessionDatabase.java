@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway.fix.session;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import io.unidatum.exchange.gateway.history.GatewayPostgres;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -82,16 +83,11 @@ final class SessionDatabase implements AutoCloseable {
 
     SessionDatabase(final DataSource direct) {
         this.direct = direct;
-        final HikariConfig config = new HikariConfig();
-        config.setPoolName("fix");
-        config.setDataSource(direct);
-        config.setMaximumPoolSize(CONNECTIONS);
-        config.setMinimumIdle(0);
+        final HikariConfig config = GatewayPostgres.pool("fix", direct, CONNECTIONS);
         // The statements are few and find rows by their keys: to plan them anew would cost more than they do.
         config.setConnectionInitSql("SET plan_cache_mode = force_generic_plan");
         config.setConnectionTimeout(PATIENCE_MS);
         config.setValidationTimeout(VALIDATION_MS);
-        config.setInitializationFailTimeout(-1);
         pool = new HikariDataSource(config);
     }
 

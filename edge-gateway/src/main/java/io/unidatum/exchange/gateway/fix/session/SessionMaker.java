@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.fix.session;
 
+import io.unidatum.exchange.gateway.fix.message.Words;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import quickfix.Application;
@@ -17,7 +18,6 @@ import quickfix.SessionFactory;
 import quickfix.SessionID;
 import quickfix.SessionSettings;
 import quickfix.field.BeginString;
-import quickfix.field.MsgType;
 
 /** Makes sessions of QuickFIX/J for clients that no configuration names. Thread safe. */
 final class SessionMaker {
@@ -36,9 +36,8 @@ final class SessionMaker {
     private static final class PlainMessages implements MessageFactory {
         @Override
         public Message create(final String beginString, final String msgType) {
-            final Message message = new Message();
+            final Message message = Words.message(msgType);
             message.getHeader().setString(BeginString.FIELD, beginString);
-            message.getHeader().setString(MsgType.FIELD, msgType);
             return message;
         }
 

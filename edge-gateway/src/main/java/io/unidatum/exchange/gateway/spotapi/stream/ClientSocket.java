@@ -9,8 +9,6 @@ import java.util.function.Consumer;
 
 /** One client's socket: it is sent everything in order, or closed if it does not keep up. On the event loop. */
 public final class ClientSocket extends ClientWebSocket {
-    private static final short POLICY_VIOLATION = 1008;
-    private static final short TRY_AGAIN_LATER = 1013;
     private static final int MAX_UNANSWERED = 3;
     private static final int QUEUE_BYTES = 1024 * 1024;
 

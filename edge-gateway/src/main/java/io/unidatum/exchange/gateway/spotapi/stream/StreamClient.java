@@ -1,8 +1,8 @@
 package io.unidatum.exchange.gateway.spotapi.stream;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.KnownNames;
@@ -95,11 +95,7 @@ final class StreamClient implements Topic.Listener {
                         .forEach(name -> streams.remove(name, this));
                 answer(id, null);
             }
-            case "LIST_SUBSCRIPTIONS" -> {
-                final ArrayNode list = Json.array();
-                names.forEach(list::add);
-                answer(id, list);
-            }
+            case "LIST_SUBSCRIPTIONS" -> answer(id, Json.array(names, TextNode::valueOf));
             case "SET_PROPERTY", "GET_PROPERTY" -> property(id, parameters, json.path("params"));
             default ->
                 refuse(

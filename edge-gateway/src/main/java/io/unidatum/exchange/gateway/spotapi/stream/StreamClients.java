@@ -92,11 +92,11 @@ public final class StreamClients {
     }
 
     /** Tells all that the gateway stops, and closes their sockets. */
-    public void close(final short status, final String reason) {
+    public void close() {
         final Message message = new Message("!serverShutdown", shutdown());
         for (final StreamClient client : List.copyOf(clients)) {
             client.send(message);
-            client.socket().close(status, reason);
+            client.socket().goAway();
         }
     }
 

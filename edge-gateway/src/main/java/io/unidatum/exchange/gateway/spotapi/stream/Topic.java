@@ -26,10 +26,6 @@ abstract class Topic {
         this.name = name;
     }
 
-    final String name() {
-        return name;
-    }
-
     final void add(final Listener listener) {
         if (listeners.add(listener)) {
             onJoined(listener);

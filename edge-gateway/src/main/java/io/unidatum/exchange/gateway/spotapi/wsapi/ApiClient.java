@@ -67,6 +67,10 @@ final class ApiClient {
         return subscriptions;
     }
 
+    boolean listensTo(final long account) {
+        return subscriptions.values().stream().anyMatch(caller -> caller.account() == account);
+    }
+
     int subscribe(final Caller caller) {
         subscriptions.put(nextSubscription, caller);
         return nextSubscription++;

@@ -1,7 +1,6 @@
 package io.unidatum.exchange.gateway.spotapi.wsapi;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.account.AccountFeed;
 import io.unidatum.exchange.gateway.api.ApiError;
@@ -33,7 +32,6 @@ import org.slf4j.LoggerFactory;
 /** Serves the WebSocket API's clients. On the event loop. */
 public final class ApiClients {
     private static final Logger LOGGER = LoggerFactory.getLogger(ApiClients.class);
-    private static final short TRY_AGAIN_LATER = 1013;
     private static final String VERSION = "v3/";
     private static final String LIMITS = "returnRateLimits";
 
@@ -73,16 +71,16 @@ public final class ApiClients {
             if (client.subscriptions().values().stream().allMatch(core.authenticator()::isUnchanged)) {
                 client.socket().ping();
             } else {
-                client.socket().close(TRY_AGAIN_LATER, "KEY_CHANGED");
+                client.socket().close(ClientSocket.TRY_AGAIN_LATER, "KEY_CHANGED");
             }
         }
     }
 
     /** Tells all that the gateway stops, and closes their sockets. */
-    void close(final short status, final String reason) {
+    void close() {
         for (final ApiClient client : List.copyOf(clients)) {
             client.socket().send(Json.object().<ObjectNode>set("event", StreamClients.shutdown()));
-            client.socket().close(status, reason);
+            client.socket().goAway();
         }
     }
 
@@ -124,12 +122,9 @@ public final class ApiClients {
                 List.copyOf(client.sessionSubscriptions()).forEach(number -> end(client, number));
                 client.answer(question, client.status());
             }
-            case "session.subscriptions" -> {
-                final ArrayNode list = Json.array();
-                client.subscriptions().keySet().forEach(number -> list.addObject()
-                        .put("subscriptionId", number));
-                client.answer(question, list);
-            }
+            case "session.subscriptions" ->
+                client.answer(question, Json.array(client.subscriptions().keySet(), number -> Json.object()
+                        .put("subscriptionId", number)));
             case "userDataStream.subscribe.signature" ->
                 subscribe(client, question, signed(client, parameters, given).caller());
             case "userDataStream.subscribe" ->
@@ -206,7 +201,7 @@ public final class ApiClients {
             throw ApiError.unavailable(
                     "STARTING", "this gateway is catching up with the journal: try again in a moment");
         }
-        if (client.subscriptions().values().stream().anyMatch(known -> known.account() == caller.account())) {
+        if (client.listensTo(caller.account())) {
             throw new ApiException(400, "ALREADY_SUBSCRIBED", "this connection is already subscribed to the account");
         }
         feed.follow(caller.account(), events);
@@ -232,8 +227,7 @@ public final class ApiClients {
     }
 
     private void forget(final long account) {
-        if (clients.stream().noneMatch(client -> client.subscriptions().values().stream()
-                .anyMatch(caller -> caller.account() == account))) {
+        if (clients.stream().noneMatch(client -> client.listensTo(account))) {
             feed.leave(account, events);
         }
     }
@@ -243,10 +237,9 @@ public final class ApiClients {
             for (final ApiClient client : List.copyOf(clients)) {
                 if (event.message() != null) {
                     client.onEvent(event.account(), event.message());
-                } else if (client.subscriptions().values().stream()
-                        .anyMatch(caller -> caller.account() == event.account())) {
+                } else if (client.listensTo(event.account())) {
                     // Something may be missing: who comes back asks for what there is.
-                    client.socket().close(TRY_AGAIN_LATER, "EVENTS_MISSING");
+                    client.socket().close(ClientSocket.TRY_AGAIN_LATER, "EVENTS_MISSING");
                 }
             }
         }

@@ -14,7 +14,6 @@ import io.unidatum.exchange.protocol.SpecialTerms;
 
 /** What has happened to an order. On the view's thread. */
 final class ExecutionReport {
-    private static final int PPM_PER_BIP = 100;
 
     private ExecutionReport() {}
 
@@ -99,7 +98,7 @@ final class ExecutionReport {
             json.set("W", Timestamp.of(details.triggeredNs() == 0 ? order.createdNs() : details.triggeredNs()));
         }
         if (terms.trailingRate() != 0) {
-            json.put("d", terms.trailingRate() / PPM_PER_BIP).set("D", Timestamp.of(order.createdNs()));
+            json.put("d", terms.trailingBips()).set("D", Timestamp.of(order.createdNs()));
         }
         if (status.equals("EXPIRED")) {
             json.put("eR", Words.expiryReason(order.cancelReason()));

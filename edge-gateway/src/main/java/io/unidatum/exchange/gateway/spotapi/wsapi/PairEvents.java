@@ -25,9 +25,8 @@ final class PairEvents {
 
     /** Takes in an order that has changed, its terms known. */
     void on(final OrderRecord order) {
-        final long linked = order.details().terms().linkedOrderId();
-        if (linked != 0) {
-            changed.put(Math.min(linked, order.orderId()), order);
+        if (order.pairId() != 0) {
+            changed.put(order.pairId(), order);
         }
     }
 
@@ -40,7 +39,7 @@ final class PairEvents {
         changed.forEach((id, order) -> {
             final OrderRecord first = feed.order(id);
             final OrderRecord second =
-                    first == null ? null : feed.order(first.details().terms().linkedOrderId());
+                    first == null ? null : feed.order(first.terms().linkedOrderId());
             if (second == null) {
                 return;
             }

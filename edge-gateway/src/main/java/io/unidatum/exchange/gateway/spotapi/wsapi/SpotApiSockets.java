@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.spotapi.wsapi;
 
 import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.socket.ClientWebSocket;
 import io.unidatum.exchange.gateway.spotapi.stream.StreamClients;
 import io.unidatum.exchange.gateway.websocket.PathProtocol;
 import io.vertx.core.http.ServerWebSocket;
@@ -9,9 +10,6 @@ import java.util.function.Consumer;
 /** The spot API's part of the WebSocket port: streams, and the API under {@code /ws-api/v3}. On the event loop. */
 public final class SpotApiSockets implements PathProtocol {
     private static final String API = "/ws-api/v3";
-    private static final short GOING_AWAY = 1001;
-    private static final short POLICY_VIOLATION = 1008;
-    private static final String CLOSING = "the gateway is closing";
 
     private final StreamClients streams;
     private final ApiClients api;
@@ -35,7 +33,7 @@ public final class SpotApiSockets implements PathProtocol {
                 api.open(socket, address);
             }
         } catch (final ApiException ex) {
-            socket.close(POLICY_VIOLATION, ex.error().message());
+            socket.close(ClientWebSocket.POLICY_VIOLATION, ex.error().message());
         }
     }
 
@@ -57,7 +55,7 @@ public final class SpotApiSockets implements PathProtocol {
 
     @Override
     public void close() {
-        streams.close(GOING_AWAY, CLOSING);
-        api.close(GOING_AWAY, CLOSING);
+        streams.close();
+        api.close();
     }
 }

@@ -1,4 +1,4 @@
-package io.unidatum.exchange.gateway;
+package io.unidatum.exchange.gateway.settings;
 
 import io.unidatum.exchange.runtime.settings.Checks;
 import io.unidatum.exchange.runtime.settings.Setting;
@@ -62,7 +62,7 @@ public final class GatewayLimits {
     /** The interval between WebSocket heartbeats. */
     public Duration heartbeatInterval = Duration.ofSeconds(15);
 
-    void conclude() {
+    public void conclude() {
         SettingField.check(this);
         Checks.range("maxRestConnections", maxRestConnections, 1, 1_000_000);
         Checks.range("maxRequestsInFlight", maxRequestsInFlight, 1, 1_000_000);

@@ -1,0 +1,75 @@
+package io.unidatum.exchange.gateway.rest;
+
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What all of REST's event loops carry together, and how their service ends. Thread safe. */
+public final class RestLoad {
+    private static final Logger LOGGER = LoggerFactory.getLogger(RestLoad.class);
+    private static final long WARNING_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    final AtomicInteger connections = new AtomicInteger();
+    final AtomicInteger inFlight = new AtomicInteger();
+    private final AtomicInteger refused = new AtomicInteger();
+    private final AtomicLong nextWarningNs = new AtomicLong(System.nanoTime());
+    private final long quietNs;
+    private volatile boolean isDraining;
+    private volatile long lastRequestNs;
+
+    /** Constructs with how long nobody must have asked until the gateway may stop. */
+    public RestLoad(final Duration drainQuiet) {
+        quietNs = drainQuiet.toNanos();
+        lastRequestNs = System.nanoTime() - quietNs;
+    }
+
+    /** A client that connects over and over must not fill the log: one line a second says how many there were. */
+    void onRefused(final int limit) {
+        refused.incrementAndGet();
+        final long nowNs = System.nanoTime();
+        final long dueNs = nextWarningNs.get();
+        if (nowNs - dueNs >= 0 && nextWarningNs.compareAndSet(dueNs, nowNs + WARNING_INTERVAL_NS)) {
+            LOGGER.warn("event=rest_refused reason=connections limit={} refused={}", limit, refused.getAndSet(0));
+        }
+    }
+
+    /** A connection has become a WebSocket, which has a limit of its own: Vert.x does not tell when it ends. */
+    public void onUpgraded() {
+        connections.decrementAndGet();
+    }
+
+    /** The number of open connections. */
+    public int connections() {
+        return connections.get();
+    }
+
+    /** Notes a request; returns true if its answer is to be the last one on its connection. */
+    boolean onRequest() {
+        lastRequestNs = System.nanoTime();
+        return isDraining;
+    }
+
+    /** Whether the gateway is about to stop. */
+    public boolean isDraining() {
+        return isDraining;
+    }
+
+    /**
+     * Ends the service without breaking a request: the gateway says that it stops, to load balancers by its health and
+     * to each client by the end of its connection, and serves on until nobody has asked for a moment. Whoever comes
+     * later finds the port closed, and so knows that nothing was done.
+     */
+    public void drain(final Duration limit) {
+        final long startNs = System.nanoTime();
+        isDraining = true;
+        while ((inFlight.get() > 0 || System.nanoTime() - lastRequestNs < quietNs)
+                && System.nanoTime() - startNs < limit.toNanos()) {
+            LockSupport.parkNanos(LOOK_NS);
+        }
+    }
+}
