@@ -14,14 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
 /** What an account has and may do. Thread safe. */
-final class AccountEndpoints {
+record AccountEndpoints(Core core) {
     private static final long PPM_TO_UNITS = 100;
-
-    private final Core core;
-
-    AccountEndpoints(final Core core) {
-        this.core = core;
-    }
 
     CompletableFuture<Reply> balance(final ApiRequest request) {
         return ask(

@@ -16,15 +16,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** What has happened, of any time. Thread safe. */
-final class HistoryEndpoints {
+record HistoryEndpoints(Core core) {
     private static final int DEFAULT_CANDLES = 500;
     private static final int DEFAULT_ROWS = 100;
-
-    private final Core core;
-
-    HistoryEndpoints(final Core core) {
-        this.core = core;
-    }
 
     CompletableFuture<Reply> candles(final ApiRequest request) {
         final Instrument instrument = core.instruments().require(request.symbol());

@@ -15,18 +15,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** Market data, for everybody. Thread safe: the books are asked on their own event loop. */
-final class MarketEndpoints {
+record MarketEndpoints(Core core) {
     private static final int DEFAULT_DEPTH = 20;
     private static final int MAX_DEPTH = 1000;
     private static final int DEFAULT_TRADES = 50;
     private static final int MAX_TRADES = 500;
     private static final int DEFAULT_PAST_TRADES = 100;
-
-    private final Core core;
-
-    MarketEndpoints(final Core core) {
-        this.core = core;
-    }
 
     CompletableFuture<Reply> symbols(final ApiRequest request) {
         final ObjectNode json =

@@ -16,15 +16,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Orders: place, cancel, amend, one by one or many at once, and find them, old ones too. Thread safe. */
-final class OrderEndpoints {
+record OrderEndpoints(Core core) {
     private static final int DEFAULT_LIMIT = 100;
     private static final int MAX_LIMIT = 500;
-
-    private final Core core;
-
-    OrderEndpoints(final Core core) {
-        this.core = core;
-    }
 
     CompletableFuture<Reply> place(final ApiRequest request) {
         return reply(core.orders().place(request.origin(Access.TRADE), request.json()));

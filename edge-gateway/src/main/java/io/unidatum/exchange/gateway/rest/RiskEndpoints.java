@@ -22,14 +22,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Mass quote, dead-man timer, kill switch. Thread safe. */
-final class RiskEndpoints {
+record RiskEndpoints(Core core) {
     private static final long NS_PER_MS = 1_000_000;
-
-    private final Core core;
-
-    RiskEndpoints(final Core core) {
-        this.core = core;
-    }
 
     /** All limits of orders a second, and what is left of them here. */
     CompletableFuture<Reply> limits(final ApiRequest request) {

@@ -15,12 +15,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** What an account has, may do and pays. Thread safe. */
-final class Accounts {
-    private final Core core;
-
-    Accounts(final Core core) {
-        this.core = core;
-    }
+record Accounts(Core core) {
 
     CompletableFuture<JsonNode> account(final Request request) {
         final boolean withoutZero = request.parameters().flag("omitZeroBalances", false);

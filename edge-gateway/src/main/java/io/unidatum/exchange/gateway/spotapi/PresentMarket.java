@@ -12,15 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
 /** Books and tickers. Thread safe. */
-final class PresentMarket {
+record PresentMarket(Core core) {
     private static final int DEFAULT_DEPTH = 100;
     private static final int MAX_DEPTH = 5_000;
-
-    private final Core core;
-
-    PresentMarket(final Core core) {
-        this.core = core;
-    }
 
     CompletableFuture<JsonNode> depth(final Request request) {
         final Instrument instrument = request.parameters().market(core.instruments());

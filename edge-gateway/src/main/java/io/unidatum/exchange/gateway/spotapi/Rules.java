@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** The markets and their rules, and the exchange's time. Thread safe. */
-public final class Rules {
+public record Rules(Core core) {
     private static final int DECIMALS = 8;
 
     /** Requests have no weights here; some clients pace themselves by this entry. */
@@ -29,12 +29,6 @@ public final class Rules {
 
     /** 9,000,000,000: the exchange can count further, but some clients cannot. */
     private static final long LARGEST = 900_000_000_000_000_000L;
-
-    private final Core core;
-
-    Rules(final Core core) {
-        this.core = core;
-    }
 
     CompletableFuture<JsonNode> ping(final Request request) {
         request.parameters().refuseOthers();

@@ -30,14 +30,8 @@ import quickfix.field.OrigClOrdID;
 import quickfix.field.Symbol;
 
 /** Cancels, replaces and amends orders. What that did to them the journal tells; here only refusals are answered. */
-final class OrderChanges {
+record OrderChanges(Core core) {
     private static final Duration VIEW_WAIT = Duration.ofSeconds(1);
-
-    private final Core core;
-
-    OrderChanges(final Core core) {
-        this.core = core;
-    }
 
     void cancel(final OrderSession session, final int number, final Message message)
             throws FieldNotFound, IncorrectTagValue {

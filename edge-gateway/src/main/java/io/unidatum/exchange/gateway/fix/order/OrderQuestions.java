@@ -20,17 +20,11 @@ import quickfix.field.Symbol;
 import quickfix.field.TotNumReports;
 
 /** Says how orders stand. */
-final class OrderQuestions {
+record OrderQuestions(Core core) {
     private static final int MAX_ORDERS = 10_000;
     private static final ApiError UNKNOWN =
             new ApiError(404, "UNKNOWN_ORDER", "your account has never had an order with this id");
     private static final ApiError NONE_OPEN = new ApiError(404, "UNKNOWN_ORDER", "there is no such open order");
-
-    private final Core core;
-
-    OrderQuestions(final Core core) {
-        this.core = core;
-    }
 
     /** One order, by its id or by a name that it has or had. */
     void status(final OrderSession session, final int number, final Message message) throws FieldNotFound {
