@@ -84,6 +84,7 @@ final class AddressSweeps {
         }
     }
 
+    /** Returns why the asset stays at the address; null if there is nothing to tell. */
     private String sweep(final int account, final NetworkAsset asset, final Head head, final Fees fees)
             throws SQLException, NodeException {
         final String address = session.own().deposit(account);
@@ -96,17 +97,10 @@ final class AddressSweeps {
             return null;
         }
         final long nowMs = System.currentTimeMillis();
-        if (before != null && nowMs - before.timeMs() < TimeUnit.SECONDS.toMillis(settings.replaceAfterS())
-                || payments.unmined().stream()
-                        .anyMatch(payment -> payment.outputs().get(0).address().equals(address))) {
+        if (isWaiting(address, before, nowMs)) {
             return null;
         }
-        final PaymentRequest request = payments.request();
-        request.account = account;
-        request.wallet = account % session.own().wallets().size();
-        request.nonce = nonce;
-        request.asset = asset.asset();
-        request.units = movable(account, asset, head);
+        final PaymentRequest request = request(account, asset, nonce, head);
         if (request.units.signum() > 0) {
             try {
                 final Price now =
@@ -116,30 +110,64 @@ final class AddressSweeps {
                 return ex.getMessage();
             }
         }
-        final BigInteger fee =
-                request.price.total().add(settings.feeLimitUnits().divide(PARTS_OF_LIMIT));
-        if (asset.contract() == null) {
-            request.units = request.units.subtract(fee);
+        request.units = request.units.subtract(heldBack(request, asset));
+        if (isWorthItsFee(request, asset)) {
+            return send(request, asset, head, fees, nowMs);
         }
-        // What is left of a fee is not worth another one: the next deposit brings it along.
-        if (request.units.signum() <= 0
-                || asset.contract() == null && request.units.compareTo(request.price.total()) < 0) {
-            if (before == null) {
-                markSwept(account, asset, BigInteger.ZERO, head);
-            }
-            return null;
+        if (before == null) {
+            markSwept(account, asset, BigInteger.ZERO, head);
         }
-        final BigInteger missing = fee.subtract(movable(account, settings.coin(), head));
+        return null;
+    }
+
+    /** Whether the address's last sweep may still get into a block, or ether for its fee is on its way. */
+    private boolean isWaiting(final String address, final Sent before, final long nowMs) {
+        return before != null && nowMs - before.timeMs() < TimeUnit.SECONDS.toMillis(settings.replaceAfterS())
+                || payments.unmined().stream()
+                        .anyMatch(payment -> payment.outputs().get(0).address().equals(address));
+    }
+
+    /** For all that can be moved, without a price yet. */
+    private PaymentRequest request(final int account, final NetworkAsset asset, final long nonce, final Head head)
+            throws SQLException, NodeException {
+        final PaymentRequest request = payments.request();
+        request.account = account;
+        request.wallet = account % session.own().wallets().size();
+        request.nonce = nonce;
+        request.asset = asset.asset();
+        request.units = movable(account, asset, head);
+        return request;
+    }
+
+    private BigInteger fee(final PaymentRequest request) {
+        return request.price.total().add(settings.feeLimitUnits().divide(PARTS_OF_LIMIT));
+    }
+
+    /** The coin pays for its own sweep; a token cannot. */
+    private BigInteger heldBack(final PaymentRequest request, final NetworkAsset asset) {
+        return asset.contract() == null ? fee(request) : BigInteger.ZERO;
+    }
+
+    /** What is left of a fee is not worth another one: the next deposit brings it along. */
+    private static boolean isWorthItsFee(final PaymentRequest request, final NetworkAsset asset) {
+        return request.units.signum() > 0
+                && (asset.contract() != null || request.units.compareTo(request.price.total()) >= 0);
+    }
+
+    /** Sends the sweep, or first the ether that a token lacks for it; returns why not, or null. */
+    private String send(
+            final PaymentRequest request, final NetworkAsset asset, final Head head, final Fees fees, final long nowMs)
+            throws SQLException, NodeException {
+        final BigInteger missing = fee(request).subtract(movable(request.account, settings.coin(), head));
         if (asset.contract() != null && missing.signum() > 0) {
             // Half as much again, in case the price rises meanwhile.
             return fees.send(
-                    account, missing.add(request.price.total().shiftRight(1)).min(settings.feeLimitUnits()));
+                    request.account,
+                    missing.add(request.price.total().shiftRight(1)).min(settings.feeLimitUnits()));
         }
         final String obstacle = payments.sweep(request);
         if (obstacle == null) {
-            sent.put(
-                    account,
-                    new Sent(nonce, asset, request.price, asset.contract() == null ? fee : BigInteger.ZERO, nowMs));
+            sent.put(request.account, new Sent(request.nonce, asset, request.price, heldBack(request, asset), nowMs));
         }
         return obstacle;
     }

@@ -23,6 +23,12 @@ import java.util.stream.Collectors;
  * back as change.
  */
 final class CoinWallet implements Wallets {
+    /** Withdrawals in one transaction. */
+    private static final int BATCH = 200;
+
+    /** What Bitcoin's nodes do not pass on, because it costs more to spend than it is worth. */
+    private static final long SMALLEST_COIN = 546;
+
     /** With fewer free coins, change is split, so that the next payment need not wait for blocks. */
     private static final int ENOUGH_COINS = 8;
 
@@ -67,11 +73,27 @@ final class CoinWallet implements Wallets {
     }
 
     @Override
-    public void pay(final List<Due> withdrawals, final Head head, final long nowMs) throws SQLException, NodeException {
-        if (withdrawals.isEmpty() || nowMs < nextMs) {
-            return;
+    public int maxWithdrawals() {
+        return BATCH;
+    }
+
+    @Override
+    public boolean isTooSmall(final long amount) {
+        return amount < SMALLEST_COIN;
+    }
+
+    @Override
+    public int pay(final List<Due> withdrawals, final Head head, final long nowMs) throws SQLException, NodeException {
+        if (!withdrawals.isEmpty() && nowMs >= nextMs) {
+            nextMs = nowMs + session.context().batchMs;
+            payTogether(withdrawals, head, nowMs);
         }
-        nextMs = nowMs + session.context().batchMs;
+        // Those that are left wait for the next batch anyway.
+        return 0;
+    }
+
+    private void payTogether(final List<Due> withdrawals, final Head head, final long nowMs)
+            throws SQLException, NodeException {
         final long rate = node.feeRate();
         final List<Spent> free = free(head);
         final List<Due> payable = new ArrayList<>();

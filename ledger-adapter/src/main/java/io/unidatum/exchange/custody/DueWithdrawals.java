@@ -21,14 +21,6 @@ import java.util.stream.Collectors;
 
 /** The withdrawals that a network has to pay. One that has to wait holds up no other. Not thread safe. */
 final class DueWithdrawals {
-    /** In one step, so that deposits do not wait long for their turn. */
-    private static final int PAGE = 16;
-
-    /** On Bitcoin, in one transaction. */
-    private static final int BATCH = 200;
-
-    /** What Bitcoin's nodes do not pass on, because it costs more to spend than it is worth. */
-    private static final long SMALLEST_COIN = 546;
 
     private static final String UNPAID = """
             SELECT w.withdrawal_id, w.account_id, a.name, w.amount, w.address,
@@ -63,7 +55,7 @@ final class DueWithdrawals {
     }
 
     /** Some of those whose turn it is. Gives back the money of those that can never be paid. */
-    List<Due> next(final long nowMs) throws SQLException, NodeException {
+    List<Due> next(final Wallets wallets, final long nowMs) throws SQLException, NodeException {
         final NetworkSettings settings = session.settings();
         final List<Row> rows = session.database()
                 .look(connection -> Sql.list(
@@ -93,9 +85,8 @@ final class DueWithdrawals {
                 continue;
             }
             owed.merge(row.asset(), BigDecimal.valueOf(row.amount(), Decimal8.DECIMALS), BigDecimal::add);
-            if (due.size() < (settings.isBitcoin() ? BATCH : PAGE)
-                    && notBeforeMs.getOrDefault(row.id(), nowMs) <= nowMs) {
-                take(row, nowMs).ifPresent(due::add);
+            if (due.size() < wallets.maxWithdrawals() && notBeforeMs.getOrDefault(row.id(), nowMs) <= nowMs) {
+                take(row, wallets, nowMs).ifPresent(due::add);
             }
         }
         return due;
@@ -145,7 +136,8 @@ final class DueWithdrawals {
                         .name());
     }
 
-    private Optional<Due> take(final Row row, final long nowMs) throws SQLException, NodeException {
+    private Optional<Due> take(final Row row, final Wallets wallets, final long nowMs)
+            throws SQLException, NodeException {
         final NetworkSettings settings = session.settings();
         final Destination destination = Destination.parse(row.address());
         final NetworkAsset asset = settings.asset(row.asset());
@@ -160,7 +152,7 @@ final class DueWithdrawals {
             obstacle = "not an address of " + settings.name();
         } else if (units == null) {
             obstacle = asset.asset() + " has only " + asset.decimals() + " decimals there";
-        } else if (settings.isBitcoin() && row.amount() < SMALLEST_COIN) {
+        } else if (wallets.isTooSmall(row.amount())) {
             obstacle = "too little for " + settings.name();
         } else if (isOwn(recipient)) {
             obstacle = "the address is a wallet of the exchange itself";

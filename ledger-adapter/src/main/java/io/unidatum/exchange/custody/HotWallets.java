@@ -24,6 +24,9 @@ import java.util.stream.Collectors;
  * the coin for its fees.
  */
 final class HotWallets implements Wallets {
+    /** Withdrawals in one step, so that deposits do not wait long for their turn. */
+    private static final int PAGE = 16;
+
     /** A recipient that takes more gas than this many ordinary payments has the exchange pay for work of its own. */
     private static final int MAX_GAS_FACTOR = 10;
 
@@ -53,7 +56,17 @@ final class HotWallets implements Wallets {
     }
 
     @Override
-    public void pay(final List<Due> withdrawals, final Head head, final long nowMs) throws SQLException, NodeException {
+    public int maxWithdrawals() {
+        return PAGE;
+    }
+
+    @Override
+    public boolean isTooSmall(final long amount) {
+        return false;
+    }
+
+    @Override
+    public int pay(final List<Due> withdrawals, final Head head, final long nowMs) throws SQLException, NodeException {
         for (final Due withdrawal : withdrawals) {
             final String obstacle = pay(withdrawal, head, nowMs);
             if (obstacle != null) {
@@ -63,6 +76,7 @@ final class HotWallets implements Wallets {
         if (sweeps.isUnderWay()) {
             sweep(head);
         }
+        return withdrawals.size();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.unidatum.exchange.custody;
 
-import io.unidatum.exchange.custody.DueWithdrawals.Due;
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;
 import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.NetworkAsset;
@@ -10,7 +9,6 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -40,9 +38,7 @@ final class Payouts {
         payments = new OpenPayments(session, vault);
         ends = new PaymentEnds(session, payments, commands);
         due = new DueWithdrawals(session, payments, ends);
-        wallets = session.settings().isBitcoin()
-                ? new CoinWallet(session, payments, due)
-                : new HotWallets(session, payments, due);
+        wallets = Wallets.of(session, payments, due);
     }
 
     /** For {@code /health}. */
@@ -73,9 +69,7 @@ final class Payouts {
                     "no withdrawal is paid, since the books lack some that were: run exchange settlement adopt");
         } else if (session.settings().withdrawals()) {
             session.troubles().over(FORGOTTEN);
-            final List<Due> next = due.next(nowMs);
-            wallets.pay(next, head, nowMs);
-            work += session.settings().isBitcoin() ? 0 : next.size();
+            work += wallets.pay(due.next(wallets, nowMs), head, nowMs);
         }
         if (isRound && session.settings().withdrawals()) {
             facts.put("wallets", wallets.tend(head));

@@ -10,8 +10,25 @@ import java.util.Map;
 
 /** How payments are made on one kind of network. Not thread safe. */
 interface Wallets {
-    /** Has withdrawals signed; tells {@link DueWithdrawals} of those that have to wait, or can never be paid. */
-    void pay(List<Due> withdrawals, Head head, long nowMs) throws SQLException, NodeException;
+    /** The wallets of the session's kind of network. */
+    static Wallets of(final NetworkSession session, final OpenPayments payments, final DueWithdrawals due) {
+        return session.settings().isBitcoin()
+                ? new CoinWallet(session, payments, due)
+                : new HotWallets(session, payments, due);
+    }
+
+    /** The most withdrawals that {@link #pay} takes at once. */
+    int maxWithdrawals();
+
+    /** Whether the network would not pass on a payment of an amount, in units of 10<sup>-8</sup>. */
+    boolean isTooSmall(long amount);
+
+    /**
+     * Has withdrawals signed; tells {@link DueWithdrawals} of those that have to wait, or can never be paid.
+     *
+     * @return the work done; 0 if the next step need not follow at once.
+     */
+    int pay(List<Due> withdrawals, Head head, long nowMs) throws SQLException, NodeException;
 
     /** Whether a transaction that the vault does not know has taken the place of a payment that is in no block. */
     boolean isOvertaken(Payment payment, Head head) throws SQLException, NodeException;

@@ -40,13 +40,7 @@ final class Welcome {
         lines.add("  Ethereum    "
                 + exchange.ethereum()
                         .map(node -> node.url() + "  (development node)")
-                        .orElse(
-                                options.networks.file == null && !exchange.testAccounts()
-                                        ? "no node"
-                                        : options.networks.file == null
-                                                ? "no node: npm install -g " + EthereumDevnet.PACKAGE
-                                                        + ", then start with a new data folder"
-                                                : options.networks.file + "  (yours)"));
+                        .orElseGet(this::withoutOwnEthereum));
         lines.add("  Nodes       "
                 + exchange.members().stream()
                         .map(member -> "http://" + member.status() + "/health")
@@ -130,5 +124,14 @@ final class Welcome {
         return exchange.ownDevnet()
                 ? "http://" + exchange.host() + ":" + options.devnet.get().port + "  (development node)"
                 : options.decoin.nodeUrl + (options.decoin.isOn() ? "  (yours)" : "");
+    }
+
+    private String withoutOwnEthereum() {
+        if (options.networks.file != null) {
+            return options.networks.file + "  (yours)";
+        }
+        return exchange.testAccounts()
+                ? "no node: npm install -g " + EthereumDevnet.PACKAGE + ", then start with a new data folder"
+                : "no node";
     }
 }
