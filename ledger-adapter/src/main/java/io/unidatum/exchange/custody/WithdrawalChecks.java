@@ -12,7 +12,6 @@ import io.unidatum.exchange.runtime.OperatorChecks.Answer;
 import io.unidatum.exchange.runtime.OperatorChecks.Decision;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.HashMap;
@@ -144,16 +143,12 @@ public final class WithdrawalChecks {
     }
 
     private Void write(final Connection connection, final Map<Withdrawal, Answer> decisions) throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement(DECIDE)) {
-            for (final Map.Entry<Withdrawal, Answer> decision : decisions.entrySet()) {
-                insert.setLong(1, decision.getKey().id());
-                insert.setString(2, decision.getValue().decision().text());
-                insert.setString(3, decision.getValue().reason());
-                insert.setString(4, decision.getKey().obstacle() == null && checks.isOn() ? "checks" : "exchange");
-                insert.addBatch();
-            }
-            insert.executeBatch();
-        }
+        Sql.batch(connection, DECIDE, decisions.entrySet(), decision -> new Object[] {
+            decision.getKey().id(),
+            decision.getValue().decision().text(),
+            decision.getValue().reason(),
+            decision.getKey().obstacle() == null && checks.isOn() ? "checks" : "exchange"
+        });
         return null;
     }
 

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.ledger;
 
+import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
 
@@ -20,10 +20,7 @@ final class CandlePeriods {
     void sumUp(final Connection connection, final long timeNs) throws SQLException {
         final long period = Math.floorDiv(timeNs, SHORTEST_NS);
         if (period > summedUntil) {
-            try (PreparedStatement statement = connection.prepareStatement(SUM_UP)) {
-                statement.setLong(1, TimeUnit.NANOSECONDS.toMicros(timeNs));
-                statement.execute();
-            }
+            Sql.execute(connection, SUM_UP, TimeUnit.NANOSECONDS.toMicros(timeNs));
             summedUntil = period;
         }
     }

@@ -2,10 +2,10 @@ package io.unidatum.exchange.ledger;
 
 import io.unidatum.exchange.ledger.fence.Term;
 import io.unidatum.exchange.ledger.fence.Terms;
+import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.agrona.concurrent.Agent;
@@ -67,10 +67,8 @@ final class LedgerLease implements Agent {
     private void renew(final Term term) throws SQLException {
         if (connection == null) {
             connection = dataSource.getConnection();
-            try (Statement statement = connection.createStatement()) {
-                // What is lost of it in a crash of the server is the next one's affair.
-                statement.execute("SET synchronous_commit = off");
-            }
+            // What is lost of it in a crash of the server is the next one's affair.
+            Sql.execute(connection, "SET synchronous_commit = off");
         }
         try (PreparedStatement renew = connection.prepareStatement(RENEW)) {
             renew.setQueryTimeout(TIMEOUT_S);

@@ -1,10 +1,8 @@
 package io.unidatum.exchange.ledger;
 
+import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -43,10 +41,7 @@ final class Partitions {
         boolean isNew = false;
         for (final long day : days) {
             if (!ensuredDays.contains(day)) {
-                try (PreparedStatement statement = connection.prepareStatement(ENSURE)) {
-                    statement.setLong(1, TimeUnit.DAYS.toMicros(day));
-                    statement.execute();
-                }
+                Sql.execute(connection, ENSURE, TimeUnit.DAYS.toMicros(day));
                 ensuredDays.add(day);
                 isNew = true;
             }
@@ -84,17 +79,14 @@ final class Partitions {
     private void load(final Connection connection) throws SQLException {
         ranges.clear();
         rangeByFirstOrder.clear();
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(LOAD)) {
-            while (row.next()) {
-                final Range range = new Range(row.getLong(1), row.getLong(2));
-                ranges.add(range);
-                final long first = row.getLong(3);
-                if (!row.wasNull()) {
-                    rangeByFirstOrder.put(first, range);
-                }
+        Sql.each(connection, LOAD, row -> {
+            final Range range = new Range(row.getLong(1), row.getLong(2));
+            ranges.add(range);
+            final long first = row.getLong(3);
+            if (!row.wasNull()) {
+                rangeByFirstOrder.put(first, range);
             }
-        }
+        });
     }
 
     /**

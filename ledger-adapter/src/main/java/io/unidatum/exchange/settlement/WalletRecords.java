@@ -5,7 +5,6 @@ import io.unidatum.exchange.settlement.decoin.DecoinAddress;
 import io.unidatum.exchange.settlement.decoin.KeyPath;
 import io.unidatum.exchange.settlement.decoin.TransferSigner;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -167,15 +166,12 @@ final class WalletRecords {
 
     /** Changes recorded balances. */
     static void add(final Connection connection, final Map<Integer, Long> amounts) throws SQLException {
-        try (PreparedStatement update = connection.prepareStatement("UPDATE settlement_wallets"
-                + " SET confirmed = confirmed + ?, updated_at = clock_timestamp() WHERE wallet_id = ?")) {
-            for (final Map.Entry<Integer, Long> entry : amounts.entrySet()) {
-                update.setLong(1, entry.getValue());
-                update.setInt(2, entry.getKey());
-                update.addBatch();
-            }
-            update.executeBatch();
-        }
+        Sql.batch(
+                connection,
+                "UPDATE settlement_wallets SET confirmed = confirmed + ?, updated_at = clock_timestamp()"
+                        + " WHERE wallet_id = ?",
+                amounts.entrySet(),
+                entry -> new Object[] {entry.getValue(), entry.getKey()});
     }
 
     /** Sets all recorded balances to nothing, for a chain that begins again. */

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.ledger.fence;
 
+import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -51,9 +52,7 @@ public final class Term {
             }
             return;
         }
-        try (PreparedStatement begin = connection.prepareStatement(settings)) {
-            begin.execute();
-        }
+        Sql.execute(connection, settings);
     }
 
     private boolean isHeld(final Connection connection, final String settings) throws SQLException {

@@ -8,7 +8,6 @@ import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.settlement.TransferService;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.EnumSet;
 import java.util.HexFormat;
@@ -102,15 +101,11 @@ final class DepositCredits {
     }
 
     private Void setAside(final Connection connection) throws SQLException {
-        try (PreparedStatement update = connection.prepareStatement(
-                "UPDATE chain_deposits SET state = 'unclaimed', reason = ? WHERE tx_id = ? AND state = 'pending'")) {
-            for (final Map.Entry<String, String> entry : unclaimed.entrySet()) {
-                update.setString(1, entry.getValue());
-                update.setString(2, entry.getKey());
-                update.addBatch();
-            }
-            update.executeBatch();
-        }
+        Sql.batch(
+                connection,
+                "UPDATE chain_deposits SET state = 'unclaimed', reason = ? WHERE tx_id = ? AND state = 'pending'",
+                unclaimed.entrySet(),
+                entry -> new Object[] {entry.getValue(), entry.getKey()});
         return null;
     }
 

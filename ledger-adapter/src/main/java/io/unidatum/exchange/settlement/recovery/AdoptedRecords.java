@@ -4,13 +4,11 @@ import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.settlement.RecoveryContext;
 import io.unidatum.exchange.settlement.decoin.KeyPath;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.sql.Timestamp;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -56,34 +54,30 @@ final class AdoptedRecords {
     /** Lists what was found, in place of what was only shown before. */
     void list(final List<FoundTransfer> found) throws SQLException {
         Sql.change(connection, "DELETE FROM settlement_adoptions WHERE adopted_at IS NULL AND NOT taken_off");
-        try (PreparedStatement add = connection.prepareStatement(ADD)) {
-            for (final FoundTransfer one : found) {
-                final ChainTransfer transfer = one.transfer();
-                final boolean isNew = one.signed() != null;
-                add.setInt(1, context.chain());
-                add.setString(2, transfer.id());
-                add.setString(3, one.kind().code());
-                add.setLong(4, transfer.subject());
-                add.setInt(5, own.walletOf(transfer.sender()));
-                add.setObject(6, one.kind() == ChainTransfer.Kind.PAYOUT ? null : own.walletOf(transfer.recipient()));
-                add.setString(7, transfer.recipient());
-                add.setLong(8, transfer.amount());
-                add.setLong(9, transfer.fee());
-                add.setObject(10, isNew ? one.signed().nonce() : null);
-                add.setString(11, isNew ? one.signed().unsignedBody() : null);
-                add.setTimestamp(
-                        12,
-                        isNew
-                                ? new Timestamp(
-                                        TimeUnit.SECONDS.toMillis(one.signed().timestamp()))
-                                : null);
-                add.setObject(13, transfer.isConfirmed() ? transfer.height() : null);
-                add.setObject(14, one.account());
-                add.setBoolean(15, one.isBooked());
-                add.addBatch();
-            }
-            add.executeBatch();
-        }
+        Sql.batch(connection, ADD, found, this::listed);
+    }
+
+    /** The values of {@link #ADD}. */
+    private Object[] listed(final FoundTransfer one) {
+        final ChainTransfer transfer = one.transfer();
+        final boolean isNew = one.signed() != null;
+        return new Object[] {
+            context.chain(),
+            transfer.id(),
+            one.kind().code(),
+            transfer.subject(),
+            own.walletOf(transfer.sender()),
+            one.kind() == ChainTransfer.Kind.PAYOUT ? null : own.walletOf(transfer.recipient()),
+            transfer.recipient(),
+            transfer.amount(),
+            transfer.fee(),
+            isNew ? one.signed().nonce() : null,
+            isNew ? one.signed().unsignedBody() : null,
+            isNew ? Instant.ofEpochSecond(one.signed().timestamp()) : null,
+            transfer.isConfirmed() ? transfer.height() : null,
+            one.account(),
+            one.isBooked()
+        };
     }
 
     /** Makes records of what is listed, and of what follows from the same blocks. */
@@ -95,28 +89,21 @@ final class AdoptedRecords {
         Sql.change(connection, AdoptionStatements.GIVE_UP, ids);
         for (final String statement : AdoptionStatements.ADOPT) {
             // Not all of them change rows.
-            try (PreparedStatement adopt = connection.prepareStatement(statement)) {
-                adopt.execute();
-            }
+            Sql.execute(connection, statement);
         }
     }
 
     /** Transfers refer to them. */
     private void recordWallets(final List<FoundTransfer> found) throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement(DEPOSIT_WALLET)) {
-            for (final FoundTransfer one : found) {
-                final String sender = one.transfer().sender();
-                final Long account = own.deposits().get(sender);
-                if (account != null) {
-                    insert.setInt(1, own.walletOf(sender));
-                    insert.setLong(2, account);
-                    insert.setString(3, new KeyPath(KeyPath.Branch.DEPOSIT, Math.toIntExact(account)).toString());
-                    insert.setString(4, sender);
-                    insert.addBatch();
-                }
-            }
-            insert.executeBatch();
-        }
+        final List<String> deposits = found.stream()
+                .map(one -> one.transfer().sender())
+                .filter(own.deposits()::containsKey)
+                .toList();
+        Sql.batch(connection, DEPOSIT_WALLET, deposits, address -> {
+            final long account = own.deposits().get(address);
+            final KeyPath path = new KeyPath(KeyPath.Branch.DEPOSIT, Math.toIntExact(account));
+            return new Object[] {own.walletOf(address), account, path.toString(), address};
+        });
         if (context.isSegregated()) {
             for (final FoundTransfer one : found) {
                 for (final String address :
@@ -148,19 +135,15 @@ final class AdoptedRecords {
     }
 
     private void recordDeposits(final Collection<ChainTransfer> deposits) throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement(CREDITED)) {
-            for (final ChainTransfer deposit : deposits) {
-                insert.setString(1, deposit.id());
-                insert.setInt(2, context.chain());
-                insert.setLong(3, own.deposits().get(deposit.recipient()));
-                insert.setString(4, deposit.recipient());
-                insert.setString(5, deposit.sender());
-                insert.setLong(6, deposit.amount());
-                insert.setLong(7, deposit.height());
-                insert.setString(8, deposit.id());
-                insert.addBatch();
-            }
-            insert.executeBatch();
-        }
+        Sql.batch(connection, CREDITED, deposits, deposit -> new Object[] {
+            deposit.id(),
+            context.chain(),
+            own.deposits().get(deposit.recipient()),
+            deposit.recipient(),
+            deposit.sender(),
+            deposit.amount(),
+            deposit.height(),
+            deposit.id()
+        });
     }
 }

@@ -9,6 +9,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Runs a statement with its values in one call. A value is whatever the driver's {@code setObject} takes, or an {@link
@@ -41,6 +42,27 @@ public final class Sql {
             throws SQLException {
         try (PreparedStatement statement = prepare(connection, sql, values)) {
             return statement.executeUpdate();
+        }
+    }
+
+    /** Runs a statement whose result is of no interest. */
+    public static void execute(final Connection connection, final String sql, final Object... values)
+            throws SQLException {
+        try (PreparedStatement statement = prepare(connection, sql, values)) {
+            statement.execute();
+        }
+    }
+
+    /** Runs a statement for each item, with the values that the function gives, as one batch. */
+    public static <T> void batch(
+            final Connection connection, final String sql, final Iterable<T> items, final Function<T, Object[]> values)
+            throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (final T item : items) {
+                bind(statement, values.apply(item));
+                statement.addBatch();
+            }
+            statement.executeBatch();
         }
     }
 
@@ -82,11 +104,15 @@ public final class Sql {
     private static PreparedStatement prepare(final Connection connection, final String sql, final Object... values)
             throws SQLException {
         final PreparedStatement statement = connection.prepareStatement(sql);
+        bind(statement, values);
+        return statement;
+    }
+
+    private static void bind(final PreparedStatement statement, final Object[] values) throws SQLException {
         for (int i = 0; i < values.length; i++) {
             final Object value = values[i];
             statement.setObject(
                     i + 1, value instanceof Instant time ? OffsetDateTime.ofInstant(time, ZoneOffset.UTC) : value);
         }
-        return statement;
     }
 }
