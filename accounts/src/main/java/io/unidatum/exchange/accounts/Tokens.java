@@ -1,8 +1,7 @@
 package io.unidatum.exchange.accounts;
 
+import io.unidatum.exchange.runtime.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Base64;
 
@@ -21,10 +20,6 @@ final class Tokens {
 
     /** A token is random enough to need no slow hash. */
     static byte[] hash(final String token) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8));
-        } catch (final NoSuchAlgorithmException ex) {
-            throw new IllegalStateException("every JDK has SHA-256", ex);
-        }
+        return Sha256.of(token.getBytes(StandardCharsets.UTF_8));
     }
 }

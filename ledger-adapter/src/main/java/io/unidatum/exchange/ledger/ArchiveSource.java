@@ -1,5 +1,6 @@
 package io.unidatum.exchange.ledger;
 
+import io.unidatum.exchange.client.journal.JournalAccess;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.client.journal.JournalReader;
@@ -13,25 +14,16 @@ final class ArchiveSource implements JournalSource {
     /** Few enough that a batch does not grow far beyond its limit in one step: a frame can hold about 50 events. */
     private static final int FRAGMENT_LIMIT = 8;
 
-    private final List<MemberEndpoints> members;
-    private final String aeronDirectoryName;
-    private final String replayHost;
+    private final JournalAccess journal;
 
     ArchiveSource(final List<MemberEndpoints> members, final String aeronDirectoryName, final String replayHost) {
-        this.members = members;
-        this.aeronDirectoryName = aeronDirectoryName;
-        this.replayHost = replayHost;
+        this.journal = new JournalAccess(members, aeronDirectoryName, replayHost);
     }
 
     @Override
     public Feed open(final JournalPoint startAfter, final JournalHandler handler) {
-        final JournalReaderContext ctx = new JournalReaderContext();
-        ctx.members = members;
-        ctx.aeronDirectoryName = aeronDirectoryName;
-        ctx.replayHost = replayHost;
-        ctx.startAfter = startAfter;
+        final JournalReaderContext ctx = journal.readerContext(startAfter, handler);
         ctx.fragmentLimit = FRAGMENT_LIMIT;
-        ctx.handler = handler;
         final JournalReader reader = new JournalReader(ctx);
         return new ReaderFeed(reader);
     }

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.settlement;
 
+import io.unidatum.exchange.runtime.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,7 +15,7 @@ public final class MerkleProof {
 
     /** Hash of a leaf. */
     public static byte[] leafHash(final String trade) {
-        final MessageDigest digest = sha256();
+        final MessageDigest digest = Sha256.digest();
         digest.update(LEAF);
         return digest.digest(trade.getBytes(StandardCharsets.US_ASCII));
     }
@@ -90,17 +90,9 @@ public final class MerkleProof {
     }
 
     private static byte[] node(final byte[] left, final byte[] right) {
-        final MessageDigest digest = sha256();
+        final MessageDigest digest = Sha256.digest();
         digest.update(NODE);
         digest.update(left);
         return digest.digest(right);
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (final NoSuchAlgorithmException ex) {
-            throw new IllegalStateException("this JDK has no SHA-256", ex);
-        }
     }
 }

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.settlement;
 
+import io.unidatum.exchange.runtime.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,17 +14,9 @@ final class TradeMerkleTree {
     private static final byte LEAF = 0;
     private static final byte NODE = 1;
 
-    private final MessageDigest digest;
+    private final MessageDigest digest = Sha256.digest();
     private final List<byte[]> peaks = new ArrayList<>();
     private long leaves;
-
-    TradeMerkleTree() {
-        try {
-            digest = MessageDigest.getInstance("SHA-256");
-        } catch (final NoSuchAlgorithmException ex) {
-            throw new IllegalStateException("this JDK has no SHA-256", ex);
-        }
-    }
 
     /**
      * Adds a trade.

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.marketdata;
 
+import io.unidatum.exchange.client.journal.JournalAccess;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.client.journal.JournalReader;
-import io.unidatum.exchange.client.journal.JournalReaderContext;
 import io.unidatum.exchange.client.journal.JournalReaderStatus;
 import io.unidatum.exchange.marketdata.RedisMailbox.Request;
 import java.util.concurrent.TimeUnit;
@@ -154,13 +154,8 @@ final class MarketDataAgent implements Agent, JournalHandler {
         point = beginning.startAfter();
         // A point that the journal starts behind was part of the image.
         kept = beginning.kept() == null || beginning.kept().sequence() <= point.sequence() ? null : beginning.kept();
-        final JournalReaderContext ctx = new JournalReaderContext();
-        ctx.members = context.members;
-        ctx.aeronDirectoryName = aeronDirectoryName;
-        ctx.replayHost = context.ownHost;
-        ctx.startAfter = point;
-        ctx.handler = this;
-        reader = new JournalReader(ctx);
+        final JournalAccess journal = new JournalAccess(context.members, aeronDirectoryName, context.ownHost);
+        reader = new JournalReader(journal.readerContext(point, this));
         problem = "";
         state = PublisherState.CATCHING_UP;
         checkDueNs = nowNs;

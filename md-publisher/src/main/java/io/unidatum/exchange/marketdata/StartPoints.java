@@ -1,6 +1,7 @@
 package io.unidatum.exchange.marketdata;
 
 import io.lettuce.core.RedisException;
+import io.unidatum.exchange.client.journal.JournalAccess;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.client.journal.StateImage;
 import io.unidatum.exchange.client.journal.StateImageContext;
@@ -24,16 +25,14 @@ final class StartPoints {
     }
 
     private final MarketDataContext context;
-    private final StateImageContext imageContext = new StateImageContext();
+    private final StateImageContext imageContext;
     private final MarketListener listener;
     private Trust trust = Trust.IMAGE_AND_KEPT_TRADES;
 
     StartPoints(final MarketDataContext context, final String aeronDirectoryName, final MarketListener listener) {
         this.context = context;
         this.listener = listener;
-        imageContext.members = context.members;
-        imageContext.aeronDirectoryName = aeronDirectoryName;
-        imageContext.replayHost = context.ownHost;
+        imageContext = new JournalAccess(context.members, aeronDirectoryName, context.ownHost).imageContext();
     }
 
     /** Goes on to the next way; returns false if there is none. */

@@ -1,12 +1,11 @@
 package io.unidatum.exchange.vault;
 
+import io.unidatum.exchange.client.journal.JournalAccess;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.client.journal.JournalReader;
-import io.unidatum.exchange.client.journal.JournalReaderContext;
 import io.unidatum.exchange.client.journal.JournalReaderStatus;
 import io.unidatum.exchange.client.journal.StateImage;
-import io.unidatum.exchange.client.journal.StateImageContext;
 import io.unidatum.exchange.network.Payment;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.sbe.event.AssetCreatedDecoder;
@@ -33,9 +32,7 @@ final class OpenWithdrawals implements Agent, JournalHandler {
     private static final Logger LOGGER = LoggerFactory.getLogger(OpenWithdrawals.class);
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private final List<MemberEndpoints> members;
-    private final String aeronDirectoryName;
-    private final String ownHost;
+    private final JournalAccess journal;
     private final Map<Long, OpenWithdrawal> open = new ConcurrentHashMap<>();
     private final Map<Integer, String> assets = new ConcurrentHashMap<>();
     private final AssetCreatedDecoder assetCreated = new AssetCreatedDecoder();
@@ -49,9 +46,7 @@ final class OpenWithdrawals implements Agent, JournalHandler {
     private volatile boolean connected;
 
     OpenWithdrawals(final List<MemberEndpoints> members, final String aeronDirectoryName, final String ownHost) {
-        this.members = members;
-        this.aeronDirectoryName = aeronDirectoryName;
-        this.ownHost = ownHost;
+        this.journal = new JournalAccess(members, aeronDirectoryName, ownHost);
     }
 
     /** By id; changes while it is looked at. */
@@ -141,20 +136,12 @@ final class OpenWithdrawals implements Agent, JournalHandler {
 
     private int load() {
         nextNs = System.nanoTime() + RETRY_NS;
-        final StateImageContext image = new StateImageContext();
-        image.members = members;
-        image.aeronDirectoryName = aeronDirectoryName;
-        image.replayHost = ownHost;
         try {
             open.clear();
-            final JournalReaderContext ctx = new JournalReaderContext();
-            ctx.startAfter = StateImage.load(image, this::onSnapshotMessage).orElse(JournalPoint.START);
-            ctx.members = members;
-            ctx.aeronDirectoryName = aeronDirectoryName;
-            ctx.replayHost = ownHost;
-            ctx.handler = this;
-            sequence = ctx.startAfter.sequence();
-            reader = new JournalReader(ctx);
+            final JournalPoint start = StateImage.load(journal.imageContext(), this::onSnapshotMessage)
+                    .orElse(JournalPoint.START);
+            sequence = start.sequence();
+            reader = new JournalReader(journal.readerContext(start, this));
         } catch (final IllegalStateException ex) {
             LOGGER.debug("event=state_image_not_reached reason=\"{}\"", ex.getMessage());
         }

@@ -2,10 +2,9 @@ package io.unidatum.exchange.gateway.orders;
 
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.auth.Caller;
+import io.unidatum.exchange.runtime.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.regex.Pattern;
 
@@ -25,7 +24,7 @@ public record RequestId(long high, long low) {
     public static RequestId of(final Caller caller, final String idempotencyKey) {
         if (idempotencyKey != null) {
             final String text = Long.toUnsignedString(caller.account()) + ":" + idempotencyKey;
-            return ofBytes(sha256(text.getBytes(StandardCharsets.US_ASCII)));
+            return ofBytes(Sha256.of(text.getBytes(StandardCharsets.US_ASCII)));
         }
         return caller.isSigned() ? ofBytes(caller.signature()) : random();
     }
@@ -56,7 +55,7 @@ public record RequestId(long high, long low) {
      * @return the part's id.
      */
     public RequestId part(final int index) {
-        return ofBytes(sha256(ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES)
+        return ofBytes(Sha256.of(ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES)
                 .putLong(high)
                 .putLong(low)
                 .putInt(index)
@@ -66,13 +65,5 @@ public record RequestId(long high, long low) {
     private static RequestId ofBytes(final byte[] bytes) {
         final ByteBuffer buffer = ByteBuffer.wrap(bytes);
         return new RequestId(buffer.getLong(), buffer.getLong());
-    }
-
-    private static byte[] sha256(final byte[] bytes) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(bytes);
-        } catch (final NoSuchAlgorithmException ex) {
-            throw new IllegalStateException("this JDK has no SHA-256", ex);
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.view;
 
+import io.unidatum.exchange.client.journal.JournalAccess;
 import io.unidatum.exchange.client.journal.JournalFault;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.client.journal.JournalReader;
@@ -47,9 +48,7 @@ public final class ReadModelAgent implements Agent {
     private static final long COMPLETION_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long IMAGE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
-    private final List<MemberEndpoints> members;
-    private final String aeronDirectoryName;
-    private final String replayHost;
+    private final JournalAccess journal;
     private final ExchangeViewListener listener;
     private final Function<ExchangeView, CompletableFuture<?>> onLoaded;
     private final Supplier<CompletableFuture<Long>> journalEnd;
@@ -91,9 +90,7 @@ public final class ReadModelAgent implements Agent {
             final Function<ExchangeView, CompletableFuture<?>> onLoaded,
             final Supplier<CompletableFuture<Long>> journalEnd,
             final String publicKeyHex) {
-        this.members = members;
-        this.aeronDirectoryName = aeronDirectoryName;
-        this.replayHost = replayHost;
+        this.journal = new JournalAccess(members, aeronDirectoryName, replayHost);
         this.listener = listener;
         this.onLoaded = onLoaded;
         this.journalEnd = journalEnd;
@@ -192,19 +189,11 @@ public final class ReadModelAgent implements Agent {
     private void load() {
         final ExchangeView loaded = new ExchangeView(MAX_CLOSED_ORDERS, MAX_CLOSED_ORDERS, 200);
         try {
-            final StateImageContext ctx = new StateImageContext();
-            ctx.members = members;
-            ctx.aeronDirectoryName = aeronDirectoryName;
-            ctx.replayHost = replayHost;
+            final StateImageContext ctx = journal.imageContext();
             ctx.timeoutNs = IMAGE_TIMEOUT_NS;
             final Optional<JournalPoint> image = StateImage.load(ctx, loaded);
-            final JournalReaderContext readerContext = new JournalReaderContext();
-            readerContext.members = members;
-            readerContext.aeronDirectoryName = aeronDirectoryName;
-            readerContext.replayHost = replayHost;
-            readerContext.startAfter = image.orElse(JournalPoint.START);
-            readerContext.handler = loaded;
-            readerContext.feeds = Math.min(2, members.size());
+            final JournalReaderContext readerContext = journal.readerContext(image.orElse(JournalPoint.START), loaded);
+            readerContext.feeds = Math.min(2, journal.members().size());
             reader = new JournalReader(readerContext);
             LOGGER.info("event=read_model_loaded image={} sequence={}", image.isPresent(), loaded.sequence());
         } catch (final IllegalStateException ex) {

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.web;
 
+import io.unidatum.exchange.runtime.Sha256;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -27,7 +28,7 @@ public final class DocsPages {
     private final String tag;
 
     private DocsPages() {
-        final MessageDigest hash = PageFiles.sha256();
+        final MessageDigest hash = Sha256.digest();
         for (final String name : new String(read(SITE + "files.txt"), StandardCharsets.UTF_8).split("\n")) {
             add(name, read(SITE + name), hash);
         }

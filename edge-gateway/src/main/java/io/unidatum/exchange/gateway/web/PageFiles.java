@@ -1,11 +1,11 @@
 package io.unidatum.exchange.gateway.web;
 
+import io.unidatum.exchange.runtime.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ record PageFiles(String version, Map<String, PageFile> pages, Map<String, PageFi
 
     static PageFiles load() {
         final Map<String, PageFile> files = new TreeMap<>();
-        final MessageDigest hash = sha256();
+        final MessageDigest hash = Sha256.digest();
         for (final String page : PAGES) {
             final byte[] html = resource(page);
             hash.update(html);
@@ -83,14 +83,6 @@ record PageFiles(String version, Map<String, PageFile> pages, Map<String, PageFi
             return stream.readAllBytes();
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
-        }
-    }
-
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (final NoSuchAlgorithmException ex) {
-            throw new IllegalStateException("every JDK has SHA-256", ex);
         }
     }
 }

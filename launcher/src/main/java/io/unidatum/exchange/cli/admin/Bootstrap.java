@@ -8,12 +8,11 @@ import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.runtime.Ed25519Key;
+import io.unidatum.exchange.runtime.Sha256;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.GenesisEncoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -182,12 +181,7 @@ public final class Bootstrap {
 
     /** Derives a deposit's id of 32 bytes from a text, so that the same deposit is never credited twice. */
     static byte[] depositId(final String text) {
-        try {
-            return MessageDigest.getInstance("SHA-256")
-                    .digest(("io.unidatum.exchange deposit\n" + text).getBytes(StandardCharsets.UTF_8));
-        } catch (final NoSuchAlgorithmException ex) {
-            throw new IllegalStateException(ex);
-        }
+        return Sha256.of(("io.unidatum.exchange deposit\n" + text).getBytes(StandardCharsets.UTF_8));
     }
 
     /** Sends all requests, some at a time, and returns whether at least one had not been done before. */

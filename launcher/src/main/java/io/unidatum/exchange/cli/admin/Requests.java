@@ -1,10 +1,10 @@
 package io.unidatum.exchange.cli.admin;
 
 import io.unidatum.exchange.client.view.ApiKeyView;
+import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.protocol.Hash256;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.Role;
-import io.unidatum.exchange.sbe.order.DepositEncoder;
 import io.unidatum.exchange.sbe.order.SetApiKeyEncoder;
 import io.unidatum.exchange.sbe.order.SetPrincipalEncoder;
 
@@ -57,11 +57,7 @@ final class Requests {
     }
 
     static Request deposit(final long account, final int assetId, final long amount, final byte[] depositId) {
-        return commands -> {
-            final DepositEncoder command = commands.account(account).deposit();
-            command.assetId(assetId).amount(amount);
-            Hash256.put(command.depositId(), depositId);
-        };
+        return AdapterCommands.deposit(account, assetId, amount, depositId)::encode;
     }
 
     static Request adjust(final long account, final int assetId, final long amount, final String reason) {

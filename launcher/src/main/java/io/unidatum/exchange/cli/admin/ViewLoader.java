@@ -5,13 +5,12 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
+import io.unidatum.exchange.client.journal.JournalAccess;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.client.journal.JournalReader;
-import io.unidatum.exchange.client.journal.JournalReaderContext;
 import io.unidatum.exchange.client.journal.SnapshotMessageHandler;
 import io.unidatum.exchange.client.journal.StateImage;
-import io.unidatum.exchange.client.journal.StateImageContext;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.IdleStrategies;
@@ -57,27 +56,9 @@ final class ViewLoader {
             final String aeronDirectoryName,
             final String replayHost,
             final T view) {
-        final StateImageContext ctx = new StateImageContext();
-        ctx.members = members;
-        ctx.aeronDirectoryName = aeronDirectoryName;
-        ctx.replayHost = replayHost;
-        final JournalPoint image = StateImage.load(ctx, view).orElse(JournalPoint.START);
-        return open(members, aeronDirectoryName, replayHost, image, view);
-    }
-
-    private static JournalReader open(
-            final List<MemberEndpoints> members,
-            final String aeronDirectoryName,
-            final String replayHost,
-            final JournalPoint start,
-            final JournalHandler handler) {
-        final JournalReaderContext ctx = new JournalReaderContext();
-        ctx.members = members;
-        ctx.aeronDirectoryName = aeronDirectoryName;
-        ctx.replayHost = replayHost;
-        ctx.startAfter = start;
-        ctx.handler = handler;
-        return new JournalReader(ctx);
+        final JournalAccess journal = new JournalAccess(members, aeronDirectoryName, replayHost);
+        final JournalPoint image = StateImage.load(journal.imageContext(), view).orElse(JournalPoint.START);
+        return new JournalReader(journal.readerContext(image, view));
     }
 
     /**
@@ -93,7 +74,9 @@ final class ViewLoader {
             final JournalHandler handler) {
         final JournalPoint start = JournalPoint.ofSequence(after);
         try (ClientDriver driver = ClientDriver.launch(new ClientDriverContext());
-                JournalReader reader = open(members, driver.aeronDirectoryName(), replayHost, start, handler)) {
+                JournalReader reader =
+                        new JournalReader(new JournalAccess(members, driver.aeronDirectoryName(), replayHost)
+                                .readerContext(start, handler))) {
             read(reader, target);
         }
     }

@@ -3,9 +3,8 @@ package io.unidatum.exchange.cli.console;
 import io.unidatum.exchange.accounts.OneTimeCodes;
 import io.unidatum.exchange.accounts.Refusal;
 import io.unidatum.exchange.runtime.Ed25519Key;
+import io.unidatum.exchange.runtime.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -60,13 +59,7 @@ record Invitation(String name, Set<Role> roles, long made) {
 
     /** The authenticator app's secret that comes with a token: always the same, so that nobody keeps it meanwhile. */
     static byte[] secretOf(final String token, final Ed25519Key key) {
-        try {
-            return Arrays.copyOf(
-                    MessageDigest.getInstance("SHA-256").digest(key.sign(bytes(SECRET_DOMAIN + token))),
-                    OneTimeCodes.SECRET_BYTES);
-        } catch (final NoSuchAlgorithmException ex) {
-            throw new IllegalStateException("every JDK has SHA-256", ex);
-        }
+        return Arrays.copyOf(Sha256.of(key.sign(bytes(SECRET_DOMAIN + token))), OneTimeCodes.SECRET_BYTES);
     }
 
     private static byte[] bytes(final String text) {

@@ -7,10 +7,10 @@ import io.unidatum.exchange.cli.settings.LooksAtRunning;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
+import io.unidatum.exchange.client.journal.JournalAccess;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.client.journal.JournalReader;
-import io.unidatum.exchange.client.journal.JournalReaderContext;
 import io.unidatum.exchange.client.journal.JournalReaderStatus;
 import io.unidatum.exchange.runtime.StatusServer;
 import java.io.FileDescriptor;
@@ -71,13 +71,10 @@ final class FollowCommand implements Callable<Integer>, LooksAtRunning {
     }
 
     private JournalReader reader(final ClientDriver driver, final EventPrinter printer) {
-        final JournalReaderContext ctx = new JournalReaderContext();
-        ctx.members = cluster.members();
-        ctx.aeronDirectoryName = driver.aeronDirectoryName();
-        ctx.replayHost = network.ownHost();
-        ctx.startAfter = JournalPoint.ofSequence(lastSequence());
-        ctx.handler = new EventsOnly(printer);
-        return new JournalReader(ctx);
+        final JournalAccess journal =
+                new JournalAccess(cluster.members(), driver.aeronDirectoryName(), network.ownHost());
+        return new JournalReader(
+                journal.readerContext(JournalPoint.ofSequence(lastSequence()), new EventsOnly(printer)));
     }
 
     private static Map<String, Object> facts(final JournalReader reader) {

@@ -7,10 +7,10 @@ import io.unidatum.exchange.cli.settings.ClusterSettings;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
+import io.unidatum.exchange.client.journal.JournalAccess;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.client.journal.JournalReader;
-import io.unidatum.exchange.client.journal.JournalReaderContext;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.IdleStrategies;
 import java.util.List;
@@ -81,13 +81,9 @@ final class MemberJournal {
             final long to,
             final JournalHandler handler) {
         final LastPoint last = new LastPoint(handler, to);
-        final JournalReaderContext ctx = new JournalReaderContext();
-        ctx.members = List.of(member);
-        ctx.aeronDirectoryName = driver.aeronDirectoryName();
-        ctx.replayHost = network.ownHost();
-        ctx.startAfter = JournalPoint.ofSequence(from);
-        ctx.handler = last;
-        final JournalReader reader = new JournalReader(ctx);
+        final JournalAccess journal =
+                new JournalAccess(List.of(member), driver.aeronDirectoryName(), network.ownHost());
+        final JournalReader reader = new JournalReader(journal.readerContext(JournalPoint.ofSequence(from), last));
         final IdleStrategy idle = IdleStrategies.BACKOFF.create();
         try {
             long reached = -1;

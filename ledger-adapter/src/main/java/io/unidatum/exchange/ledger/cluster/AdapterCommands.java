@@ -59,7 +59,8 @@ public final class AdapterCommands {
                 .position(position);
     }
 
-    private static AdapterCommand end(
+    /** Ends a withdrawal either way; operators give a reason for both. */
+    public static AdapterCommand end(
             final long account,
             final long withdrawalId,
             final long networkFee,

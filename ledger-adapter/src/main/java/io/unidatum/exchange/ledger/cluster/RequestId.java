@@ -1,9 +1,8 @@
 package io.unidatum.exchange.ledger.cluster;
 
+import io.unidatum.exchange.runtime.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -21,14 +20,9 @@ public record RequestId(long high, long low) {
      * @return the first 16 bytes of SHA-256 over the parts.
      */
     public static RequestId derived(final String... purpose) {
-        try {
-            final byte[] hash = MessageDigest.getInstance("SHA-256")
-                    .digest(String.join("\0", purpose).getBytes(StandardCharsets.UTF_8));
-            final ByteBuffer words = ByteBuffer.wrap(hash);
-            return new RequestId(words.getLong(), words.getLong());
-        } catch (final NoSuchAlgorithmException ex) {
-            throw new IllegalStateException(ex);
-        }
+        final byte[] hash = Sha256.of(String.join("\0", purpose).getBytes(StandardCharsets.UTF_8));
+        final ByteBuffer words = ByteBuffer.wrap(hash);
+        return new RequestId(words.getLong(), words.getLong());
     }
 
     public static RequestId random() {
