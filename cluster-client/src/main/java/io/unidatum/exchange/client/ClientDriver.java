@@ -80,16 +80,7 @@ public final class ClientDriver implements AutoCloseable {
     }
 
     /**
-     * For a thread that reads or writes by this driver: it sleeps until the driver has something for it.
-     *
-     * @return a strategy for one thread.
-     */
-    public IdleStrategy idle() {
-        return idle(0);
-    }
-
-    /**
-     * For a thread that reads by this driver and answers nobody.
+     * For one thread that reads by this driver and answers nobody: it sleeps until the driver has something for it.
      *
      * @param restNs how long it sleeps after work, ns, to take what has come meanwhile in one go.
      * @return a strategy for one thread.

@@ -38,10 +38,6 @@ final class ColumnArrays {
         rows++;
     }
 
-    int size() {
-        return rows;
-    }
-
     void clear() {
         for (final LongArrayList column : columns) {
             column.clear();

@@ -119,11 +119,6 @@ final class Wallet {
         return confirmed + unswept + owedConfirmed;
     }
 
-    /** Credited in the books and still on the deposit addresses that belong to it, base units. */
-    long unswept() {
-        return unswept;
-    }
-
     void addUnswept(final long amount) {
         unswept += amount;
         version++;

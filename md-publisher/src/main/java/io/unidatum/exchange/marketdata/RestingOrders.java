@@ -12,11 +12,6 @@ final class RestingOrders {
     private final Long2LongHashMap prices = new Long2LongHashMap(NOT_THERE);
     private final Long2LongHashMap displayed = new Long2LongHashMap(NOT_THERE);
 
-    /** Orders there are. */
-    int size() {
-        return displayed.size();
-    }
-
     /** Limit price of an order that is displayed. */
     long price(final long orderId) {
         return prices.get(orderId);

@@ -134,11 +134,6 @@ public final class Metrics implements AutoCloseable {
                 .register(registry);
     }
 
-    /** Micrometer's registry, for whatever is not here: timers, histograms. */
-    public PrometheusMeterRegistry registry() {
-        return registry;
-    }
-
     /** All metrics as of now, in Prometheus' text format 0.0.4. */
     public String scrape() {
         return registry.scrape();

@@ -75,10 +75,6 @@ public final class VaultServer implements AutoCloseable {
         return vault;
     }
 
-    public int port() {
-        return server.port();
-    }
-
     /** What {@code /health} says. */
     public Map<String, Object> health() {
         final Map<String, Object> facts = new LinkedHashMap<>();

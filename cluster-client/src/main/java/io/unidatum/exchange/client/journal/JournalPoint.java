@@ -33,9 +33,4 @@ public record JournalPoint(long sequence, long position, long chainHash) {
     public static JournalPoint ofSequence(final long sequence) {
         return sequence == 0 ? START : new JournalPoint(sequence, UNKNOWN_POSITION, 0);
     }
-
-    /** Whether the position, and with it the hash, is known. */
-    public boolean isPositionKnown() {
-        return position != UNKNOWN_POSITION;
-    }
 }

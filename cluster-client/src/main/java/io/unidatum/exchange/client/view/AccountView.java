@@ -122,15 +122,6 @@ public final class AccountView {
         return Collections.unmodifiableCollection(connections.values());
     }
 
-    /**
-     * One of its logical connections.
-     *
-     * @return null if it is neither open nor lost.
-     */
-    public ConnectionView connection(final long connectionId) {
-        return connections.get(connectionId);
-    }
-
     /** How long the dead-man timer runs, in ns; 0 if it is off. */
     public long deadManTimeout() {
         return deadManTimeout;

@@ -22,7 +22,6 @@ public final class OrderView {
     private final TimeInForce timeInForce;
     private final String clientOrderId;
     private final long acceptedTime;
-    private final long acceptedSequence;
     private final List<FillView> fills = new ArrayList<>(0);
     private long price;
     private long quantity;
@@ -61,7 +60,6 @@ public final class OrderView {
         this.timeInForce = timeInForce;
         this.clientOrderId = clientOrderId;
         this.acceptedTime = acceptedTime;
-        this.acceptedSequence = acceptedSequence;
         this.updatedTime = acceptedTime;
         this.lastSequence = acceptedSequence;
         this.waiting = OrderTypes.isConditional(orderType);
@@ -99,11 +97,6 @@ public final class OrderView {
     /** The cluster time, in ns, at which the order was accepted. */
     public long acceptedTime() {
         return acceptedTime;
-    }
-
-    /** The global sequence of the event that accepted the order; 0 if the order came with a state image. */
-    public long acceptedSequence() {
-        return acceptedSequence;
     }
 
     /**

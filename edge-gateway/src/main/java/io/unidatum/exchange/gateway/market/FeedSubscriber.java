@@ -84,11 +84,6 @@ public final class FeedSubscriber implements Agent {
         inFlight.decrementAndGet();
     }
 
-    /** The number of gaps met in the feed, as of a moment ago. */
-    public long gaps() {
-        return decoder.gaps();
-    }
-
     @Override
     public void onClose() {
         CloseHelper.quietClose(aeron);

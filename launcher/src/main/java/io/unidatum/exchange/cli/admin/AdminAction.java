@@ -3,7 +3,6 @@ package io.unidatum.exchange.cli.admin;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.ClusterSettings;
 import io.unidatum.exchange.cli.settings.DataSettings;
-import io.unidatum.exchange.cli.settings.KeyFile;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
 import io.unidatum.exchange.client.CommandResult;
@@ -12,7 +11,6 @@ import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.InstrumentView;
 import io.unidatum.exchange.client.view.RetentionView;
 import io.unidatum.exchange.protocol.Decimal8;
-import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.io.PrintWriter;
 import java.util.Locale;
@@ -113,14 +111,6 @@ abstract class AdminAction implements Callable<Integer> {
 
     final ClusterSettings cluster() {
         return cluster;
-    }
-
-    final OperatorSettings operator() {
-        return operator;
-    }
-
-    final Ed25519Key key() {
-        return KeyFile.load(data.resolve(operator.keyFile), "OPERATOR_KEY_FILE");
     }
 
     /**

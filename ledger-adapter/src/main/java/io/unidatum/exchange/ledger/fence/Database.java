@@ -71,10 +71,6 @@ public final class Database {
         }
     }
 
-    DataSource dataSource() {
-        return dataSource;
-    }
-
     private static void rollback(final Connection connection, final Throwable cause) {
         try {
             connection.rollback();

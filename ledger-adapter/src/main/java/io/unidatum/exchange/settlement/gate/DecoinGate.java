@@ -104,11 +104,6 @@ public final class DecoinGate implements AutoCloseable {
         return server.getAddress().getPort();
     }
 
-    /** The port of {@code /health} and {@code /metrics}. */
-    public int statusPort() {
-        return status.port();
-    }
-
     /** What {@code /health} says, as JSON-ready facts. */
     public Map<String, Object> health() {
         final Map<String, Object> facts = new LinkedHashMap<>();

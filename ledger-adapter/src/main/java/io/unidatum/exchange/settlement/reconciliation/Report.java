@@ -58,11 +58,6 @@ public final class Report {
         return balances;
     }
 
-    /** The number of accounts compared. */
-    public long accounts() {
-        return accounts;
-    }
-
     /** The journal sequence up to which the books' own sums were looked at. */
     public long sequence() {
         return sequence;

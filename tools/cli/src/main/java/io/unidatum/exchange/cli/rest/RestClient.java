@@ -96,11 +96,6 @@ public final class RestClient implements AutoCloseable {
         return answer.body();
     }
 
-    /** The event loop that the client runs on, for others to share. */
-    Vertx vertx() {
-        return vertx;
-    }
-
     @Override
     public void close() {
         client.close();

@@ -99,14 +99,6 @@ public final class Supervisor implements AutoCloseable {
         }
     }
 
-    /** The names of the processes that are alive. */
-    public synchronized List<String> living() {
-        return processes.values().stream()
-                .filter(ManagedProcess::isAlive)
-                .map(managed -> managed.spec().name())
-                .toList();
-    }
-
     /**
      * Stops all processes: asks those of one step to stop, waits, kills what is left, then the next step.
      *
