@@ -61,7 +61,6 @@ public final class AccountsService implements AutoCloseable {
     /**
      * Starts the service. It need not find the cluster or PostgreSQL yet.
      *
-     * @return the running service.
      * @throws IOException if its port cannot be bound.
      */
     public static AccountsService launch(final AccountsContext ctx) throws IOException {

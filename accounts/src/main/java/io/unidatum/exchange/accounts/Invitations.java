@@ -39,9 +39,8 @@ final class Invitations {
     }
 
     /**
-     * Sends a link. The answer is the same whether somebody has this address or not.
-     *
-     * @return the message where messages are shown, else null.
+     * Sends a link. The answer is the same whether somebody has this address or not. Returns the message where messages
+     * are shown, else null.
      */
     String invite(final String email, final String address) {
         attempts.take(FROM + address, MESSAGES_FROM_ONE, SPAN);

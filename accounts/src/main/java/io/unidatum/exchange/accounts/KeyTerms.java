@@ -7,7 +7,6 @@ import java.time.Instant;
  *
  * @param generation of its secret; a later one makes an earlier secret worthless.
  * @param mayTrade whether it may place orders; it may always read.
- * @param mayWithdraw whether it may withdraw.
  * @param expiresAt null: never.
  * @param networks that it is accepted from, separated by commas; empty: all.
  */

@@ -47,8 +47,6 @@ final class MarketKeys {
      * What is asked for.
      *
      * @param token of a session, null for a key that programs sign with.
-     * @param mayTrade whether it may place orders.
-     * @param mayWithdraw whether it may withdraw.
      * @param networks that it is accepted from; empty: all.
      * @param expiresAt null: never.
      */

@@ -37,11 +37,7 @@ public final class OneTimeCodes {
         return -1;
     }
 
-    /**
-     * The code of a moment.
-     *
-     * @return six digits.
-     */
+    /** The six digits of a moment. */
     public static String codeAt(final byte[] secret, final Instant time) {
         try {
             return GENERATOR.generateOneTimePasswordString(
@@ -51,23 +47,13 @@ public final class OneTimeCodes {
         }
     }
 
-    /**
-     * What an authenticator app takes the secret from.
-     *
-     * @param secret in Base32.
-     * @return an address of the scheme otpauth.
-     */
+    /** The otpauth address from which an authenticator app takes a secret, given in Base32. */
     public static String uri(final String issuer, final String name, final String secret) {
         final String label = URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
         return "otpauth://totp/" + issuer + ":" + label + "?secret=" + secret + "&issuer=" + issuer;
     }
 
-    /**
-     * Writes a secret as people type it.
-     *
-     * @param bytes of the secret.
-     * @return Base32 without padding.
-     */
+    /** Writes a secret as people type it: Base32 without padding. */
     public static String base32(final byte[] bytes) {
         final StringBuilder text = new StringBuilder();
         int bits = 0;

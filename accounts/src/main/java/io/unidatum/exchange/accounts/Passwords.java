@@ -50,7 +50,6 @@ public final class Passwords {
     /**
      * Refuses a password that is easily guessed.
      *
-     * @return the same password.
      * @throws Refusal if it is no good.
      */
     public static String check(final String password, final String email) {
@@ -68,11 +67,7 @@ public final class Passwords {
         return password;
     }
 
-    /**
-     * Hashes a password.
-     *
-     * @return in the PHC string format, with a salt of its own.
-     */
+    /** Hashes a password with a salt of its own, in the PHC string format. */
     public String hash(final String password) {
         final byte[] salt = new byte[SALT_BYTES];
         random.nextBytes(salt);
@@ -87,12 +82,7 @@ public final class Passwords {
         return argon2(text, salt, memoryKb, PASSES, LANES, HASH_BYTES);
     }
 
-    /**
-     * Compares a password with a hash.
-     *
-     * @param hash of the right one; null stands for somebody who has none.
-     * @return true if they belong together.
-     */
+    /** Whether a password has this hash; a null hash stands for somebody who has none. */
     public boolean isRight(final String password, final String hash) {
         final Matcher parts = FORMAT.matcher(hash == null ? nobody : hash);
         if (!parts.matches()) {

@@ -8,11 +8,7 @@ import java.sql.SQLException;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/**
- * Somebody who signed up.
- *
- * @param account in the market; 0 until the e-mail address is confirmed.
- */
+/** Somebody who signed up; the account is 0 until the e-mail address is confirmed. */
 record Person(long id, String email, String passwordHash, long account, boolean hasSecondFactor) {
     static final String COLUMNS =
             "SELECT person.person_id, email, password_hash, person.account, totp_secret IS NOT NULL"

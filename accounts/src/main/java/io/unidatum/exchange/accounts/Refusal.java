@@ -7,11 +7,7 @@ public final class Refusal extends RuntimeException {
     private final int status;
     private final String code;
 
-    /**
-     * Constructs an answer.
-     *
-     * @param message for people: what to do.
-     */
+    /** Constructs an answer whose message tells people what to do. */
     public Refusal(final int status, final String code, final String message) {
         super(message, null, false, false);
         this.status = status;

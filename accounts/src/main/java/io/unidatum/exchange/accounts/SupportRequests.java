@@ -43,7 +43,6 @@ public final class SupportRequests {
      * Somebody who signed up.
      *
      * @param account 0 while the operator has to decide.
-     * @param since when the person signed up.
      */
     public record Customer(
             long account, String email, Instant since, boolean app, int passkeys, int sessions, int keys) {}
@@ -82,7 +81,6 @@ public final class SupportRequests {
      * What was asked for.
      *
      * @param email the new address, if it is one.
-     * @param askedAt when.
      * @param approvedBy who approved it; null: nobody yet.
      * @param effectiveAt when it takes effect; null: the owner has not been told yet.
      * @param result what came of it; null while it is open.
@@ -99,11 +97,7 @@ public final class SupportRequests {
             Instant effectiveAt,
             String result) {}
 
-    /**
-     * What somebody is known by, however the address is typed.
-     *
-     * @return {@code people.person.email_key}.
-     */
+    /** What somebody is known by, however the address is typed: {@code people.person.email_key}. */
     public static String keyOf(final String email) {
         return Person.keyOf(email);
     }

@@ -13,11 +13,7 @@ import java.util.List;
  * @param entries the balances; may be empty although there are further pages.
  */
 public record BalancesPage(long sequence, long timeNs, long nextCursor, List<Entry> entries) {
-    /**
-     * A balance. Amounts are units of 10<sup>-8</sup> of the asset.
-     *
-     * @param available not held.
-     */
+    /** A balance, in units of 10<sup>-8</sup> of the asset. */
     public record Entry(long account, int assetId, long available, long held) {}
 
     static BalancesPage of(final BalancesDecoder answer) {

@@ -16,11 +16,7 @@ final class BatchEnvelope {
     private int count;
     private int length;
 
-    /**
-     * Gathers the commands of one batch that are still to be sent.
-     *
-     * @return the first command behind them in the window, null if there is none.
-     */
+    /** Gathers a batch's unsent commands, and returns the next command in the window; null if there is none. */
     PendingCommand gather(final PendingCommand first) {
         count = 0;
         length = FIRST_COMMAND;

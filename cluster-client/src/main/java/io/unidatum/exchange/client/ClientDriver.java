@@ -64,11 +64,6 @@ public final class ClientDriver implements AutoCloseable {
         }
     }
 
-    /**
-     * Starts the driver.
-     *
-     * @return the running driver.
-     */
     public static ClientDriver launch(final ClientDriverContext ctx) {
         ctx.conclude();
         return new ClientDriver(ctx);

@@ -71,11 +71,7 @@ public final class ClusterClient implements AutoCloseable {
         }
     }
 
-    /**
-     * Starts a client. Returns at once: the session opens in the background, see {@link #status()}.
-     *
-     * @return the running client.
-     */
+    /** Starts a client. Returns at once: the session opens in the background, see {@link #status()}. */
     public static ClusterClient launch(final ClusterClientContext ctx) {
         ctx.conclude();
         return new ClusterClient(ctx);
@@ -112,7 +108,6 @@ public final class ClusterClient implements AutoCloseable {
      *
      * @param commands NewOrder, CancelOrder, AmendOrder and NewOco messages, each from its SBE message header on, one
      *     directly behind the other, as in the message Batch, but without its block.
-     * @param offset at which the first begins.
      * @param length of all of them in bytes.
      * @param timeoutNs after which the listeners of those without an outcome are told of a failure.
      * @param listeners one for each command, at most {@link #MAX_BATCH_COMMANDS}; called as for {@link #submit}. One
@@ -135,7 +130,6 @@ public final class ClusterClient implements AutoCloseable {
      * Submits commands to be sent in one message and gives each one's outcome as a future, as {@link #send} does.
      *
      * @param commands as for {@link #submitBatch}.
-     * @param offset at which the first begins.
      * @param length of all of them in bytes.
      * @param timeoutNs as for {@link #submit}.
      * @return the future outcomes, in the order of the commands.
@@ -259,9 +253,8 @@ public final class ClusterClient implements AutoCloseable {
 
     /**
      * Names the session with the cluster. Stays the same over a change of leader; another one means that what is bound
-     * to the session in the cluster's state, such as logical connections, has to be told again.
-     *
-     * @return the session opened last, -1 before the first; it need not be open any more.
+     * to the session in the cluster's state, such as logical connections, has to be told again. -1 before the first
+     * session; it need not be open any more.
      */
     public long clusterSessionId() {
         return agent.clusterSessionId();

@@ -7,11 +7,7 @@ import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
  * must not block and must not throw.
  */
 public interface CommandListener {
-    /**
-     * The cluster answered: accepted and committed, or rejected.
-     *
-     * @param outcome the answer, valid during the call only.
-     */
+    /** The cluster answered: accepted and committed, or rejected. The outcome is valid during the call only. */
     void onOutcome(CommandOutcomeDecoder outcome);
 
     /** There was no answer in time. */

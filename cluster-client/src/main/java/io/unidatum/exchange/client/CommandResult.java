@@ -40,11 +40,6 @@ public record CommandResult(
         long lastSequence,
         long time) {
 
-    /**
-     * Copies an outcome.
-     *
-     * @return the value.
-     */
     public static CommandResult of(final CommandOutcomeDecoder outcome) {
         return new CommandResult(
                 outcome.requestIdHigh(),

@@ -162,11 +162,7 @@ final class CommandWindow {
         cursor = head;
     }
 
-    /**
-     * Handles an answer.
-     *
-     * @param isOfThisTerm false if a former leader gave it.
-     */
+    /** Handles an answer, which a former leader may have given. */
     void onOutcome(final CommandOutcomeDecoder outcome, final boolean isOfThisTerm) {
         final PendingCommand command = find(outcome.requestIdHigh(), outcome.requestIdLow());
         if (command == null) {

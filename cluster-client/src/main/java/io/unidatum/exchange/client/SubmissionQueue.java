@@ -53,12 +53,7 @@ final class SubmissionQueue {
         return true;
     }
 
-    /**
-     * Submits commands that stand one behind the other, all or none of them.
-     *
-     * @param listeners one for each command.
-     * @return false if there are not as many places free.
-     */
+    /** Submits consecutive commands, a listener for each: all of them, or none (false) if there is no room. */
     boolean submitBatch(
             final DirectBuffer commands, final int offset, final long deadlineNs, final CommandListener[] listeners) {
         if (isClosed) {

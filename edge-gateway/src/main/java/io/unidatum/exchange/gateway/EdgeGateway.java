@@ -69,8 +69,6 @@ public final class EdgeGateway implements AutoCloseable {
     /**
      * Starts a gateway: returns when REST and WebSocket accept connections, whether or not the cluster is there yet.
      *
-     * @param ctx to start with; concluded here.
-     * @return the running gateway.
      * @throws IllegalArgumentException if a setting is wrong.
      * @throws IllegalStateException if a port is taken; the message says which and what to set.
      */
@@ -86,7 +84,6 @@ public final class EdgeGateway implements AutoCloseable {
         return gateway;
     }
 
-    /** The port that REST is served on. */
     public int restPort() {
         return rest.port();
     }
@@ -101,11 +98,7 @@ public final class EdgeGateway implements AutoCloseable {
         return binary == null ? -1 : binary.port();
     }
 
-    /**
-     * Port that FIX is served on.
-     *
-     * @return the port, -1 if it is not.
-     */
+    /** The port that FIX is served on; -1 if it is not. */
     public int fixPort(final FixPurpose purpose) {
         return fix.port(purpose);
     }

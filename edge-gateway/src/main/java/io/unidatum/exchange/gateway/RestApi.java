@@ -65,11 +65,7 @@ final class RestApi {
                 "GATEWAY_STATUS_PORT");
     }
 
-    /**
-     * Opens REST's port, on one event loop after the other.
-     *
-     * @return the first loop's verticle, which knows the port.
-     */
+    /** Opens REST's port on one event loop after the other, and returns the first loop's verticle. */
     RestVerticle open(
             final Trading trading,
             final Endpoints endpoints,

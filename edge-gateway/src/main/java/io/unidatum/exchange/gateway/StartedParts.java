@@ -32,7 +32,6 @@ final class StartedParts implements AutoCloseable {
         }
     }
 
-    /** Constructs without parts. */
     StartedParts(final String host) {
         this.host = host;
     }

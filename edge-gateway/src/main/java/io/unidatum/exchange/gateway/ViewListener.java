@@ -36,11 +36,7 @@ final class ViewListener extends AccountFeed {
         this.smallest = smallest;
     }
 
-    /**
-     * Sets who is told of logical connections, whoever listens. Before the view's thread starts.
-     *
-     * @param consumer called on the view's thread; must not block.
-     */
+    /** Sets who is told of logical connections, on the view's thread; it must not block. Before that thread starts. */
     void connectionSink(final Consumer<ConnectionView> consumer) {
         connectionSink = consumer;
     }

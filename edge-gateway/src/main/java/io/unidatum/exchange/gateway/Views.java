@@ -18,10 +18,8 @@ import java.util.concurrent.atomic.AtomicReference;
 /**
  * What the gateway knows of the exchange: followed in the journal, and in PostgreSQL what the journal has forgotten.
  *
- * @param apiKeys and what they may do.
  * @param smallest order, while gateways judge it.
  * @param history in PostgreSQL, null without one.
- * @param orders open and closed.
  * @param feed of what happens to accounts, for those who tell clients of it.
  */
 record Views(

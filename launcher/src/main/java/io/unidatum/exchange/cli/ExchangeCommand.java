@@ -100,11 +100,7 @@ public final class ExchangeCommand implements Runnable {
         System.exit(execute(System.getenv(), args));
     }
 
-    /**
-     * Runs the command that the arguments name.
-     *
-     * @return the exit code.
-     */
+    /** Runs the command that the arguments name, and returns the exit code. */
     public static int execute(final Map<String, String> environment, final String... args) {
         final CommandLine commandLine;
         try {
@@ -116,12 +112,7 @@ public final class ExchangeCommand implements Runnable {
         return commandLine.execute(args);
     }
 
-    /**
-     * Builds the command line: the commands of production and those that the class path adds.
-     *
-     * @param source of settings that the command line does not give.
-     * @return the command line, ready to parse.
-     */
+    /** Builds the command line: the commands of production and those that the class path adds. */
     public static CommandLine commandLine(final SettingSource source) {
         final CommandLine root = root(source);
         COMMANDS.forEach(root::addSubcommand);

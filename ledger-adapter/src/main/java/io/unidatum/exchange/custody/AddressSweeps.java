@@ -190,10 +190,6 @@ final class AddressSweeps {
 
     private record Unswept(int account, String asset) {}
 
-    /**
-     * A sweep that is on its way.
-     *
-     * @param fee what was held back of the asset for it.
-     */
+    /** A sweep that is on its way, and what was held back of the asset for its fee. */
     private record Sent(long nonce, NetworkAsset asset, Price price, BigInteger fee, long timeMs) {}
 }

@@ -52,11 +52,7 @@ final class NetworkAddresses {
         return address;
     }
 
-    /**
-     * Records some of the accounts' addresses that are not there.
-     *
-     * @return how many.
-     */
+    /** Records some of the accounts' addresses that are not there, and returns how many. */
     int complete(final Connection connection) throws SQLException {
         final List<Long> accounts = Sql.list(
                 connection,

@@ -91,11 +91,7 @@ final class NetworkCredits {
         return due;
     }
 
-    /**
-     * One step, once the chain was read to its end.
-     *
-     * @param news whether blocks were read since the last one.
-     */
+    /** One step, once the chain was read to its end; it is news if blocks were read since the last one. */
     int doWork(final Head head, final boolean news, final long nowMs) throws SQLException, NodeException {
         int work = commands.collect(this::onOutcome);
         for (final Map.Entry<String, String> each : unclaimed.entrySet()) {

@@ -63,11 +63,7 @@ final class AdminTranslator {
 
     private final InstrumentAssets instruments;
 
-    /**
-     * Makes a translator.
-     *
-     * @param instruments is added to when one is created.
-     */
+    /** Adds each instrument that is created to the given ones. */
     AdminTranslator(final InstrumentAssets instruments) {
         this.instruments = instruments;
     }

@@ -21,11 +21,7 @@ final class BatchExchange {
         return empty.get() != null;
     }
 
-    /**
-     * Gives the writer a batch for an empty one. Follower's thread, only while the writer waits.
-     *
-     * @return another batch to fill.
-     */
+    /** Gives the writer a batch, and returns an empty one to fill. Follower's thread, only while the writer waits. */
     JournalBatch handOver(final JournalBatch batch) {
         final JournalBatch other = empty.getAndSet(null);
         full.set(batch);

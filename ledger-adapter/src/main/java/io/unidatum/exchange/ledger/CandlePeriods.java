@@ -12,11 +12,7 @@ final class CandlePeriods {
 
     private long summedUntil = Long.MIN_VALUE;
 
-    /**
-     * Sums up what is over, as part of the connection's transaction.
-     *
-     * @param connection to use; it has written all trades up to the time.
-     */
+    /** Sums up what is over, in the connection's transaction, which has written all trades up to the time. */
     void sumUp(final Connection connection, final long timeNs) throws SQLException {
         final long period = Math.floorDiv(timeNs, SHORTEST_NS);
         if (period > summedUntil) {

@@ -15,11 +15,7 @@ final class ColumnArrays {
     private final LongArrayList[] columns;
     private int rows;
 
-    /**
-     * Makes empty arrays.
-     *
-     * @param sql with a parameter for each.
-     */
+    /** Empty arrays for a statement that has a parameter for each. */
     ColumnArrays(final int columns, final String sql) {
         this.sql = sql;
         this.columns = new LongArrayList[columns];

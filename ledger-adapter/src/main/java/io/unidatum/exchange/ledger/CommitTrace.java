@@ -12,11 +12,7 @@ final class CommitTrace {
         this.tracing = tracing;
     }
 
-    /**
-     * A batch is committed.
-     *
-     * @param beganNs when its transaction began, on the monotonic clock.
-     */
+    /** A batch is committed whose transaction began at a time of the monotonic clock. */
     void onCommitted(final OrderRows orders, final long beganNs) {
         if (!tracing.isOn()) {
             return;

@@ -51,11 +51,7 @@ final class EventTranslator implements EventListener {
     private long sequence;
     private long time;
 
-    /**
-     * Makes a translator.
-     *
-     * @param known before the first event.
-     */
+    /** Begins with what is known before the first event. */
     EventTranslator(final StartPoint.Known known) {
         final InstrumentAssets instruments = new InstrumentAssets(known.assetsByInstrument());
         orders = new OrderTranslator(instruments);

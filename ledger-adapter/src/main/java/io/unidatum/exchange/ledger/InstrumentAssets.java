@@ -7,11 +7,7 @@ import java.util.Map;
 final class InstrumentAssets {
     private final Map<Long, StartPoint.Assets> byInstrument;
 
-    /**
-     * Begins with some.
-     *
-     * @param known assets by instrument; copied.
-     */
+    /** Begins with a copy of the known assets, by instrument. */
     InstrumentAssets(final Map<Long, StartPoint.Assets> known) {
         byInstrument = new HashMap<>(known);
     }

@@ -90,11 +90,7 @@ final class JournalBatch {
     private final LongHashSet days = new LongHashSet();
     private long lastDay = Long.MIN_VALUE;
 
-    /**
-     * Empties the batch for what comes next.
-     *
-     * @param newStart everything before the batch's first event.
-     */
+    /** Empties the batch for what comes behind a point. */
     void begin(final StartPoint newOrigin, final JournalPoint newStart) {
         orders.clear();
         balances.clear();

@@ -6,13 +6,7 @@ import io.unidatum.exchange.client.journal.JournalReaderStatus;
 
 /** Where the journal comes from: the cluster's archives, or a test's own frames. */
 interface JournalSource {
-    /**
-     * Begins to read.
-     *
-     * @param startAfter the first event handed on is the one behind this point.
-     * @param handler of the events, called from {@link Feed#poll}.
-     * @return the feed, to be polled and closed by one thread.
-     */
+    /** Begins to read behind a point. One thread polls and closes the feed; the handler is called from its polls. */
     Feed open(JournalPoint startAfter, JournalHandler handler);
 
     /** A journal that is being read. */

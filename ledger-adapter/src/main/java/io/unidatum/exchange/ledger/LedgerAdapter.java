@@ -114,8 +114,6 @@ public final class LedgerAdapter implements AutoCloseable {
     /**
      * Starts the adapter's threads.
      *
-     * @param context settings; concluded here.
-     * @return the running adapter.
      * @throws IllegalArgumentException if a setting is missing or wrong.
      * @throws UncheckedIOException if the status port cannot be bound.
      */

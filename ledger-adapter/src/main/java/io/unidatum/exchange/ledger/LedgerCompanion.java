@@ -36,8 +36,6 @@ public interface LedgerCompanion extends HealthSection, AutoCloseable {
     /**
      * The ledger's tables reach further. Called from the writer's thread after each commit, also before the companion
      * is started: must return at once.
-     *
-     * @param sequence of the last event that is committed.
      */
     default void onCommitted(final long sequence) {}
 

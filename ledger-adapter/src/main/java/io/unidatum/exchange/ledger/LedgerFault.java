@@ -4,12 +4,10 @@ package io.unidatum.exchange.ledger;
 public final class LedgerFault extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Makes a fault. */
     public LedgerFault(final String message) {
         super(message);
     }
 
-    /** Makes a fault with its cause. */
     public LedgerFault(final String message, final Throwable cause) {
         super(message, cause);
     }

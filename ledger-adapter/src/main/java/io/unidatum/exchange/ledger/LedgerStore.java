@@ -148,7 +148,6 @@ final class LedgerStore implements AutoCloseable {
      * not committed is undone, and the lock is free.
      *
      * @param takeOverMs how long it may be silent, by the database's clock.
-     * @return true if there was one to end.
      */
     boolean endSilentHolder(final long takeOverMs) throws SQLException {
         try {
@@ -188,8 +187,6 @@ final class LedgerStore implements AutoCloseable {
     /**
      * Ends the session that has the lock if it is one of this process: a connection that broke, while the server waits
      * for a standby or for an answer.
-     *
-     * @return true if there was one to end.
      */
     boolean endOwnHolder() throws SQLException {
         return end(END_OWN) > 0;
@@ -207,11 +204,7 @@ final class LedgerStore implements AutoCloseable {
         }
     }
 
-    /**
-     * Reads how far the rows of the adapter that writes reach, and writes nothing.
-     *
-     * @return a new start point; null if no adapter has begun yet.
-     */
+    /** Reads how far the rows of the active adapter reach, and writes nothing; null if no adapter has begun yet. */
     StartPoint look() throws SQLException {
         try {
             Sql.change(connection, "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY");
@@ -233,8 +226,6 @@ final class LedgerStore implements AutoCloseable {
     /**
      * Reads how far the rows reach, and writes, too: when that is committed, everything before it is as durable as a
      * commit is, also what was committed by a connection that broke before a synchronous standby had flushed it.
-     *
-     * @return a new start point.
      */
     StartPoint load() throws SQLException {
         try {

@@ -74,7 +74,6 @@ final class OrderRow {
         }
     }
 
-    /** Adds a fill's share. */
     void fill(final long fillQuantity, final long fillNotional, final long fillFee, final int statusAfter) {
         filledQuantity += fillQuantity;
         filledNotional += fillNotional;

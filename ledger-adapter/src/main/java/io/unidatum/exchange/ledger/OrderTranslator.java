@@ -15,7 +15,6 @@ import io.unidatum.exchange.sbe.event.OrderTriggeredDecoder;
 final class OrderTranslator {
     private final InstrumentAssets instruments;
 
-    /** Makes a translator. */
     OrderTranslator(final InstrumentAssets instruments) {
         this.instruments = instruments;
     }

@@ -32,11 +32,7 @@ final class Partitions {
     private final List<Range> ranges = new ArrayList<>();
     private final TreeMap<Long, Range> rangeByFirstOrder = new TreeMap<>();
 
-    /**
-     * Has the partitions made that are missing, as part of the connection's transaction.
-     *
-     * @param days since 1970 that rows belong to.
-     */
+    /** Makes the missing partitions for days since 1970, as part of the connection's transaction. */
     void ensure(final Connection connection, final LongHashSet days) throws SQLException {
         boolean isNew = false;
         for (final long day : days) {
@@ -89,11 +85,6 @@ final class Partitions {
         });
     }
 
-    /**
-     * What a partition covers.
-     *
-     * @param fromMicros first time in it, microseconds since 1970.
-     * @param toMicros first time behind it.
-     */
+    /** What a partition covers, in microseconds since 1970; the end is not included. */
     record Range(long fromMicros, long toMicros) {}
 }

@@ -17,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 final class ReferenceRows {
     private final List<Change> changes = new ArrayList<>();
 
-    /** Adds one change. */
     void add(final String sql, final Object... parameters) {
         changes.add(new Change(sql, parameters));
     }

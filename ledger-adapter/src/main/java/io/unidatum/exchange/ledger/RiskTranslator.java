@@ -30,11 +30,7 @@ final class RiskTranslator {
     /** Timers that run: setting one to what it is already is its renewal, which is nothing to be audited. */
     private final Map<Long, Long> deadManTimeouts;
 
-    /**
-     * Makes a translator.
-     *
-     * @param deadManTimeouts time-outs, ns, of the dead-man timers that run, by account.
-     */
+    /** Begins with the timeouts, in ns by account, of the dead-man timers that run. */
     RiskTranslator(final Map<Long, Long> deadManTimeouts) {
         this.deadManTimeouts = new HashMap<>(deadManTimeouts);
     }

@@ -12,7 +12,6 @@ final class StartPoint {
     private final JournalPoint beforeLastFrame;
     private final Known known;
 
-    /** Makes a start. */
     StartPoint(final JournalPoint stored, final JournalPoint beforeLastFrame, final Known known) {
         this.stored = stored;
         this.beforeLastFrame = beforeLastFrame;

@@ -15,7 +15,6 @@ final class TradeTranslator {
     private final InstrumentAssets instruments;
     private boolean countsPositions;
 
-    /** Makes a translator. */
     TradeTranslator(final InstrumentAssets instruments, final boolean countsPositions) {
         this.instruments = instruments;
         this.countsPositions = countsPositions;

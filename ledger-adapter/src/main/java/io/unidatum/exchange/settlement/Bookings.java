@@ -92,10 +92,6 @@ record Bookings(List<Credit> credits, List<End> ends) {
      */
     record Credit(long account, String address, long amount) {}
 
-    /**
-     * The end of a withdrawal with a transfer that was made or may yet be.
-     *
-     * @param spend what the wallet gives, base units.
-     */
+    /** The end of a withdrawal with a transfer that was made or may yet be; the wallet spends base units. */
     record End(long transferId, int walletId, long spend) {}
 }

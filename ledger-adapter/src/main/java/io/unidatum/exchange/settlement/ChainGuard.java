@@ -103,11 +103,7 @@ final class ChainGuard {
         asked = true;
     }
 
-    /**
-     * One step.
-     *
-     * @return work done.
-     */
+    /** One step; returns the work done. */
     int doWork(final long nowMs) {
         if (height != null || block != null) {
             if ((height != null && !height.isDone()) || (block != null && !block.isDone())) {

@@ -10,7 +10,6 @@ public interface FundsWork {
     /**
      * One step; never blocks on the node or the cluster.
      *
-     * @return work done.
      * @throws SQLException if it is not known what was committed: the session is over, records are loaded again.
      */
     int doWork(long nowMs) throws SQLException;
@@ -18,11 +17,7 @@ public interface FundsWork {
     /** Makes the work of a session. */
     @FunctionalInterface
     interface Factory {
-        /**
-         * Makes it.
-         *
-         * @return the work, from the records.
-         */
+        /** Makes the work from the records. */
         FundsWork create(TransferService transfers);
     }
 }

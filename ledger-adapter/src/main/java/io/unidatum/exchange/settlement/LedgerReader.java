@@ -53,12 +53,7 @@ final class LedgerReader {
         }
     }
 
-    /**
-     * What the journal changed.
-     *
-     * @param upTo and this one included.
-     * @return changes of DEC by wallet.
-     */
+    /** What the journal changed of DEC, by wallet, after one event and up to and including another. */
     static Amounts deltas(final Connection connection, final Custody custody, final long after, final long upTo)
             throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(DELTAS)) {
@@ -80,11 +75,7 @@ final class LedgerReader {
         return new Amounts(byWallet, clearing == null ? 0 : clearing);
     }
 
-    /**
-     * Adds all trades with DEC that are newer to a tree.
-     *
-     * @return id of the last one, or the given one if there is none.
-     */
+    /** Adds all newer trades with DEC to a tree; returns the id of the last one, or the given one if there is none. */
     static long trades(final Connection connection, final long afterTradeId, final TradeMerkleTree tree)
             throws SQLException {
         return trades(connection, afterTradeId, Long.MAX_VALUE, (id, text, timeMs) -> tree.add(text));
@@ -122,11 +113,7 @@ final class LedgerReader {
 
     /** Is handed trades. */
     interface TradeListener {
-        /**
-         * A trade.
-         *
-         * @param timeMs when it happened.
-         */
+        /** A trade, and when it happened. */
         void onTrade(long tradeId, String text, long timeMs);
     }
 

@@ -13,32 +13,20 @@ public final class MerkleProof {
 
     private MerkleProof() {}
 
-    /** Hash of a leaf. */
     public static byte[] leafHash(final String trade) {
         final MessageDigest digest = Sha256.digest();
         digest.update(LEAF);
         return digest.digest(trade.getBytes(StandardCharsets.US_ASCII));
     }
 
-    /**
-     * The siblings on a leaf's way to the root.
-     *
-     * @param index of the leaf, from 0.
-     * @return from the leaf's sibling on upwards.
-     */
+    /** The siblings on the way from a leaf, counted from 0, up to the root. */
     public static List<byte[]> path(final List<byte[]> leaves, final int index) {
         final List<byte[]> path = new ArrayList<>();
         collect(leaves, index, path);
         return path;
     }
 
-    /**
-     * The root that a leaf and its path lead to.
-     *
-     * @param index of it, from 0.
-     * @param path as {@link #path} gives it.
-     * @return the root; null if a tree of so many leaves has no such path.
-     */
+    /** The root that a leaf and its {@link #path} lead to; null if a tree of so many leaves has no such path. */
     public static byte[] root(final byte[] leaf, final long index, final long count, final List<byte[]> path) {
         if (index < 0 || index >= count) {
             return null;

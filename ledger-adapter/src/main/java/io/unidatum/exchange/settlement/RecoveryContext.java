@@ -47,47 +47,26 @@ public final class RecoveryContext {
         return control.custody().isSegregated();
     }
 
-    /**
-     * The wallet that holds an account's DEC.
-     *
-     * @return the wallet's id.
-     */
+    /** The id of the wallet that holds an account's DEC. */
     public int custodianOf(final long account) {
         return control.custody().custodianOf(account);
     }
 
-    /**
-     * Whether a wallet is a clearing wallet: these are always in the records.
-     *
-     * @return false for custody wallets.
-     */
+    /** Whether a wallet is a clearing wallet: these are always in the records. */
     public boolean isClearing(final int walletId) {
         return walletId >= Custody.FIRST_CLEARING && walletId <= Custody.TRANSIT;
     }
 
-    /**
-     * Key of a custody wallet.
-     *
-     * @return the key's path.
-     */
     public KeyPath custodyPath(final int walletId) {
         return control.custody().path(walletId);
     }
 
-    /**
-     * Records a custody wallet, with nothing in it, unless it is there already.
-     *
-     * @throws SQLException if that fails.
-     */
+    /** Records a custody wallet, with nothing in it, unless it is there already. */
     public void record(final Connection connection, final int walletId) throws SQLException {
         WalletRecords.create(connection, walletId, custodyPath(walletId), signer);
     }
 
-    /**
-     * Lets settlement go on once the transaction is committed.
-     *
-     * @throws SQLException if that fails.
-     */
+    /** Lets settlement go on once the transaction is committed. */
     public void resume(final Connection connection, final long height) throws SQLException {
         Control.resumed(connection, control.chain(), height);
     }

@@ -61,11 +61,7 @@ final class SenderQueue {
         this.sender = sender;
     }
 
-    /**
-     * Queues a transfer that is in the records and was never posted.
-     *
-     * @param transfer with a nonce above those before it.
-     */
+    /** Queues a transfer that is in the records and was never posted; its nonce is above those before it. */
     void add(final OpenTransfer transfer) {
         if (queue.isEmpty()) {
             reset(false);

@@ -23,7 +23,6 @@ public final class Settlement implements LedgerCompanion {
     /**
      * Prepares settlement; nothing runs yet.
      *
-     * @param context settings; concluded here.
      * @throws IllegalArgumentException if a setting is missing or wrong.
      */
     public Settlement(final SettlementContext context) {

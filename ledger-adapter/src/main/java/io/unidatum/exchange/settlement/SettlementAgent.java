@@ -81,11 +81,7 @@ public final class SettlementAgent implements Agent {
         return health;
     }
 
-    /**
-     * The ledger's tables reach further. Any thread; returns at once.
-     *
-     * @param sequence of the last event that is committed.
-     */
+    /** The ledger's tables now reach to an event. Any thread; returns at once. */
     public void onCommitted(final long sequence) {
         committed.set(sequence);
         wakeup.signal();

@@ -170,7 +170,6 @@ final class SettlementSession {
     /**
      * One step.
      *
-     * @return work done.
      * @throws SQLException if it is not known what was committed: the session is over.
      */
     int doWork(final long nowMs, final long committed) throws SQLException {

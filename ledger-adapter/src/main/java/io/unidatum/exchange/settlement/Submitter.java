@@ -75,7 +75,6 @@ final class Submitter {
      *
      * @param allowed whether new requests may be made.
      * @param mayPost whether posts may be among them: the chain has nothing of ours that the records do not know.
-     * @return work done.
      */
     int doWork(final long nowMs, final boolean allowed, final boolean mayPost) {
         int work = 0;

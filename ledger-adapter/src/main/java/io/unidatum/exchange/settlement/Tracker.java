@@ -50,12 +50,7 @@ final class Tracker {
         return isUnderWay(next) || isUnderWay(lookup) || isUnderWay(older);
     }
 
-    /**
-     * One step.
-     *
-     * @param allowed whether new requests may be made.
-     * @return work done.
-     */
+    /** One step, which makes new requests only if that is allowed; returns the work done. */
     int doWork(final long nowMs, final boolean allowed) {
         if (inFlight()) {
             return 0;

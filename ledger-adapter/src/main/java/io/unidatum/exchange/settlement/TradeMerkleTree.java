@@ -18,11 +18,7 @@ final class TradeMerkleTree {
     private final List<byte[]> peaks = new ArrayList<>();
     private long leaves;
 
-    /**
-     * Adds a trade.
-     *
-     * @param trade its text, see {@link LedgerReader}.
-     */
+    /** Adds a trade by its text: see {@link LedgerReader}. */
     void add(final String trade) {
         digest.update(LEAF);
         byte[] hash = digest.digest(trade.getBytes(StandardCharsets.US_ASCII));

@@ -36,11 +36,7 @@ final class TradeProofs implements JsonEndpoint {
 
     private final Supplier<DataSource> dataSource;
 
-    /**
-     * Constructs the endpoint.
-     *
-     * @param dataSource of the database; gives null until it is there.
-     */
+    /** The supplier gives null until the database is there. */
     TradeProofs(final Supplier<DataSource> dataSource) {
         this.dataSource = dataSource;
     }

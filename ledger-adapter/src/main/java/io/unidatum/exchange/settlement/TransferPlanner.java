@@ -125,19 +125,10 @@ final class TransferPlanner {
                 .toList();
     }
 
-    /**
-     * What a wallet has and should have, base units.
-     *
-     * @param spendable confirmed and not yet spent.
-     */
+    /** What a wallet has and should have, in base units; spendable is what is confirmed and not yet spent. */
     record Position(int walletId, boolean clearing, long target, long have, long spendable) {}
 
-    /**
-     * A transfer to make.
-     *
-     * @param from wallet id or {@link #SYSTEM}.
-     * @param amount base units.
-     */
+    /** A transfer to make, in base units, from a wallet's id or {@link #SYSTEM}. */
     record Move(int from, int to, long amount) {}
 
     private static final class Slot {

@@ -34,11 +34,7 @@ public interface TransferService {
     /** Something does not fit: the node is asked whether it still has the chain before anything else is asked. */
     void suspect(String what);
 
-    /**
-     * Whether an address is one of the wallets that settlement balances.
-     *
-     * @return true for custody and clearing wallets.
-     */
+    /** Whether an address is one of the custody and clearing wallets, which settlement balances. */
     boolean isWallet(String address);
 
     /** What may still be made pending without filling a block, in base units; 0 if nothing may be. */

@@ -77,7 +77,6 @@ final class WalletAudit {
     /**
      * One step.
      *
-     * @return work done.
      * @throws SQLException if what was found could not be recorded.
      */
     int doWork(final long nowMs) throws SQLException {
@@ -301,11 +300,6 @@ final class WalletAudit {
                 .allMatch(question -> question.answer().isDone());
     }
 
-    /**
-     * A request about a wallet.
-     *
-     * @param version of the wallet when it was asked.
-     * @param <T> its type.
-     */
+    /** A request about a wallet, with the version that the wallet had when it was asked. */
     private record Question<T>(long version, CompletableFuture<T> answer) {}
 }

@@ -116,12 +116,7 @@ final class Feed implements MarketListener {
         return offer(encoder.update(market));
     }
 
-    /**
-     * Sends what is due by the clock.
-     *
-     * @param journalSequence of the last event that the markets hold.
-     * @return messages sent.
-     */
+    /** Sends what is due by the clock, with the last event that the markets hold; returns the messages sent. */
     int doWork(final long nowNs, final Markets markets, final long journalSequence, final long journalTime) {
         lastWorkNs = nowNs;
         if (!live || !markets.flush()) {

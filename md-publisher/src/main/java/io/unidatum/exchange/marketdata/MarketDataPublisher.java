@@ -69,8 +69,6 @@ public final class MarketDataPublisher implements AutoCloseable {
     /**
      * Starts publishing. Neither the cluster nor Redis need be up.
      *
-     * @param context of the publisher; concluded here.
-     * @return the running publisher.
      * @throws IOException if the status port cannot be bound.
      * @throws IllegalArgumentException if the context is not valid.
      */

@@ -59,7 +59,6 @@ final class Markets implements EventListener {
         return market;
     }
 
-    /** Adds a market. */
     Market add(final long instrumentId, final String symbol) {
         final Market market = new Market(instrumentId, symbol);
         byId.put(instrumentId, market);
@@ -148,11 +147,7 @@ final class Markets implements EventListener {
         flush();
     }
 
-    /**
-     * Gives the listener what it has not taken yet.
-     *
-     * @return true if there is nothing left.
-     */
+    /** Gives the listener what it has not taken yet; returns true if there is nothing left. */
     boolean flush() {
         int kept = 0;
         for (int i = 0; i < touched.size(); i++) {

@@ -35,7 +35,6 @@ final class RedisLease {
      * there is more to write, as one does that is cut off from the cluster.
      *
      * @param sequence last journal event that the asking publisher has.
-     * @return true if it has the lease.
      */
     boolean take(final long sequence, final long nowNs) {
         final String holder = RedisStore.await(commands.get(RedisKeys.WRITER));

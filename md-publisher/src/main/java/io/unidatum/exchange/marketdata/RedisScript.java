@@ -26,17 +26,12 @@ final class RedisScript {
 
     private final List<String> arguments = new ArrayList<>();
 
-    /**
-     * Begins a script.
-     *
-     * @param leaseMs how long it lasts from now on.
-     */
+    /** Begins a script that makes the lease last so long from now on. */
     RedisScript(final String holder, final long leaseMs) {
         arguments.add(holder);
         arguments.add(Long.toString(leaseMs));
     }
 
-    /** Adds a command. */
     RedisScript add(final String... words) {
         arguments.add(Integer.toString(words.length));
         arguments.addAll(List.of(words));

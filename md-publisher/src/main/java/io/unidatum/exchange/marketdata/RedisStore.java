@@ -55,7 +55,6 @@ final class RedisStore implements AutoCloseable {
     /**
      * Connects.
      *
-     * @return the connection.
      * @throws RedisException if it cannot be had in two seconds.
      */
     static RedisStore connect(final MarketDataContext context) {

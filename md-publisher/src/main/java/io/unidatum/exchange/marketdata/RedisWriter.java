@@ -29,11 +29,7 @@ final class RedisWriter implements AutoCloseable {
     private volatile boolean active;
     private volatile boolean closed;
 
-    /**
-     * Makes a writer.
-     *
-     * @param sequence gives the last journal event that the markets hold; -1 while they are not up to date.
-     */
+    /** The supplier gives the last journal event that the markets hold; -1 while they are not up to date. */
     RedisWriter(final MarketDataContext context, final RedisMailbox mailbox, final LongSupplier sequence) {
         this.context = context;
         this.mailbox = mailbox;

@@ -6,11 +6,6 @@ import java.util.Map;
 
 /** The trades that Redis keeps over the publisher's restart. */
 record SavedTrades(JournalPoint point, Map<String, KeptMarket> markets) {
-    /**
-     * Trades of one market.
-     *
-     * @param trades newest first.
-     * @param minutes of the rolling 24 hours.
-     */
+    /** Trades of one market, newest first, and the minutes of its rolling 24 hours. */
     record KeptMarket(List<LastTrade> trades, List<MinuteSummary> minutes) {}
 }

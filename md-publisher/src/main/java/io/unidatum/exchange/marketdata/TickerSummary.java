@@ -1,12 +1,6 @@
 package io.unidatum.exchange.marketdata;
 
-/**
- * An instrument at a glance; prices and quantities are 0 where there is none.
- *
- * @param lastPrice of the last trade.
- * @param lastQuantity of the last trade.
- * @param window the rolling 24 hours.
- */
+/** An instrument at a glance, with its rolling 24 hours; prices and quantities are 0 where there is none. */
 record TickerSummary(
         long bestBid,
         long bestBidQuantity,

@@ -47,11 +47,7 @@ final class TradeWindow {
         }
     }
 
-    /**
-     * Moves the window's end on.
-     *
-     * @param minute that is the newest now, counted from 1970.
-     */
+    /** Moves the window's end on to a minute, counted from 1970. */
     void advance(final long minute) {
         if (newest == NONE) {
             newest = minute;

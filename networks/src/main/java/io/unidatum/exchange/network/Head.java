@@ -4,7 +4,6 @@ package io.unidatum.exchange.network;
  * How far a chain is.
  *
  * @param height of its newest block.
- * @param hash of that block.
  * @param finalHeight of its newest block that the network itself will never take back; -1 if nobody asks for it.
  * @param timeS when the newest block was made, seconds since 1970.
  */

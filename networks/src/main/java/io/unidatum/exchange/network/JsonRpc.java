@@ -72,22 +72,12 @@ public final class JsonRpc {
         return url.getPort() < 0 ? url.getHost() : url.getHost() + ":" + url.getPort();
     }
 
-    /**
-     * Calls a method.
-     *
-     * @param parameters whatever Jackson writes.
-     * @return its result; null in JSON if the node has none.
-     */
+    /** Calls a method with whatever Jackson writes; the result is JSON's null if the node has none. */
     public JsonNode call(final String method, final Object... parameters) throws NodeException {
         return call(MAPPER::readTree, method, parameters);
     }
 
-    /**
-     * Calls a method whose answer is large.
-     *
-     * @param reader takes what it needs of the result.
-     * @param parameters whatever Jackson writes.
-     */
+    /** The same for a large answer, of whose result the reader takes what it needs. */
     public <T> T call(final ResultReader<T> reader, final String method, final Object... parameters)
             throws NodeException {
         final ObjectNode request =
@@ -175,11 +165,7 @@ public final class JsonRpc {
         return text.length() <= MAX_QUOTED ? text : text.substring(0, MAX_QUOTED) + "...";
     }
 
-    /**
-     * Reads a result.
-     *
-     * @param <T> what is made of it.
-     */
+    /** Reads a result. */
     @FunctionalInterface
     public interface ResultReader<T> {
         /** Reads from the value at which the parser stands to its end; never returns null. */

@@ -9,11 +9,7 @@ import java.util.Set;
  * for a bounded time. Thread safe.
  */
 public interface Network {
-    /**
-     * Makes sure that the node is on the right chain, and has read it.
-     *
-     * @return the hash of the chain's first block.
-     */
+    /** Makes sure that the node is on the right chain and has read it; returns the hash of the chain's first block. */
     String chain() throws NodeException;
 
     /** How far the chain is. */

@@ -12,11 +12,7 @@ public final class NodeException extends IOException {
         this(message, false);
     }
 
-    /**
-     * Constructs it.
-     *
-     * @param refusal whether the network would never do what was asked for, and asking again is of no use.
-     */
+    /** It is a refusal if the network would never do what was asked for, so that asking again is of no use. */
     public NodeException(final String message, final boolean refusal) {
         super(message);
         this.refusal = refusal;

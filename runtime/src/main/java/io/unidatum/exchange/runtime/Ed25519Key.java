@@ -38,7 +38,6 @@ public final class Ed25519Key {
         this.publicKey = publicKey;
     }
 
-    /** Makes a new random key pair. */
     public static Ed25519Key generate() {
         try {
             final KeyPair pair = KeyPairGenerator.getInstance(ALGORITHM).generateKeyPair();
@@ -77,7 +76,6 @@ public final class Ed25519Key {
     /**
      * Loads the key pair from a file, or makes one and saves it there first.
      *
-     * @param file to read or create.
      * @throws IOException if the file cannot be read or written.
      */
     public static Ed25519Key loadOrCreate(final Path file) throws IOException {
@@ -118,11 +116,7 @@ public final class Ed25519Key {
         return HexFormat.of().formatHex(publicKey);
     }
 
-    /**
-     * Signs.
-     *
-     * @return the 64-byte signature.
-     */
+    /** The signature, 64 bytes. */
     public byte[] sign(final byte[] message) {
         try {
             final Signature signature = Signature.getInstance(ALGORITHM);
@@ -134,13 +128,7 @@ public final class Ed25519Key {
         }
     }
 
-    /**
-     * Verifies a signature. Whatever is malformed is simply not verified.
-     *
-     * @param rawPublicKey of the signer, 32 bytes.
-     * @param message that was signed.
-     * @return true if the signature is the key's over the message.
-     */
+    /** Whether a public key of 32 bytes made this signature of a message; false for whatever is malformed. */
     public static boolean verify(final byte[] rawPublicKey, final byte[] message, final byte[] signatureBytes) {
         if (rawPublicKey.length != PUBLIC_LENGTH) {
             return false;

@@ -44,11 +44,7 @@ public final class FactMetrics {
         return this;
     }
 
-    /**
-     * Adds a number that only rises while the process runs.
-     *
-     * @param name as Prometheus shows it, ending in {@code _total}.
-     */
+    /** Adds a number that only rises while the process runs; its name ends in {@code _total}. */
     public FactMetrics counter(final String name, final String description, final String path) {
         metrics.counter(name, description, () -> {
             final double value = number(fact(path));

@@ -22,11 +22,7 @@ public enum IdleStrategies {
     private static final long MIN_PARK_NS = 1_000;
     private static final long MAX_PARK_NS = 100_000;
 
-    /**
-     * Makes a fresh strategy: instances are not shared between duty cycles.
-     *
-     * @return a new instance.
-     */
+    /** Makes a fresh strategy: instances are not shared between duty cycles. */
     public IdleStrategy create() {
         return switch (this) {
             case ADAPTIVE -> new AdaptiveIdleStrategy();
@@ -39,7 +35,6 @@ public enum IdleStrategies {
     /**
      * Finds one by its name in configuration.
      *
-     * @return the strategy.
      * @throws IllegalArgumentException if there is none of that name.
      */
     public static IdleStrategies of(final String name) {

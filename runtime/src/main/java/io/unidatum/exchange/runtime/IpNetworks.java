@@ -14,11 +14,7 @@ import java.util.regex.Pattern;
 public record IpNetworks(List<Network> all) {
     private static final Pattern LITERAL = Pattern.compile("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
 
-    /**
-     * A network.
-     *
-     * @param address in it, 4 or 16 bytes.
-     */
+    /** A network, by an address in it of 4 or 16 bytes. */
     public record Network(byte[] address, int prefix) {
         boolean contains(final byte[] other) {
             if (other.length != address.length) {
@@ -63,7 +59,6 @@ public record IpNetworks(List<Network> all) {
      * Whether something may come from an address.
      *
      * @param address as text; null if it is not known, from where only what is allowed everywhere may come.
-     * @return true if so.
      */
     public boolean allow(final String address) {
         if (all.isEmpty()) {

@@ -2,18 +2,9 @@ package io.unidatum.exchange.runtime;
 
 import java.util.Map;
 
-/**
- * What a {@link JsonEndpoint} answers.
- *
- * @param body anything that Jackson writes as a JSON object.
- */
+/** What a {@link JsonEndpoint} answers; the body is anything that Jackson writes as a JSON object. */
 public record JsonAnswer(int status, Object body) {
-    /**
-     * An answer to what was asked.
-     *
-     * @param body anything that Jackson writes as a JSON object.
-     * @return 200 with it.
-     */
+    /** An answer with status 200. */
     public static JsonAnswer ok(final Object body) {
         return new JsonAnswer(200, body);
     }

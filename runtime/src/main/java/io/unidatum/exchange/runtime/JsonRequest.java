@@ -9,11 +9,7 @@ import java.util.Map;
  * @param query parameters by name; the last one of a name counts.
  */
 public record JsonRequest(String path, Map<String, String> query) {
-    /**
-     * A parameter as it is.
-     *
-     * @return null if it is not there or empty.
-     */
+    /** A parameter as it is; null if it is not there or empty. */
     public String text(final String name) {
         final String value = query.get(name);
         return value == null || value.isEmpty() ? null : value;
@@ -23,7 +19,6 @@ public record JsonRequest(String path, Map<String, String> query) {
      * A whole number.
      *
      * @param absent value if it is not there.
-     * @return the value.
      * @throws IllegalArgumentException if it is no such number.
      */
     public long number(final String name, final long absent, final long least, final long most) {
@@ -45,7 +40,6 @@ public record JsonRequest(String path, Map<String, String> query) {
     /**
      * A whole number that has to be there.
      *
-     * @return the value.
      * @throws IllegalArgumentException if it is not there or no such number.
      */
     public long required(final String name, final long least, final long most) {

@@ -61,11 +61,7 @@ public final class Metrics implements AutoCloseable {
 
     private final JvmGcMetrics garbageCollection = new JvmGcMetrics();
 
-    /**
-     * Constructs metrics with those of the JVM.
-     *
-     * @param component name of the process, the label {@code component} of every metric.
-     */
+    /** Begins with the JVM's metrics. Every metric has the name of the process as its label {@code component}. */
     public Metrics(final String component) {
         registry.config().commonTags("component", component);
         garbageCollection.bindTo(registry);
@@ -76,11 +72,7 @@ public final class Metrics implements AutoCloseable {
         new FileDescriptorMetrics().bindTo(registry);
     }
 
-    /**
-     * Adds a value that goes up and down.
-     *
-     * @param value asked at each scrape; {@link Double#NaN} if it is not known.
-     */
+    /** Adds a value that goes up and down, asked at each scrape; {@link Double#NaN} if it is not known. */
     public Metrics gauge(
             final String name, final String description, final DoubleSupplier value, final String... labels) {
         Gauge.builder(name, value::getAsDouble)

@@ -55,11 +55,7 @@ public final class OperatorChecks {
      */
     public record Answer(Decision decision, String reason) {}
 
-    /**
-     * Constructs the question's way.
-     *
-     * @param url of the operator's program; null if nothing is asked, and everything accepted.
-     */
+    /** The URL is that of the operator's program; null if nothing is asked, and everything accepted. */
     public OperatorChecks(final URI url, final String secret) {
         this(url, secret, PATIENCE);
     }
@@ -89,12 +85,7 @@ public final class OperatorChecks {
         return url != null;
     }
 
-    /**
-     * Asks.
-     *
-     * @param facts that the program decides by; a JSON object of strings, numbers and booleans.
-     * @return the answer; never fails.
-     */
+    /** Asks with the facts that the program decides by: strings, numbers and booleans. Never fails. */
     public CompletableFuture<Answer> ask(final Map<String, ?> facts) {
         if (url == null) {
             return CompletableFuture.completedFuture(new Answer(Decision.ACCEPTED, ""));

@@ -16,7 +16,6 @@ import java.util.List;
  * @param caFile PEM file with the certificates that theirs are checked by; empty: those that the JVM trusts.
  */
 public record RedisAddress(List<String> endpoints, String master, String password, boolean tls, String caFile) {
-    /** Validates. */
     public RedisAddress {
         endpoints = List.copyOf(endpoints);
         if (endpoints.isEmpty() || endpoints.size() > 1 && master.isEmpty()) {
@@ -24,25 +23,16 @@ public record RedisAddress(List<String> endpoints, String master, String passwor
         }
     }
 
-    /**
-     * A single server without a password.
-     *
-     * @param host name or address.
-     */
+    /** A single server without a password. */
     public static RedisAddress of(final String host, final int port) {
         return new RedisAddress(List.of(host + ":" + port), "", "", false, "");
     }
 
-    /** The same address with a password. */
     public RedisAddress withPassword(final String value) {
         return new RedisAddress(endpoints, master, value, tls, caFile);
     }
 
-    /**
-     * For a client.
-     *
-     * @return what to connect to.
-     */
+    /** What a client connects to. */
     public RedisURI uri(final Duration timeout) {
         final RedisURI.Builder uri = RedisURI.builder();
         for (final String endpoint : endpoints) {

@@ -50,7 +50,6 @@ public final class StatusServer implements AutoCloseable {
      * Starts serving {@code /health}.
      *
      * @param component name of the process, for the answer and the thread.
-     * @return the running server.
      * @throws IOException if the address cannot be bound.
      */
     public static StatusServer launch(
@@ -77,7 +76,6 @@ public final class StatusServer implements AutoCloseable {
      *
      * @param component name of the process, for the answer and the thread.
      * @param metrics to serve; not closed by the server.
-     * @return the running server.
      * @throws IOException if the address cannot be bound.
      */
     public static StatusServer launch(
@@ -95,11 +93,7 @@ public final class StatusServer implements AutoCloseable {
         return server;
     }
 
-    /**
-     * Serves JSON under a further path, and under everything below it.
-     *
-     * @param path such as {@code /internal/deposits}.
-     */
+    /** Serves JSON under a further path, such as {@code /internal/deposits}, and under everything below it. */
     public StatusServer serve(final String path, final JsonEndpoint endpoint) {
         server.createContext(path, new JsonRoute(path, endpoint, endpoints));
         return this;

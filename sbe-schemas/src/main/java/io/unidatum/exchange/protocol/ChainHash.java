@@ -22,13 +22,7 @@ public final class ChainHash {
 
     private ChainHash() {}
 
-    /**
-     * Extends a chain by one piece.
-     *
-     * @param previous the hash of everything before.
-     * @param length of the piece in bytes; may be 0.
-     * @return the hash of everything including the piece.
-     */
+    /** Extends the hash of everything before by a piece of 0 or more bytes. */
     public static long extend(final long previous, final DirectBuffer buffer, final int offset, final int length) {
         long hash = previous ^ P0;
         int index = offset;

@@ -58,7 +58,6 @@ public final class CommandProof {
      * Whether a command needs a proof, once encoding version 4 is on.
      *
      * @param account that it is for; 0 for none or, in a mass cancel, for all.
-     * @return true if so.
      */
     public static boolean isNeeded(final int templateId, final long account) {
         return templateId >= Long.SIZE
@@ -70,7 +69,6 @@ public final class CommandProof {
      * Whether an encoded command needs a proof, once encoding version 4 is on.
      *
      * @param offset at which its message header begins; its command header follows.
-     * @return true if so.
      */
     public static boolean isNeeded(final DirectBuffer buffer, final int offset) {
         return isNeeded(
@@ -95,7 +93,6 @@ public final class CommandProof {
      * The bytes under the signature: a fixed domain, so that it is good for nothing else, then the message.
      *
      * @param length of it in bytes without the proof.
-     * @return a new array.
      */
     public static byte[] signedBytes(final DirectBuffer buffer, final int offset, final int length) {
         final byte[] bytes = new byte[DOMAIN.length + length];

@@ -20,7 +20,6 @@ public final class Decimal8 {
     /**
      * Parses a decimal such as {@code 100.5} or {@code 1e-3}.
      *
-     * @param text to parse, at most 40 characters.
      * @return the value in units of 10<sup>-8</sup>.
      * @throws NumberFormatException if it is not a decimal number.
      * @throws ArithmeticException if it has more than 8 decimals or does not fit into 64 bits.
@@ -46,12 +45,7 @@ public final class Decimal8 {
         return value.movePointRight(DECIMALS).longValueExact();
     }
 
-    /**
-     * Converts to a decimal.
-     *
-     * @param value in units of 10<sup>-8</sup>.
-     * @return the decimal, scale 8.
-     */
+    /** Units of 10<sup>-8</sup> as a decimal of scale 8. */
     public static BigDecimal toBigDecimal(final long value) {
         return BigDecimal.valueOf(value, DECIMALS);
     }
@@ -60,7 +54,6 @@ public final class Decimal8 {
      * Formats with no more decimals than needed and at least {@code 0}: {@code 100.5}, {@code 3}, {@code -0.00000001}.
      *
      * @param value in units of 10<sup>-8</sup>.
-     * @return plain decimal text.
      */
     public static String format(final long value) {
         final long whole = value / ONE;

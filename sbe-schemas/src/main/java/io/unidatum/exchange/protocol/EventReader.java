@@ -71,11 +71,7 @@ public final class EventReader {
     private final WithdrawalRequestedDecoder withdrawalRequested = new WithdrawalRequestedDecoder();
     private final WithdrawalRulesChangedDecoder withdrawalRulesChanged = new WithdrawalRulesChangedDecoder();
 
-    /**
-     * Reads an event.
-     *
-     * @return false if the event is newer than this build: nobody was told.
-     */
+    /** Reads an event; returns false, and tells nobody, if it is newer than this build. */
     public boolean read(
             final int templateId,
             final DirectBuffer buffer,

@@ -48,7 +48,6 @@ public final class FeedLayout {
      * Channel that a receiver subscribes to.
      *
      * @param localHost the receiver's own address that the publisher's messages reach it by; its port is a free one.
-     * @return Aeron channel URI.
      */
     public static String subscriptionChannel(final String publisherHost, final int port, final String localHost) {
         return "aeron:udp?control-mode=dynamic|control=" + publisherHost + ":" + port + "|endpoint=" + localHost + ":0";

@@ -25,7 +25,6 @@ public record MemberEndpoints(int memberId, String host, int firstPort) {
      *
      * @param hosts comma-separated hosts in member order: {@code 127.0.0.1,127.0.0.1,127.0.0.1}.
      * @param basePort the first port of member 0.
-     * @return one entry a member, in order.
      * @throws IllegalArgumentException if there are no hosts, more than 10, a blank one, or a port is out of range.
      */
     public static List<MemberEndpoints> parse(final String hosts, final int basePort) {
@@ -101,11 +100,7 @@ public record MemberEndpoints(int memberId, String host, int firstPort) {
         return isOneMachine ? ONE_MACHINE_MTU : NETWORK_MTU;
     }
 
-    /**
-     * The list a cluster client connects with.
-     *
-     * @return {@code 0=host:port,1=host:port,2=host:port}.
-     */
+    /** The list a cluster client connects with: {@code 0=host:port,1=host:port,2=host:port}. */
     public static String ingressEndpoints(final List<MemberEndpoints> members) {
         final StringBuilder builder = new StringBuilder();
         for (final MemberEndpoints member : members) {

@@ -56,12 +56,7 @@ public final class OrderTerms {
         return Term.QUOTE_AMOUNT.isOf(type) && side == Side.BUY;
     }
 
-    /**
-     * Judges all terms of an order but its price and its quantity.
-     *
-     * @param now time, ns.
-     * @return why it must be refused, NONE if nothing is wrong.
-     */
+    /** Why an order's terms, price and quantity aside, must be refused at a time in ns; NONE if nothing is wrong. */
     public static RejectReason check(
             final OrderType type,
             final TimeInForce timeInForce,

@@ -29,7 +29,6 @@ public final class Position {
      * Counts a fill in. One against the position closes it first, at average cost, and what is left of the fill opens a
      * position the other way.
      *
-     * @param buy true if it was bought.
      * @param fill base units, above 0.
      * @param notional quote units, 0 or more.
      */

@@ -23,8 +23,6 @@ public final class SessionChallenge {
 
     /**
      * The bytes under the signature: a fixed domain, so that the signature is good for nothing else, then the nonce.
-     *
-     * @return a new array.
      */
     public static byte[] signedBytes(final byte[] nonce) {
         final byte[] bytes = new byte[DOMAIN.length + nonce.length];

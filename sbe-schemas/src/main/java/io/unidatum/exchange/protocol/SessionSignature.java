@@ -18,11 +18,7 @@ public final class SessionSignature {
 
     private SessionSignature() {}
 
-    /**
-     * The client's signature of a Logon, over everything in it but the signature.
-     *
-     * @return 32 bytes.
-     */
+    /** The client's signature of a Logon, 32 bytes, over everything in it but the signature. */
     public static byte[] ofLogon(
             final byte[] secret, final byte[] serverNonce, final DirectBuffer buffer, final int blockOffset) {
         final byte[] signed = new byte[LogonDecoder.signatureEncodingOffset()];
@@ -30,11 +26,7 @@ public final class SessionSignature {
         return hmac(secret, LOGON, serverNonce, signed);
     }
 
-    /**
-     * The gateway's proof that it knows the secret, too.
-     *
-     * @return 32 bytes.
-     */
+    /** The gateway's proof, 32 bytes, that it knows the secret, too. */
     public static byte[] ofAcceptance(final byte[] secret, final byte[] clientNonce, final byte[] serverNonce) {
         return hmac(secret, ACCEPT, clientNonce, serverNonce);
     }

@@ -16,21 +16,13 @@ public final class SimpleOpenFraming {
 
     private SimpleOpenFraming() {}
 
-    /**
-     * Writes a header for an SBE message.
-     *
-     * @param frameLength of the header and the message behind it, bytes.
-     */
+    /** Writes a header for an SBE message; the frame's length in bytes includes the header. */
     public static void put(final MutableDirectBuffer buffer, final int offset, final int frameLength) {
         buffer.putInt(offset, frameLength, ByteOrder.BIG_ENDIAN);
         buffer.putShort(offset + TYPE_OFFSET, (short) SBE_LITTLE_ENDIAN, ByteOrder.BIG_ENDIAN);
     }
 
-    /**
-     * Length of a frame.
-     *
-     * @return bytes, the header included; negative if it is 2 GiB or more.
-     */
+    /** The length of a frame in bytes, the header included; negative if it is 2 GiB or more. */
     public static int frameLength(final DirectBuffer buffer, final int offset) {
         return buffer.getInt(offset, ByteOrder.BIG_ENDIAN);
     }

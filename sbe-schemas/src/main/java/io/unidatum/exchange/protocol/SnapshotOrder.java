@@ -28,12 +28,7 @@ public final class SnapshotOrder {
 
     private SnapshotOrder() {}
 
-    /**
-     * Where a message stands among the others: those of a lower place come first.
-     *
-     * @param templateId of the message, known or not.
-     * @return its place; the greatest is that of SnapshotEnd.
-     */
+    /** Where a message, known or not, stands among the others: lower places first, and SnapshotEnd last. */
     public static int place(final int templateId) {
         if (templateId == SnapshotEndDecoder.TEMPLATE_ID) {
             return Integer.MAX_VALUE;

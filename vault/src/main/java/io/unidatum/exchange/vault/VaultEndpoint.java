@@ -39,11 +39,7 @@ final class VaultEndpoint implements HttpHandler {
     private volatile String problem = "";
     private volatile long forgotMs = System.currentTimeMillis();
 
-    /**
-     * Constructs it.
-     *
-     * @param isReady whether the vault knows the journal up to an event.
-     */
+    /** The predicate says whether the vault knows the journal up to an event. */
     VaultEndpoint(final Vault vault, final String secret, final LongPredicate isReady) {
         this.vault = vault;
         this.secret = secret;

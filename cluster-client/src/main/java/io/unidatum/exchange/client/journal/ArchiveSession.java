@@ -67,7 +67,6 @@ final class ArchiveSession implements AutoCloseable {
     /**
      * Goes on connecting, or takes answers.
      *
-     * @return work done.
      * @throws RuntimeException if connecting failed or took too long, or the archive is gone.
      */
     int poll() {

@@ -17,19 +17,13 @@ public record JournalPoint(long sequence, long position, long chainHash) {
     /** The journal's beginning. */
     public static final JournalPoint START = new JournalPoint(0, 0, ChainHash.INITIAL);
 
-    /** Checks the values. */
     public JournalPoint {
         if (sequence < 0 || position < UNKNOWN_POSITION) {
             throw new IllegalArgumentException("no journal point: sequence=" + sequence + " position=" + position);
         }
     }
 
-    /**
-     * A bare sequence. The hash of what comes before it cannot be checked.
-     *
-     * @param sequence of the last event known; the sequence may lie within a frame.
-     * @return a point of unknown position.
-     */
+    /** A bare sequence, which may lie within a frame. The hash of what comes before it cannot be checked. */
     public static JournalPoint ofSequence(final long sequence) {
         return sequence == 0 ? START : new JournalPoint(sequence, UNKNOWN_POSITION, 0);
     }

@@ -92,11 +92,7 @@ public final class JournalReader implements Agent, AutoCloseable {
         close();
     }
 
-    /**
-     * How the reader stands, at most some ten milliseconds ago as long as it is being stepped. Any thread.
-     *
-     * @return a snapshot of it.
-     */
+    /** How the reader stands, at most some ten milliseconds ago as long as it is being stepped. Any thread. */
     public JournalReaderStatus status() {
         return status;
     }

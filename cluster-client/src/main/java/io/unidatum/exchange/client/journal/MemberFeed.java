@@ -127,7 +127,6 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
     /**
      * One step.
      *
-     * @return work done.
      * @throws JournalStopException if the reader must not go on.
      */
     int poll(final long now) {

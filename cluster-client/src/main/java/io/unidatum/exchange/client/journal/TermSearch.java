@@ -16,7 +16,6 @@ final class TermSearch {
     private int probe;
     private boolean isStartKnown;
 
-    /** Begins a search. */
     TermSearch(final long startPosition, final long recordedPosition, final long wantedSequence) {
         this.startPosition = startPosition;
         this.firstTermStart = (startPosition / JournalLayout.TERM_LENGTH + 1) * JournalLayout.TERM_LENGTH;

@@ -70,11 +70,7 @@ public final class AccountView {
         return maxOrdersPerSecond;
     }
 
-    /**
-     * Its balance of an asset.
-     *
-     * @return the balance, null if the account never had any.
-     */
+    /** Its balance of an asset; null if it never had any. */
     public BalanceView balance(final int assetId) {
         return balances.get(assetId);
     }
@@ -89,11 +85,7 @@ public final class AccountView {
         return Collections.unmodifiableCollection(positions.values());
     }
 
-    /**
-     * Its position in an instrument.
-     *
-     * @return the position, null if it never traded there.
-     */
+    /** Its position in an instrument; null if it never traded there. */
     public PositionView position(final int instrumentId) {
         return positions.get(instrumentId);
     }
@@ -108,11 +100,7 @@ public final class AccountView {
         return Collections.unmodifiableMap(limits);
     }
 
-    /**
-     * The limits that hold for it in an instrument.
-     *
-     * @return its own, or the account's.
-     */
+    /** The limits that hold for it in an instrument: those for the instrument, or else the account's. */
     public LimitsView limits(final int instrumentId) {
         return limits.getOrDefault(instrumentId, accountLimits);
     }
@@ -174,11 +162,7 @@ public final class AccountView {
         return Collections.unmodifiableCollection(openWithdrawals.values());
     }
 
-    /**
-     * One of its withdrawals: open, or among the last ended ones.
-     *
-     * @return null if it is not known, or no longer.
-     */
+    /** One of its withdrawals, open or among the last that ended; null if it is not known, or no longer. */
     public WithdrawalView withdrawal(final long withdrawalId) {
         final WithdrawalView open = openWithdrawals.get(withdrawalId);
         return open != null

@@ -6,7 +6,6 @@ import java.util.concurrent.TimeUnit;
  * An API key of an account. Its secret is not here.
  *
  * @param generation of its secret.
- * @param enabled false if it was switched off.
  * @param expireTime from which on it is not accepted, ns since the epoch; 0: never.
  * @param networks that it is accepted from, separated by commas; empty: all.
  */
@@ -20,12 +19,7 @@ public record ApiKeyView(
         boolean enabled,
         long expireTime,
         String networks) {
-    /**
-     * A key without an end that is accepted from everywhere.
-     *
-     * @param generation of its secret.
-     * @param enabled false if it was switched off.
-     */
+    /** A key without an end that is accepted from everywhere. */
     public ApiKeyView(
             final long apiKeyId,
             final long account,
@@ -37,12 +31,7 @@ public record ApiKeyView(
         this(apiKeyId, account, generation, mayRead, mayTrade, mayWithdraw, enabled, 0, "");
     }
 
-    /**
-     * Whether it is good for anything at a time.
-     *
-     * @param timeMs since the epoch.
-     * @return false if it was switched off or has expired.
-     */
+    /** Whether it is switched on and has not expired at a time, in ms since the epoch. */
     public boolean isValidAt(final long timeMs) {
         return enabled && (expireTime == 0 || timeMs < TimeUnit.NANOSECONDS.toMillis(expireTime));
     }

@@ -1,8 +1,4 @@
 package io.unidatum.exchange.client.view;
 
-/**
- * An asset.
- *
- * @param name such as {@code DEC}.
- */
+/** An asset, with a name such as {@code DEC}. */
 public record AssetView(int assetId, String name) {}

@@ -6,7 +6,6 @@ import io.unidatum.exchange.sbe.common.ConnectionState;
  * A logical connection whose orders are cancelled when it is gone.
  *
  * @param deadline cluster time of the cancel, ns; 0 unless it is lost.
- * @param state open, lost or closed.
  * @param sequence global sequence of the event that changed it last; the image's if it came with one.
  */
 public record ConnectionView(

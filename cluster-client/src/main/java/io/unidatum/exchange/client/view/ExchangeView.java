@@ -84,8 +84,6 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
     /**
      * Whether all that the last command did is in the view. The events of a large one fill several frames, and what
      * stands between two of them never was the state of the exchange.
-     *
-     * @return true if so.
      */
     public boolean isBetweenCommands() {
         return betweenCommands;
@@ -121,21 +119,12 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
         return state.clusterName;
     }
 
-    /**
-     * Finds an asset.
-     *
-     * @return null if there is none.
-     */
+    /** Null if there is no such asset. */
     public AssetView asset(final int assetId) {
         return state.assets.get(assetId);
     }
 
-    /**
-     * Finds an asset by its name.
-     *
-     * @param name such as {@code DEC}.
-     * @return null if there is none.
-     */
+    /** By a name such as {@code DEC}; null if there is no such asset. */
     public AssetView asset(final String name) {
         return state.assetsByName.get(name);
     }
@@ -145,30 +134,17 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
         return Collections.unmodifiableCollection(state.assets.values());
     }
 
-    /**
-     * What holds for withdrawals of an asset.
-     *
-     * @return null if nothing was ever set: there are no withdrawals of it then.
-     */
+    /** Null if nothing was ever set: there are no withdrawals of the asset then. */
     public WithdrawalRulesView withdrawalRules(final int assetId) {
         return state.withdrawalRules.get(assetId);
     }
 
-    /**
-     * Finds an instrument.
-     *
-     * @return null if there is none.
-     */
+    /** Null if there is no such instrument. */
     public InstrumentView instrument(final int instrumentId) {
         return state.instruments.get(instrumentId);
     }
 
-    /**
-     * Finds an instrument by its symbol.
-     *
-     * @param symbol such as {@code DEC/USD}.
-     * @return null if there is none.
-     */
+    /** By a symbol such as {@code DEC/USD}; null if there is no such instrument. */
     public InstrumentView instrument(final String symbol) {
         return state.instrumentsBySymbol.get(symbol);
     }
@@ -178,11 +154,7 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
         return Collections.unmodifiableCollection(state.instruments.values());
     }
 
-    /**
-     * Finds an account.
-     *
-     * @return null if there is none.
-     */
+    /** Null if there is no such account. */
     public AccountView account(final long account) {
         return state.account(account);
     }
@@ -192,11 +164,7 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
         return Collections.unmodifiableCollection(state.sortedAccounts.values());
     }
 
-    /**
-     * Finds an API key.
-     *
-     * @return null if there is none.
-     */
+    /** Null if there is no such key. */
     public ApiKeyView apiKey(final long apiKeyId) {
         return state.apiKeys.get(apiKeyId);
     }
@@ -206,11 +174,7 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
         return Collections.unmodifiableCollection(state.apiKeys.values());
     }
 
-    /**
-     * Finds a fee tier.
-     *
-     * @return null if there is none.
-     */
+    /** Null if there is no such tier. */
     public FeeTierView feeTier(final int feeTier) {
         return state.feeTiers.get(feeTier);
     }
@@ -220,12 +184,7 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
         return Collections.unmodifiableCollection(state.feeTiers.values());
     }
 
-    /**
-     * Finds a principal.
-     *
-     * @param publicKeyHex of the principal, 64 lower-case hex digits.
-     * @return null if the key never had a role.
-     */
+    /** By its public key in 64 lower-case hex digits; null if the key never had a role. */
     public PrincipalView principal(final String publicKeyHex) {
         return state.principals.get(publicKeyHex);
     }
@@ -235,11 +194,7 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
         return Collections.unmodifiableCollection(state.principals.values());
     }
 
-    /**
-     * Finds an order, open or among the closed ones that are kept.
-     *
-     * @return null if it is not known, or no longer.
-     */
+    /** An order, open or among the closed ones that are kept; null if it is not known, or no longer. */
     public OrderView order(final long orderId) {
         return state.orders.get(orderId);
     }
@@ -255,12 +210,7 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
         }
     }
 
-    /**
-     * Finds an account's order by the client's id: the open one, else the one that closed last among those kept.
-     *
-     * @param clientOrderId the client's id, not empty.
-     * @return null if it is not known, or no longer.
-     */
+    /** The open order with a client's id, else the one that closed last among those kept; null if there is none. */
     public OrderView order(final long account, final String clientOrderId) {
         final AccountView owner = state.account(account);
         return owner == null ? null : owner.orderByClientId(clientOrderId);

@@ -8,11 +8,7 @@ public interface ExchangeViewListener {
     /** An order was accepted, triggered, filled, amended, reduced or closed. */
     default void onOrder(final OrderView order) {}
 
-    /**
-     * An order was filled; {@link #onOrder} follows.
-     *
-     * @param fill its newest.
-     */
+    /** An order has a new fill; {@link #onOrder} follows. */
     default void onFill(final OrderView order, final FillView fill) {}
 
     /**

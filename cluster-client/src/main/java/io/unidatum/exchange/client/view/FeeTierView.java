@@ -1,9 +1,4 @@
 package io.unidatum.exchange.client.view;
 
-/**
- * A fee tier.
- *
- * @param makerRate parts per million.
- * @param takerRate parts per million.
- */
+/** A fee tier, with rates in parts per million. */
 public record FeeTierView(int feeTier, int makerRate, int takerRate) {}

@@ -14,21 +14,13 @@ public final class RestingOrders {
 
     RestingOrders() {}
 
-    /**
-     * The price that trades first.
-     *
-     * @return 10<sup>-8</sup> quote per base, 0 if the side is empty.
-     */
+    /** The price that trades first, in 10<sup>-8</sup> quote per base; 0 if the side is empty. */
     public long bestPrice(final Side side) {
         final NavigableMap<Long, LinkedHashSet<OrderView>> levels = levels(side);
         return levels.isEmpty() ? 0 : levels.firstKey();
     }
 
-    /**
-     * Walks through a side: best price first, each level in the order of its queue.
-     *
-     * @param visitor is given each order until it answers false.
-     */
+    /** Walks through a side, best price first and each level in queue order, until the visitor returns false. */
     public void visit(final Side side, final Predicate<OrderView> visitor) {
         for (final LinkedHashSet<OrderView> level : levels(side).values()) {
             for (final OrderView order : level) {

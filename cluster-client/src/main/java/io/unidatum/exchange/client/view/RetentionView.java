@@ -27,11 +27,7 @@ import org.agrona.DirectBuffer;
  * nodes are short of room. Fill it from a state image, then from the journal behind it. Not thread safe.
  */
 public final class RetentionView implements JournalHandler, SnapshotMessageHandler, EventListener {
-    /**
-     * What a consumer has acknowledged.
-     *
-     * @param sequence of the last event that it has.
-     */
+    /** The last event that a consumer has acknowledged. */
     public record Point(long sequence, long position) {}
 
     private final Map<String, Point> consumers = new TreeMap<>();

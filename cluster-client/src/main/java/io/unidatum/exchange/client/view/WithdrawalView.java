@@ -5,7 +5,6 @@ import io.unidatum.exchange.sbe.common.WithdrawalState;
 /**
  * A withdrawal as its last event left it. Amounts are units of 10<sup>-8</sup> of the asset.
  *
- * @param state held, completed or failed.
  * @param transactionId on chain, 64 hex digits; empty unless it is completed.
  * @param reason why it failed; empty otherwise.
  * @param requestedTime cluster time, ns; 0 if it was asked for before the view began.

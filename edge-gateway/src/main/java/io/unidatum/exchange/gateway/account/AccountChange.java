@@ -15,20 +15,12 @@ public sealed interface AccountChange permits Execution, Funding {
         return positionBehind(sequence());
     }
 
-    /**
-     * Turns a sequence into a position.
-     *
-     * @return behind all changes that it caused.
-     */
+    /** The position behind all changes that an event caused. */
     static long positionBehind(final long sequence) {
         return 2 * sequence + 1;
     }
 
-    /**
-     * Turns a position into a sequence.
-     *
-     * @return global sequence of the last event of which nothing lies behind that position.
-     */
+    /** The global sequence of the last event of which nothing lies behind a position. */
     static long sequenceBefore(final long position) {
         return (position - 1) >> 1;
     }

@@ -45,8 +45,6 @@ public final class AccountFacts {
     /**
      * Asks something of an account.
      *
-     * @param minSequence that the view must have reached.
-     * @param wait how long it may take to get there.
      * @param question run on the view's thread.
      * @return the answer; fails with an {@link io.unidatum.exchange.gateway.api.ApiException} 503 if the view does not
      *     get there in time, 404 if there is no such account.

@@ -13,7 +13,6 @@ public interface AccountListener {
     /**
      * The view was filled anew from an image.
      *
-     * @param account one that is followed.
      * @param toldUntil sequence up to which everything was told; what happened from there to the image was not.
      */
     void onLoaded(long account, long toldUntil);
@@ -46,17 +45,9 @@ public interface AccountListener {
     /** The account's dead-man timer was set or switched off, or has run out. */
     default void onDeadManTimer(final AccountFacts account) {}
 
-    /**
-     * A logical connection was opened, taken over, lost or closed.
-     *
-     * @param connection as clients see it.
-     */
+    /** A logical connection, given as clients see it, was opened, taken over, lost or closed. */
     default void onConnection(final long account, final ObjectNode connection) {}
 
-    /**
-     * The end of a journal frame.
-     *
-     * @param lastOfCommand false if the command goes on in the next frame.
-     */
+    /** The end of a journal frame; the command may go on in the next one. */
     default void onFrameEnd(final long lastSequence, final boolean lastOfCommand) {}
 }

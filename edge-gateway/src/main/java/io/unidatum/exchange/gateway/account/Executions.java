@@ -24,11 +24,7 @@ public interface Executions {
     Following followAll(
             Set<Long> accounts, long afterPosition, Consumer<AccountChange> listener, BooleanSupplier hasRoom);
 
-    /**
-     * Those of an account feed.
-     *
-     * @param viewThread runs a task on the feed's thread.
-     */
+    /** Those of an account feed, whose thread the executor runs tasks on. */
     static Executions of(
             final AccountFeed feed,
             final History history,

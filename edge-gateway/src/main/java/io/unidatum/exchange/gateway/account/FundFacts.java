@@ -19,12 +19,7 @@ import java.util.concurrent.CompletableFuture;
 public final class FundFacts {
     private FundFacts() {}
 
-    /**
-     * All assets and what holds for their withdrawals.
-     *
-     * @param minSequence that the view must have reached.
-     * @param wait how long it may take to get there.
-     */
+    /** All assets and what holds for their withdrawals, once the view has reached a sequence. */
     public static CompletableFuture<ArrayNode> assets(
             final ReadModel readModel, final long minSequence, final Duration wait, final AssetNetworks networks) {
         return readModel.ask(0, minSequence, wait, view -> {

@@ -23,11 +23,7 @@ final class OrderAsOf {
     /** Whether what waits for a trigger may still be waiting: an order can be triggered in the moment it comes. */
     private boolean isNew;
 
-    /**
-     * Begins.
-     *
-     * @param row that says how it stood before.
-     */
+    /** Begins with the row that says how the order stood before. */
     OrderAsOf(final OrderRecord latest, final ResultSet row) throws SQLException {
         this.latest = latest;
         price = row.getLong("begin_price");

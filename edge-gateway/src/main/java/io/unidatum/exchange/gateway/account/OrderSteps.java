@@ -13,11 +13,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * What happened to orders of some accounts between two sequences.
- *
- * @param steps all of them, in no order.
- */
+/** What happened to orders of some accounts between two sequences, in no order. */
 record OrderSteps(List<Step> steps, long until) {
     /** Rows are found by index, kind by kind; what they mean is said where a {@link Step} is. */
     private static final String STEPS = """

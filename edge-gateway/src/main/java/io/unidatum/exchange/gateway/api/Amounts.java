@@ -62,59 +62,31 @@ public final class Amounts {
                         : value);
     }
 
-    /**
-     * Formats an amount.
-     *
-     * @param value units of 10<sup>-8</sup>.
-     * @return plain decimal text without needless zeros.
-     */
+    /** Units of 10<sup>-8</sup> as plain decimal text without needless zeros. */
     public static String text(final long value) {
         return Decimal8.format(value);
     }
 
-    /**
-     * Formats a sum that may exceed 64 bits.
-     *
-     * @param value units of 10<sup>-8</sup>.
-     * @return plain decimal text without needless zeros.
-     */
+    /** The same for a sum that may exceed 64 bits. */
     public static String text(final BigInteger value) {
         return value.bitLength() < Long.SIZE
                 ? text(value.longValue())
                 : new BigDecimal(value, Decimal8.DECIMALS).stripTrailingZeros().toPlainString();
     }
 
-    /**
-     * Average price of what was filled, rounded half up to 8 decimals.
-     *
-     * @param notional of all fills, quote units of 10<sup>-8</sup>.
-     * @param quantity filled, base units of 10<sup>-8</sup>.
-     * @return decimal text, null if nothing was filled.
-     */
+    /** Average price of fills, from units of 10<sup>-8</sup>, rounded half up to 8 decimals; null without any. */
     public static String averagePrice(final long notional, final long quantity) {
         return quantity == 0 ? null : average(BigInteger.valueOf(notional), BigInteger.valueOf(quantity));
     }
 
-    /**
-     * Average price of sums that may exceed 64 bits, rounded half up to 8 decimals.
-     *
-     * @param notional quote units of 10<sup>-8</sup>.
-     * @param quantity base units of 10<sup>-8</sup>, not 0.
-     * @return decimal text.
-     */
+    /** The same for sums that may exceed 64 bits; the quantity must not be 0. */
     public static String average(final BigInteger notional, final BigInteger quantity) {
         final BigDecimal average =
                 new BigDecimal(notional).divide(new BigDecimal(quantity), Decimal8.DECIMALS, RoundingMode.HALF_UP);
         return average.signum() == 0 ? "0" : average.stripTrailingZeros().toPlainString();
     }
 
-    /**
-     * Value of a quantity at a price, rounded down to 8 decimals.
-     *
-     * @param quantity base units of 10<sup>-8</sup>.
-     * @param price quote per base, units of 10<sup>-8</sup>.
-     * @return decimal text in the quote asset.
-     */
+    /** Value of a quantity at a price, both in units of 10<sup>-8</sup>, rounded down to 8 decimals. */
     public static String value(final long quantity, final long price) {
         final BigInteger product = BigInteger.valueOf(quantity).multiply(BigInteger.valueOf(price));
         final BigDecimal value =

@@ -22,20 +22,12 @@ public record ApiError(int status, String code, String message, int retryAfterSe
         this(status, code, message, 0, null);
     }
 
-    /**
-     * The request itself is wrong: status 400.
-     *
-     * @return the error, ready to be thrown.
-     */
+    /** The request itself is wrong: status 400. */
     public static ApiException badRequest(final String code, final String message) {
         return new ApiException(400, code, message);
     }
 
-    /**
-     * The gateway cannot serve this now: status 503 with Retry-After.
-     *
-     * @return the error, ready to be thrown.
-     */
+    /** The gateway cannot serve this now: status 503 with Retry-After. */
     public static ApiException unavailable(final String code, final String message) {
         return new ApiException(new ApiError(503, code, message, 1, null));
     }
@@ -55,11 +47,7 @@ public record ApiError(int status, String code, String message, int retryAfterSe
         return new ApiException(this);
     }
 
-    /**
-     * The body of an error answer.
-     *
-     * @return {@code {"error":{"code":…,"message":…,"request_id":…,"documentation":…}}}.
-     */
+    /** The body of an answer: {@code {"error":{"code":…,"message":…,"request_id":…,"documentation":…}}}. */
     public ObjectNode toJson(final String requestId) {
         final ObjectNode root = Json.object();
         final ObjectNode error = root.putObject("error");

@@ -15,7 +15,6 @@ public final class ApiException extends RuntimeException {
         this(new ApiError(status, code, message));
     }
 
-    /** The error to answer with. */
     public ApiError error() {
         return error;
     }

@@ -47,7 +47,6 @@ public final class Json {
 
     private Json() {}
 
-    /** A new, empty object. */
     public static ObjectNode object() {
         return JsonNodeFactory.instance.objectNode();
     }
@@ -57,7 +56,6 @@ public final class Json {
         return object().put("account", Long.toUnsignedString(account));
     }
 
-    /** A new, empty array. */
     public static ArrayNode array() {
         return JsonNodeFactory.instance.arrayNode();
     }
@@ -105,7 +103,6 @@ public final class Json {
         throw new IOException("not a JSON object");
     }
 
-    /** Writes. */
     public static String text(final JsonNode node) {
         try {
             return TRUSTED.writeValueAsString(node);

@@ -21,7 +21,6 @@ public final class KnownNames {
         this.list = String.join(", ", new TreeSet<>(names));
     }
 
-    /** Declares the names. */
     public static KnownNames of(final String... names) {
         return new KnownNames(Set.of(names));
     }
@@ -31,11 +30,6 @@ public final class KnownNames {
         return of(Stream.concat(names.stream(), Stream.of(more)).toArray(String[]::new));
     }
 
-    /**
-     * Looks a name up.
-     *
-     * @return true if the request has it.
-     */
     public boolean contains(final String name) {
         return names.contains(name);
     }
@@ -59,11 +53,7 @@ public final class KnownNames {
         }
     }
 
-    /**
-     * Refuses a name that is not among these.
-     *
-     * @return the error, ready to be thrown.
-     */
+    /** Refuses a name that is not among these. */
     public ApiException unknown(final String code, final String name) {
         return ApiError.badRequest(
                 code,
@@ -71,11 +61,7 @@ public final class KnownNames {
                         + (names.isEmpty() ? "leave it out" : "use one of " + list));
     }
 
-    /**
-     * Shortens a client's word for a message.
-     *
-     * @return its beginning.
-     */
+    /** Shortens a client's word for a message. */
     public static String shown(final String word) {
         return word.length() > MAX_SHOWN ? word.substring(0, MAX_SHOWN) + "..." : word;
     }

@@ -12,21 +12,12 @@ public final class Origins {
 
     private Origins() {}
 
-    /**
-     * Whether this is how a browser writes an origin, or {@link #ALL}.
-     *
-     * @param text such as {@code https://example.com}.
-     * @return false for anything else.
-     */
+    /** Whether this is an origin as a browser writes it, such as {@code https://example.com}, or {@link #ALL}. */
     public static boolean isValid(final String text) {
         return text.equals(ALL) || ORIGIN.matcher(text).matches();
     }
 
-    /**
-     * Whether pages of an origin may call.
-     *
-     * @return true if it is among them.
-     */
+    /** Whether pages of an origin may call. */
     public static boolean allow(final List<String> allowed, final String origin) {
         return allowed.contains(ALL) || allowed.contains(origin);
     }

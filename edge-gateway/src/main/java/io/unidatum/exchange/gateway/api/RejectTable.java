@@ -9,11 +9,7 @@ public final class RejectTable {
 
     private RejectTable() {}
 
-    /**
-     * Translates.
-     *
-     * @return status, code and what to do.
-     */
+    /** The status, the code, and what to do. */
     public static ApiError of(final RejectReason reason) {
         return switch (reason) {
             case MALFORMED, UNKNOWN_ENUM_VALUE ->
@@ -167,11 +163,7 @@ public final class RejectTable {
         };
     }
 
-    /**
-     * Translates what the cluster says of a withdrawal.
-     *
-     * @return status, code and what to do.
-     */
+    /** The same for a withdrawal. */
     public static ApiError ofWithdrawal(final RejectReason reason) {
         return reason == RejectReason.INSUFFICIENT_BALANCE
                 ? of(

@@ -19,12 +19,7 @@ public final class Times {
 
     private Times() {}
 
-    /**
-     * Formats a time of the cluster.
-     *
-     * @param epochNs nanoseconds since the epoch.
-     * @return such as {@code 2026-01-31T12:00:00.123456Z}.
-     */
+    /** Formats nanoseconds since the epoch, such as {@code 2026-01-31T12:00:00.123456Z}. */
     public static String text(final long epochNs) {
         // Without a formatter, which is slow: a page of trades has a thousand times.
         final long seconds = Math.floorDiv(epochNs, NS_PER_SECOND);

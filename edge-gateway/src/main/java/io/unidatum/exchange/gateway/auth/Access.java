@@ -24,11 +24,7 @@ public enum Access {
         this.isGiven = isGiven;
     }
 
-    /**
-     * Whether a caller is permitted this.
-     *
-     * @param caller may be null if everybody is.
-     */
+    /** Whether a caller is permitted this; it may be null if everybody is. */
     public boolean isGivenTo(final Caller caller) {
         return isGiven.test(caller);
     }
@@ -36,7 +32,6 @@ public enum Access {
     /**
      * Makes sure that a caller is permitted this.
      *
-     * @return the same caller.
      * @throws io.unidatum.exchange.gateway.api.ApiException 403 if not.
      */
     public Caller require(final Caller caller) {

@@ -30,23 +30,13 @@ public final class ApiKeyDirectory {
         all.forEach(this::put);
     }
 
-    /**
-     * Whether the key of a caller that stays is still what it was.
-     *
-     * @param caller that was authenticated before.
-     * @return false if the key was switched off, renewed or given other permissions, or has expired.
-     */
+    /** False if a caller's key has since been switched off, renewed or given other permissions, or has expired. */
     public boolean isUnchanged(final Caller caller) {
         return caller.key() == null
                 || caller.key().equals(find(caller.apiKeyId())) && caller.key().isValidAt(System.currentTimeMillis());
     }
 
-    /**
-     * Whether a key may be used from an address.
-     *
-     * @param address of the client as text; null if it is not known.
-     * @return false if its owner did not allow that.
-     */
+    /** Whether the key's owner allows its use from an address, which is null if it is not known. */
     public boolean isAllowedFrom(final ApiKeyView key, final String address) {
         try {
             return key.networks().isEmpty() || IpNetworks.parse(key.networks()).allow(address);
@@ -61,11 +51,7 @@ public final class ApiKeyDirectory {
         return isComplete.getAsBoolean();
     }
 
-    /**
-     * Finds a key.
-     *
-     * @return null if there is none.
-     */
+    /** Null if there is no such key. */
     public ApiKeyView find(final long apiKeyId) {
         return keys.get(apiKeyId);
     }

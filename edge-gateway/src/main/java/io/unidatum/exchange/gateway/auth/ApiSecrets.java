@@ -17,11 +17,7 @@ public final class ApiSecrets {
     private final byte[] masterSecret;
     private final byte[] oldMasterSecret;
 
-    /**
-     * Constructs with the master secret.
-     *
-     * @param masterSecret shared by all gateways; empty if there is none.
-     */
+    /** The master secret is shared by all gateways; empty if there is none. */
     public ApiSecrets(final byte[] masterSecret) {
         this(masterSecret, new byte[0]);
     }
@@ -45,7 +41,6 @@ public final class ApiSecrets {
     /**
      * The secret of an API key: HMAC-SHA256(master secret, {@code "api-key:" + id + ":" + generation}).
      *
-     * @param generation of its secret.
      * @return 32 bytes; their owner was given them as 64 hex digits.
      */
     public byte[] secretOf(final long apiKeyId, final int generation) {
@@ -53,10 +48,7 @@ public final class ApiSecrets {
     }
 
     /**
-     * The secrets that a key's owner may sign by.
-     *
-     * @param generation of its secret.
-     * @return today's; then, while the master secret is being replaced, the one before.
+     * The secrets that a key's owner may sign by: today's; while the master secret is replaced, also the one before.
      */
     public List<byte[]> secretsOf(final long apiKeyId, final int generation) {
         final byte[] secret = secretOf(apiKeyId, generation);
@@ -70,12 +62,7 @@ public final class ApiSecrets {
         return hmac(masterSecret, name.getBytes(StandardCharsets.US_ASCII));
     }
 
-    /**
-     * HMAC-SHA256.
-     *
-     * @param parts of the message, joined without anything between.
-     * @return 32 bytes.
-     */
+    /** HMAC-SHA256, 32 bytes, of the parts joined without anything between. */
     public static byte[] hmac(final byte[] secret, final byte[]... parts) {
         try {
             final Mac mac = Mac.getInstance(ALGORITHM);
@@ -99,12 +86,7 @@ public final class ApiSecrets {
         return "ApiSecrets{" + (isConfigured() ? "configured" : "none") + "}";
     }
 
-    /**
-     * Reads a signature.
-     *
-     * @param text 64 hex digits.
-     * @return 32 bytes, null if it is no such text.
-     */
+    /** Reads a signature of 64 hex digits; null if it is something else. */
     public static byte[] parseSignature(final String text) {
         if (text.length() != 64) {
             return null;

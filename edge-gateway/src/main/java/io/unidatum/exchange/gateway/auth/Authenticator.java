@@ -25,11 +25,7 @@ public final class Authenticator {
     private final SessionTokens sessions;
     private boolean isBehindProxy;
 
-    /**
-     * Constructs an authenticator.
-     *
-     * @param clockMs milliseconds since the epoch.
-     */
+    /** The clock gives milliseconds since the epoch. */
     public Authenticator(final KeyCheck keys, final TestAccounts testAccounts, final LongSupplier clockMs) {
         this.keys = keys;
         this.testAccounts = testAccounts;
@@ -37,11 +33,7 @@ public final class Authenticator {
         this.sessions = new SessionTokens(keys);
     }
 
-    /**
-     * Says whether a proxy of the exchange's own stands in front. To be called before the first request.
-     *
-     * @param value true if it tells where clients are.
-     */
+    /** Says whether a proxy of the exchange's own tells where clients are. To be called before the first request. */
     public Authenticator behindProxy(final boolean value) {
         isBehindProxy = value;
         return this;
@@ -75,7 +67,6 @@ public final class Authenticator {
      *
      * @param idempotencyKey null if there is none.
      * @param body as it was sent; empty if there is none.
-     * @return whom the request acts for.
      * @throws ApiException 401 if the credentials are missing or wrong, 503 if that is not known yet.
      */
     public Caller authenticate(
@@ -125,12 +116,7 @@ public final class Authenticator {
         return Caller.ofKey(key, signature);
     }
 
-    /**
-     * Whether the key of a caller that stays is still what it was.
-     *
-     * @param caller that was authenticated before.
-     * @return false if the key was switched off, renewed or given other permissions.
-     */
+    /** False if a caller's key has since been switched off, renewed or given other permissions. */
     public boolean isUnchanged(final Caller caller) {
         return keys.isUnchanged(caller);
     }

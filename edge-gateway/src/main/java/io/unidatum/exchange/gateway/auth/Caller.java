@@ -9,21 +9,12 @@ import io.unidatum.exchange.client.view.ApiKeyView;
  * @param signature the 32 bytes that signed it, null without credentials.
  */
 public record Caller(long account, ApiKeyView key, byte[] signature) {
-    /**
-     * A test account of the development mode.
-     *
-     * @return the caller, who may do everything.
-     */
+    /** A test account of the development mode, which may do everything. */
     public static Caller ofTestAccount(final long account) {
         return new Caller(account, null, null);
     }
 
-    /**
-     * Who signed with an API key.
-     *
-     * @param signature the 32 bytes.
-     * @return the caller, who may do what the key may.
-     */
+    /** Who made a signature of 32 bytes with an API key, and may do what the key may. */
     public static Caller ofKey(final ApiKeyView key, final byte[] signature) {
         return new Caller(key.account(), key, signature);
     }
@@ -53,7 +44,6 @@ public record Caller(long account, ApiKeyView key, byte[] signature) {
         return key == null || key.mayWithdraw();
     }
 
-    /** Whether the request was signed. */
     public boolean isSigned() {
         return signature != null;
     }

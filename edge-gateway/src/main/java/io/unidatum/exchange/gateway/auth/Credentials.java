@@ -13,21 +13,12 @@ public record Credentials(
     /** Nothing given. */
     public static final Credentials NONE = new Credentials(null, null, null, null);
 
-    /**
-     * What a program says.
-     *
-     * @param timestamp milliseconds since the epoch, decimal.
-     * @param signature 64 hex digits.
-     */
+    /** What a program says: a decimal timestamp in ms since the epoch, and a signature of 64 hex digits. */
     public Credentials(final String apiKey, final String timestamp, final String signature, final String testAccount) {
         this(apiKey, timestamp, signature, testAccount, null, null);
     }
 
-    /**
-     * The same from an address.
-     *
-     * @return credentials that say where the client is.
-     */
+    /** The same credentials, with the client's address. */
     public Credentials from(final String clientAddress) {
         return new Credentials(apiKey, timestamp, signature, testAccount, session, clientAddress);
     }

@@ -10,22 +10,14 @@ public final class KeyCheck {
     private final ApiKeyDirectory keys;
     private final LongSupplier clockMs;
 
-    /**
-     * Constructs a check.
-     *
-     * @param clockMs milliseconds since the epoch.
-     */
+    /** The clock gives milliseconds since the epoch. */
     public KeyCheck(final ApiSecrets secrets, final ApiKeyDirectory keys, final LongSupplier clockMs) {
         this.secrets = secrets;
         this.keys = keys;
         this.clockMs = clockMs;
     }
 
-    /**
-     * Who signed.
-     *
-     * @param secret of the key, 32 bytes, by which.
-     */
+    /** Who signed, and the key's secret of 32 bytes that was used. */
     public record Signer(Caller caller, byte[] secret) {}
 
     /**

@@ -29,20 +29,12 @@ public final class SessionTokens {
     /** A session that was checked. */
     public record Session(ApiKeyView key, String token) {}
 
-    /**
-     * The secret by which a key's owner signs.
-     *
-     * @return 32 bytes.
-     */
+    /** The secret, 32 bytes, by which a key's owner signs. */
     public byte[] secretOf(final long apiKeyId, final int generation) {
         return keys.secretOf(apiKeyId, generation);
     }
 
-    /**
-     * Makes the text of a session.
-     *
-     * @return what the client shows.
-     */
+    /** The text that a client shows for a session. */
     public String text(final long apiKeyId, final int generation, final String token) {
         return apiKeyId + "." + check(keys.secretOf(apiKeyId, generation)) + "." + token;
     }

@@ -13,7 +13,6 @@ public record TestAccounts(boolean enabled, long first, int count) {
      * Whom a request without credentials acts for.
      *
      * @param named account, decimal; null if none was named.
-     * @return the caller.
      * @throws io.unidatum.exchange.gateway.api.ApiException 401 outside the development mode, 403 for another account.
      */
     public Caller caller(final String named) {

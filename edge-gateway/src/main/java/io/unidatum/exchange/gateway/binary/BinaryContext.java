@@ -89,12 +89,7 @@ public final class BinaryContext {
         Checks.check(!logonTimeout.isNegative() && !logonTimeout.isZero(), "logonTimeout: not above 0");
     }
 
-    /**
-     * Whether the port may be opened: with TLS always, be it a proxy's; without it in development mode on this machine
-     * alone.
-     *
-     * @return false if it is off or must stay closed.
-     */
+    /** Whether the port is on, and may be opened: see {@link TlsFiles#isSafe}. */
     public boolean isServed(final boolean developmentMode, final String bindHost) {
         return port != OFF && tls.isSafe(bindHost, developmentMode, tlsByProxy);
     }

@@ -3,11 +3,7 @@ package io.unidatum.exchange.gateway.binary;
 import java.io.ByteArrayOutputStream;
 import java.util.Collection;
 
-/**
- * Private events of one journal frame, on their way from the view's thread to the event loop.
- *
- * @param sequence up to which everything is in this batch and those before.
- */
+/** Private events of one journal frame, which ends at the sequence, on their way to the event loop. */
 record EventBatch(Collection<AccountFrames> accounts, long sequence) {
     /** What the sessions of an account are sent: its events, and how far that is everything. */
     static final class AccountFrames {

@@ -38,12 +38,7 @@ final class FrameDecoder {
         maxFrameLength = value;
     }
 
-    /**
-     * Takes bytes as they come.
-     *
-     * @param handler of the messages that are whole with them.
-     * @return NULL_VAL, or what is wrong with the stream, of which nothing more can be understood.
-     */
+    /** Takes bytes as they come; returns NULL_VAL, or what is wrong with the stream, which cannot be read further. */
     RejectCode onBytes(final Buffer bytes, final MessageHandler handler) {
         final int length = bytes.length();
         int taken = 0;

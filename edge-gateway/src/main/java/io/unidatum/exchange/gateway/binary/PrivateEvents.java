@@ -41,7 +41,6 @@ final class PrivateEvents implements AccountFeed.Recorder {
     /**
      * Constructs with the size of the window; before the view's thread starts.
      *
-     * @param replayBytes that are kept.
      * @param sink takes what a journal frame caused, on the view's thread; must not block.
      */
     PrivateEvents(final AccountFeed feed, final int replayBytes, final Consumer<EventBatch> sink) {

@@ -7,11 +7,7 @@ public interface ConnectionHolder {
     /** The logical connection that it holds; null if it holds none. */
     LogicalConnection logical();
 
-    /**
-     * Gives it a connection to hold, or takes it away.
-     *
-     * @param held null for none.
-     */
+    /** Gives it a connection to hold; null takes it away. */
     void logical(LogicalConnection held);
 
     /** Another session holds the connection now: this one is to end. */

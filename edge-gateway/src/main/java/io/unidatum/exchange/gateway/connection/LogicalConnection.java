@@ -20,11 +20,7 @@ public final class LogicalConnection {
     private long openedSequence = Long.MAX_VALUE;
     private boolean inFlight;
 
-    /**
-     * Constructs a connection that is to be opened.
-     *
-     * @param id the client's own id of it.
-     */
+    /** A connection that is to be opened under the client's own id. */
     public LogicalConnection(final Caller caller, final long id, final long sessionId, final long gracePeriodNs) {
         this.caller = caller;
         this.id = id;

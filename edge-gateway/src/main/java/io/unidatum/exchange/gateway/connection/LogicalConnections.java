@@ -54,11 +54,6 @@ public final class LogicalConnections {
         void on(ApiError error, boolean resumed);
     }
 
-    /**
-     * Constructs with what tells the cluster.
-     *
-     * @param directory of connections that orders may belong to.
-     */
     public LogicalConnections(
             final AccountCommands commands, final LongSupplier clusterSessionId, final ConnectionDirectory directory) {
         this.commands = commands;
@@ -71,11 +66,7 @@ public final class LogicalConnections {
         return 1 + random.nextLong(ProtocolLimits.MAX_CONNECTION_ID);
     }
 
-    /**
-     * Opens a connection or takes it over from whoever holds it.
-     *
-     * @param socket that is to hold it; must hold none.
-     */
+    /** Opens a connection for a socket that holds none, or takes it over from whoever holds it. */
     public void open(
             final ConnectionHolder socket,
             final LogicalConnection connection,

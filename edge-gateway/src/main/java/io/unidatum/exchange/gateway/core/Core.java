@@ -16,13 +16,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/**
- * The parts of the gateway that protocols are translations of. Thread safe.
- *
- * @param readWait how long a read waits for its sequence.
- * @param finder of orders, open and closed.
- * @param orders in JSON, as REST and WebSocket take them.
- */
+/** The parts of the gateway that protocols are translations of. Thread safe. */
 public record Core(
         Authenticator authenticator,
         InstrumentDirectory instruments,

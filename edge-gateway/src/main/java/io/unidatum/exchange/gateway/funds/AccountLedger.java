@@ -47,11 +47,7 @@ public record AccountLedger(LedgerClient client, ReadModel readModel, Duration r
         });
     }
 
-    /**
-     * Where an account's owner pays an asset in.
-     *
-     * @param network null for the asset's only one.
-     */
+    /** Where an account's owner pays an asset in; the network is null for the asset's only one. */
     public CompletableFuture<ObjectNode> depositAddress(final long account, final String asset, final String network) {
         return client.get("/internal/deposit-address?account=" + Long.toUnsignedString(account) + "&asset=" + asset
                 + (network == null ? "" : "&network=" + network));

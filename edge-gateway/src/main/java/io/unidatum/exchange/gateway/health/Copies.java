@@ -14,11 +14,7 @@ final class Copies {
 
     private final List<Probe> probes;
 
-    /**
-     * Names them.
-     *
-     * @param probes of each copy; one at least, which may be of something that is not configured.
-     */
+    /** Takes a probe of each copy: one at least, which may be of something that is not configured. */
     Copies(final List<Probe> probes) {
         this.probes = List.copyOf(probes);
     }

@@ -22,7 +22,6 @@ public final class HealthMetrics {
         this.nanoClock = nanoClock;
     }
 
-    /** Adds the gauges. */
     public static void register(final Metrics metrics, final HealthMonitor monitor) {
         final HealthMetrics health = new HealthMetrics(monitor, System::nanoTime);
         metrics.gauge(

@@ -43,11 +43,7 @@ public final class HealthMonitor {
     private volatile boolean ledgerLate;
     private volatile boolean viewLate;
 
-    /**
-     * What the gateway knows by itself; each gives its value at once, to any thread.
-     *
-     * @param binarySessions logged on; -1 if the binary port is closed.
-     */
+    /** What the gateway knows by itself, at once and for any thread. Sessions are -1 if the binary port is closed. */
     public record Sources(
             Supplier<ClusterClientStatus> cluster,
             Supplier<ReadModelStatus> readModel,

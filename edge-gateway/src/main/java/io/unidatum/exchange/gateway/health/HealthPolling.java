@@ -23,12 +23,7 @@ public final class HealthPolling implements AutoCloseable {
         this.timer = vertx.setPeriodic(intervalMs, id -> monitor.ask());
     }
 
-    /**
-     * Starts to ask.
-     *
-     * @param history the database, null if there is none.
-     * @return the running poller.
-     */
+    /** Starts to ask; the history is null without a database. */
     public static HealthPolling launch(
             final Vertx vertx,
             final List<MemberEndpoints> members,

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
  *
  * @param acceptingOrders false if orders sent to this gateway cannot be carried out.
  * @param serving false if clients should use another gateway: load balancers ask for it.
- * @param json the whole report.
  */
 public record HealthReport(boolean acceptingOrders, boolean serving, ObjectNode json) {
     /** The report for those who are not operators; in development, where everybody is, the whole one. */

@@ -17,11 +17,7 @@ public record AggregateTrade(long firstId, long lastId, long price, long quantit
                 trade.tradeId(), trade.tradeId(), trade.price(), trade.quantity(), trade.takerSide(), trade.timeNs());
     }
 
-    /**
-     * Adds the next trade, or the one before. The cluster's time is another for each command.
-     *
-     * @return null if it is another order's or at another price.
-     */
+    /** Adds the next trade, or the one before; null if it is at another price, or another command's by its time. */
     public AggregateTrade with(final FeedMessage.Trade trade) {
         return trade.price() == price && trade.timeNs() == timeNs && trade.takerSide() == takerSide
                 ? new AggregateTrade(

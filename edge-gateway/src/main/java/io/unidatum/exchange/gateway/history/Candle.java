@@ -56,12 +56,7 @@ public record Candle(
         return new BigDecimal(candles.stream().map(value).reduce(BigInteger.ZERO, BigInteger::add));
     }
 
-    /**
-     * As REST and WebSocket answer it.
-     *
-     * @param isClosed false if more trades may come into it.
-     * @return a new object.
-     */
+    /** As REST and WebSocket answer it; until it is closed more trades may come into it. */
     public ObjectNode toJson(final boolean isClosed) {
         return Json.object()
                 .put("start", Times.text(startNs))

@@ -12,35 +12,21 @@ import java.util.stream.Stream;
 
 /** How long a candle lasts. All begin at round times of UTC, weeks on Monday, months on their first day. */
 public enum CandleInterval {
-    /** One second. */
     SECOND("1s", 1),
-    /** One minute. */
     MINUTE("1m", 60),
-    /** Three minutes. */
     MINUTES_3("3m", 180),
-    /** Five minutes. */
     MINUTES_5("5m", 300),
-    /** A quarter of an hour. */
     MINUTES_15("15m", 900),
-    /** Half an hour. */
     MINUTES_30("30m", 1_800),
-    /** One hour. */
     HOUR("1h", 3_600),
-    /** Two hours. */
     HOURS_2("2h", 7_200),
-    /** Four hours. */
     HOURS_4("4h", 14_400),
-    /** Six hours. */
     HOURS_6("6h", 21_600),
-    /** Eight hours. */
     HOURS_8("8h", 28_800),
-    /** Twelve hours. */
     HOURS_12("12h", 43_200),
-    /** One day. */
     DAY("1d", 86_400),
     /** Three days, counted from 2000-01-03 as the view {@code candles_of} does. */
     DAYS_3("3d", 259_200),
-    /** One week. */
     WEEK("1w", 604_800),
     /** One month; the number is the longest. */
     MONTH("1M", 2_678_400);
@@ -67,12 +53,7 @@ public enum CandleInterval {
         return text;
     }
 
-    /**
-     * Finds an interval by its name.
-     *
-     * @param text as it is written: {@code 1m} is a minute, {@code 1M} a month; others in either case.
-     * @return null if there is none of that name.
-     */
+    /** By its name, in either case, but {@code 1m} is a minute and {@code 1M} a month; null if there is none. */
     public static CandleInterval of(final String text) {
         for (final CandleInterval interval : values()) {
             if (interval.text.equals(text) || interval != MONTH && isSameWord(interval.text, text)) {
@@ -85,7 +66,6 @@ public enum CandleInterval {
     /**
      * Finds an interval that a client must have named.
      *
-     * @param text as {@link #of} takes it.
      * @throws io.unidatum.exchange.gateway.api.ApiException 400 INVALID_INTERVAL if there is none of that name.
      */
     public static CandleInterval require(final String text) {
@@ -96,12 +76,7 @@ public enum CandleInterval {
         return interval;
     }
 
-    /**
-     * Finds the candle that a time is in.
-     *
-     * @param timeNs since the epoch.
-     * @return when that candle begins, ns.
-     */
+    /** When the candle begins that a time is in; both in ns since the epoch. */
     public long startOf(final long timeNs) {
         final long timeS = Math.floorDiv(timeNs, TimeUnit.SECONDS.toNanos(1));
         if (this == MONTH) {
@@ -110,13 +85,7 @@ public enum CandleInterval {
         return TimeUnit.SECONDS.toNanos(timeS - Math.floorMod(timeS - ORIGIN_S, seconds));
     }
 
-    /**
-     * Counts candles on or back.
-     *
-     * @param startNs when one begins.
-     * @param count how many further, below zero for back.
-     * @return when that candle begins, ns.
-     */
+    /** When the candle begins that is so many after one, or before it if the count is negative; in ns. */
     public long plus(final long startNs, final long count) {
         if (this == MONTH) {
             return ns(dateOf(TimeUnit.NANOSECONDS.toSeconds(startNs)).plus(count, ChronoUnit.MONTHS));

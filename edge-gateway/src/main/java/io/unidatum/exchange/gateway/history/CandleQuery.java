@@ -15,10 +15,8 @@ import java.util.concurrent.TimeUnit;
  * A question for candles. The ledger has one a minute, and long ones of periods that are over; shorter ones are made of
  * trades. Immutable.
  *
- * @param interval of each.
  * @param fromNs the first ones that begin then or later; {@link TradingHistory#LATEST} for the last ones.
  * @param beforeNs only those that begin earlier.
- * @param limit how many at most.
  * @param nowNs the running candle is the last there is.
  */
 record CandleQuery(int instrumentId, CandleInterval interval, long fromNs, long beforeNs, int limit, long nowNs) {

@@ -35,7 +35,6 @@ public final class CandleStreams implements FeedListener {
     private final Set<CandleStream> reading = new HashSet<>();
     private long retryNs = System.nanoTime();
 
-    /** Constructs without streams. */
     public CandleStreams(final TradingHistory history, final Markets markets) {
         this.history = history;
         this.hub = markets.hub();
@@ -45,7 +44,6 @@ public final class CandleStreams implements FeedListener {
     /**
      * Subscribes. The last candles and the confirmation are sent as soon as they have been read.
      *
-     * @param interval of each.
      * @param id the listener's own, which the confirmation gives back; null if there is none.
      */
     public Subscription subscribe(

@@ -15,13 +15,7 @@ final class CandleTail {
     private long lastTradeId;
     private long changedFromNs = Long.MAX_VALUE;
 
-    /**
-     * Constructs with what there is.
-     *
-     * @param interval of each candle.
-     * @param limit so many are kept.
-     * @param candles oldest first, without gaps; empty if there was no trade yet.
-     */
+    /** Keeps up to a limit of candles, given oldest first and without gaps; none if there was no trade yet. */
     CandleTail(final CandleInterval interval, final int limit, final List<Candle> candles) {
         this.interval = interval;
         this.limit = limit;

@@ -3,7 +3,6 @@ package io.unidatum.exchange.gateway.history;
 /**
  * The candles that a question is about: an unbroken row of them.
  *
- * @param interval of each.
  * @param firstNs when the first begins, ns.
  * @param lastNs when the last begins, ns; before the first if there is none.
  */
@@ -11,10 +10,8 @@ record CandleWindow(CandleInterval interval, long firstNs, long lastNs) {
     /**
      * Finds the window.
      *
-     * @param interval of each candle.
      * @param fromNs the first ones that begin then or later; {@link TradingHistory#LATEST} for the last ones.
      * @param beforeNs only those that begin earlier.
-     * @param limit how many at most.
      * @param firstTradeNs no candle ends before it.
      * @param nowNs the running candle is the last there is.
      */

@@ -3,7 +3,6 @@ package io.unidatum.exchange.gateway.history;
 /**
  * A deposit that was credited, or a withdrawal. What a deposit does not have is null or 0.
  *
- * @param id of the deposit or the withdrawal.
  * @param amount units of 10<sup>-8</sup>.
  * @param fee units of 10<sup>-8</sup>.
  * @param status {@code held}, {@code completed} or {@code failed}.

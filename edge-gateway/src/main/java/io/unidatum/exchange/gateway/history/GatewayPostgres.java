@@ -9,11 +9,7 @@ import javax.sql.DataSource;
 public final class GatewayPostgres {
     private GatewayPostgres() {}
 
-    /**
-     * Makes a source of connections.
-     *
-     * @return a source without a pool.
-     */
+    /** A source of connections without a pool. */
     public static DataSource connectTo(final String url, final String user, final String password, final String name) {
         final Properties connection = new Properties();
         connection.setProperty("user", user);

@@ -8,8 +8,6 @@ import java.util.List;
 /**
  * A question for rows that never change and come in the order of their ids. If as many as it reads are there, oldest
  * first, what is still to be written comes behind them.
- *
- * @param <T> type of a row.
  */
 record GrowingRows<T>(Span span, int spare, History.Question<List<T>> rows) implements History.Question<List<T>> {
     @Override

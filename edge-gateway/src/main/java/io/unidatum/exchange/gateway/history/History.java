@@ -81,11 +81,7 @@ public final class History implements AutoCloseable {
         return run(connection -> connection.isValid(1));
     }
 
-    /**
-     * An account's order.
-     *
-     * @return null if there is none.
-     */
+    /** An account's order; null if there is none. */
     public CompletableFuture<OrderRecord> order(final long account, final long orderId, final Need need) {
         return ask(need, connection -> {
             try (PreparedStatement statement =
@@ -140,11 +136,7 @@ public final class History implements AutoCloseable {
         });
     }
 
-    /**
-     * An order's fills, as far as they are written.
-     *
-     * @return oldest first; of very many the oldest.
-     */
+    /** An order's fills as far as they are written, oldest first; of very many the oldest. */
     public CompletableFuture<List<Fill>> fills(final long orderId) {
         return run(connection -> {
             final List<Fill> fills = new ArrayList<>();
@@ -153,24 +145,13 @@ public final class History implements AutoCloseable {
         });
     }
 
-    /**
-     * A market's last trades.
-     *
-     * @param lastSequence instrument sequence of the newest that is wanted.
-     * @param limit how many at most.
-     * @return newest first.
-     */
+    /** A market's last trades up to an instrument sequence, newest first. */
     public CompletableFuture<List<FeedMessage.Trade>> trades(
             final int instrumentId, final long lastSequence, final int limit, final Need need) {
         return ask(need, connection -> TradeRows.read(connection, instrumentId, lastSequence, limit));
     }
 
-    /**
-     * What a state image does not tell of open orders.
-     *
-     * @param need of the tables: all events up to the image.
-     * @return one entry an order.
-     */
+    /** What a state image does not tell of each open order, once the tables have all events up to the image. */
     public CompletableFuture<List<OrderPast>> pasts(final List<Long> orderIds, final Need need) {
         return ask(need, connection -> PastRows.read(connection, orderIds));
     }
@@ -193,12 +174,7 @@ public final class History implements AutoCloseable {
         return statement;
     }
 
-    /**
-     * Asks again, after longer and longer pauses, until there is an answer or this is closed.
-     *
-     * @param <T> type of the answer.
-     * @return the first answer that is no failure.
-     */
+    /** Asks again, after longer and longer pauses, until there is an answer that is no failure, or this is closed. */
     public <T> CompletableFuture<T> untilAnswered(final Supplier<CompletableFuture<T>> question) {
         final CompletableFuture<T> answer = new CompletableFuture<>();
         attempt(question, MIN_RETRY_MS, answer);
@@ -217,12 +193,7 @@ public final class History implements AutoCloseable {
         });
     }
 
-    /**
-     * Asks anything of the tables.
-     *
-     * @param <T> type of the answer.
-     * @return the answer; fails with an {@link ApiException} 503 if there is none.
-     */
+    /** Asks anything of the tables; fails with an {@link ApiException} 503 if there is no answer. */
     public <T> CompletableFuture<T> ask(final Need need, final Question<T> question) {
         // How far the tables are is read first: the rows that follow are as new at least.
         final Question<Found<T>> onceWritten =
@@ -294,17 +265,12 @@ public final class History implements AutoCloseable {
         return answer;
     }
 
-    /**
-     * What is asked of the tables, on a thread of this history's.
-     *
-     * @param <T> type of the answer.
-     */
+    /** What is asked of the tables, on a thread of this history's. */
     public interface Question<T> {
         /**
          * Asks.
          *
          * @param connection that only reads.
-         * @return the answer.
          * @throws SQLException if PostgreSQL does not answer.
          */
         T ask(Connection connection) throws SQLException;

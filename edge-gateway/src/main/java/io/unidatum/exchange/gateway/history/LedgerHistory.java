@@ -5,25 +5,12 @@ import java.util.concurrent.CompletableFuture;
 
 /** What has changed accounts' balances; in all else as {@link TradingHistory}. */
 public interface LedgerHistory {
-    /**
-     * Changes of an account's balances. Those of one event are on one page.
-     *
-     * @param asset name of the asset, null for all.
-     * @param minSequence that the answer must be as of.
-     */
+    /** Changes of an account's balances; the asset is null for all. Those of one event are on one page. */
     CompletableFuture<Page<LedgerEntry>> ledger(long account, String asset, Span span, long minSequence);
 
-    /**
-     * What was credited to an account from outside.
-     *
-     * @param span of {@link FundRow#cursor}s and times; oldest first.
-     */
+    /** What was credited to an account from outside, oldest first, in a span of {@link FundRow#cursor}s and times. */
     CompletableFuture<Page<FundRow>> deposits(long account, Span span);
 
-    /**
-     * An account's withdrawals.
-     *
-     * @param span of {@link FundRow#cursor}s and of the times at which they were asked for; oldest first.
-     */
+    /** An account's withdrawals, oldest first, in a span of {@link FundRow#cursor}s and times of request. */
     CompletableFuture<Page<FundRow>> withdrawals(long account, Span span);
 }

@@ -44,12 +44,7 @@ public final class OrderFinder {
         this.wait = wait;
     }
 
-    /**
-     * An account's order with all its fills, as far as they can be had.
-     *
-     * @param minSequence that the answer must be as of.
-     * @return null if the account has no such order.
-     */
+    /** An account's order with all fills that can be had, as of a sequence at least; null if there is none. */
     public CompletableFuture<OrderRecord> order(final long account, final long orderId, final long minSequence) {
         return find(account, orderId, null, minSequence).thenCompose(this::withAllFills);
     }
@@ -57,7 +52,6 @@ public final class OrderFinder {
     /**
      * An order that the cluster has just said is not open.
      *
-     * @param orderId of the order, 0 to name it by the client's id.
      * @param clientOrderId the client's id, looked at only if orderId is 0.
      * @return the closed order, null if the account never had one of that name.
      */
@@ -81,7 +75,6 @@ public final class OrderFinder {
     /**
      * An account's orders.
      *
-     * @param minSequence that the answer must be as of.
      * @return the page; fails if an order is asked for by the client's id and may be among those that are missing.
      */
     public CompletableFuture<Page> orders(final OrderFilter filter, final long minSequence) {

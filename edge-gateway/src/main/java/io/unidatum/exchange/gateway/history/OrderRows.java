@@ -72,7 +72,6 @@ public final class OrderRows {
     /**
      * Reads an order.
      *
-     * @return the order in its latest state.
      * @throws SQLException if a column is missing.
      */
     public OrderRecord order(final ResultSet rows, final List<Fill> fills) throws SQLException {

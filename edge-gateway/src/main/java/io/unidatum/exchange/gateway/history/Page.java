@@ -7,10 +7,8 @@ import java.util.function.ToLongFunction;
 /**
  * Rows that were asked for, as many as the limit allows.
  *
- * @param hasMore true if there are more in the span behind the last one.
  * @param warning what may be missing and why, null if nothing is.
  * @param sequence global sequence that private rows are as of, 0 for public ones.
- * @param <T> type of a row.
  */
 public record Page<T>(List<T> rows, boolean hasMore, String warning, long sequence) {
     /** Cuts what was read one row too far. */
@@ -46,11 +44,7 @@ public record Page<T>(List<T> rows, boolean hasMore, String warning, long sequen
         return id.applyAsLong(rows.get(index)) == id.applyAsLong(rows.get(index - 1));
     }
 
-    /**
-     * Where the next page begins.
-     *
-     * @return id of the last row, null if there is no next page.
-     */
+    /** The id of the last row, behind which the next page begins; null if there is no next page. */
     public Long lastId(final Function<T, Long> id) {
         return hasMore && !rows.isEmpty() ? id.apply(rows.get(rows.size() - 1)) : null;
     }

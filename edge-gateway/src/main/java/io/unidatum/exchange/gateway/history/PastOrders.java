@@ -18,22 +18,13 @@ public final class PastOrders {
     private final ReadModel readModel;
     private final History history;
 
-    /**
-     * Constructs with where to read and where to write.
-     *
-     * @param history in PostgreSQL, null if there is none.
-     */
+    /** The history is null without PostgreSQL. */
     public PastOrders(final ReadModel readModel, final History history) {
         this.readModel = readModel;
         this.history = history;
     }
 
-    /**
-     * Takes in a view that was filled from an image.
-     *
-     * @param loaded the view, on its thread.
-     * @return done when all orders are complete, on the view's thread.
-     */
+    /** Takes in a view that was filled from an image; done when all its orders are complete. On the view's thread. */
     public CompletableFuture<Void> onLoaded(final ExchangeView loaded) {
         final List<Long> orderIds = loaded.accounts().stream()
                 .flatMap(account -> account.openOrders().stream())

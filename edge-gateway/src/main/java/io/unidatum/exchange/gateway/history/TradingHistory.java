@@ -25,10 +25,8 @@ public interface TradingHistory {
     /**
      * A market's candles, without gaps from its first trade to the running candle.
      *
-     * @param interval of each.
      * @param fromNs the first ones that begin then or later, ns; {@link #LATEST} for the last ones.
      * @param beforeNs only those that begin earlier, ns; {@link Long#MAX_VALUE} for all.
-     * @param limit how many at most.
      * @return oldest first.
      */
     CompletableFuture<List<Candle>> candles(
@@ -56,20 +54,11 @@ public interface TradingHistory {
         return CompletableFuture.completedFuture(true);
     }
 
-    /** A market's trades. */
     CompletableFuture<Page<FeedMessage.Trade>> trades(Instrument instrument, Span span);
 
-    /**
-     * An account's fills. Of a trade with itself, as auctions may have, it gets both on one page.
-     *
-     * @param minSequence that the answer must be as of.
-     */
+    /** An account's fills. Of a trade with itself, as auctions may have, it gets both on one page. */
     CompletableFuture<Page<Fill>> fills(FillFilter filter, long minSequence);
 
-    /**
-     * An account's orders, open and closed.
-     *
-     * @param minSequence that the answer must be as of.
-     */
+    /** An account's orders, open and closed, as of a sequence at least. */
     CompletableFuture<Page<OrderRecord>> orders(OrderFilter filter, long minSequence);
 }

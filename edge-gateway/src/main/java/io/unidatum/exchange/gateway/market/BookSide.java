@@ -61,12 +61,7 @@ public final class BookSide {
         levels.clear();
     }
 
-    /**
-     * The best levels.
-     *
-     * @param depth how many at most.
-     * @return best first.
-     */
+    /** The best levels, best first. */
     public FeedMessage.Levels top(final int depth) {
         final NavigableMap<Long, Long> known = known();
         // A map's view of a part counts its levels one by one.

@@ -20,11 +20,7 @@ public enum Channel {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /**
-     * Finds a channel by its name.
-     *
-     * @return null if there is none of that name.
-     */
+    /** By its name; null if there is none. */
     public static Channel of(final String text) {
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "orderbook" -> ORDERBOOK;

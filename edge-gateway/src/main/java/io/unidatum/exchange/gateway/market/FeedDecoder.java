@@ -46,11 +46,7 @@ final class FeedDecoder {
         progress.values().forEach(state -> state.trades.restart(image));
     }
 
-    /**
-     * Reads one message.
-     *
-     * @param image that it came from: its session id.
-     */
+    /** Reads one message; an image is known by its session id. */
     void decode(
             final int image,
             final long nowNs,

@@ -10,20 +10,10 @@ public sealed interface FeedMessage {
         return 0;
     }
 
-    /**
-     * Levels of one side, or of both in an update.
-     *
-     * @param quantities open at them, 0 if a level is gone.
-     */
+    /** Levels of one side, or of both in an update; the quantity is 0 if a level is gone. */
     record Levels(long[] prices, long[] quantities) {}
 
-    /**
-     * A whole book.
-     *
-     * @param truncated true if deeper levels were left out.
-     * @param bids best first.
-     * @param asks best first.
-     */
+    /** A whole book, each side best first; truncated if deeper levels were left out. */
     record Book(
             int instrumentId,
             long sequence,
@@ -34,13 +24,7 @@ public sealed interface FeedMessage {
             Levels asks)
             implements FeedMessage {}
 
-    /**
-     * Levels that changed.
-     *
-     * @param sequence instrument sequence of the last event in it.
-     * @param bids changed.
-     * @param asks changed.
-     */
+    /** Levels that changed, up to an instrument sequence. */
     record Update(int instrumentId, long sequence, long timeNs, InstrumentStatus status, Levels bids, Levels asks)
             implements FeedMessage {}
 
@@ -51,17 +35,7 @@ public sealed interface FeedMessage {
     /** The feed was interrupted, and of its trades some may be missing for good. */
     record MissingTrades(int instrumentId, long after, long before) implements FeedMessage {}
 
-    /**
-     * Rolling 24 hours; prices are 0 where there is none.
-     *
-     * @param lastPrice of the last trade.
-     * @param lastQuantity of the last trade.
-     * @param openPrice first of the 24 hours.
-     * @param highPrice of the 24 hours.
-     * @param lowPrice of the 24 hours.
-     * @param volume base.
-     * @param tradeCount of the 24 hours.
-     */
+    /** Rolling 24 hours, with the volume in the base asset; prices are 0 where there is none. */
     record Ticker(
             int instrumentId,
             long sequence,
@@ -81,10 +55,6 @@ public sealed interface FeedMessage {
             InstrumentStatus status)
             implements FeedMessage {}
 
-    /**
-     * The publisher is alive.
-     *
-     * @param journalSequence last event that the feed reflects.
-     */
+    /** The publisher is alive, and the feed reflects the journal up to an event. */
     record Heartbeat(long journalSequence, long timeNs) implements FeedMessage {}
 }

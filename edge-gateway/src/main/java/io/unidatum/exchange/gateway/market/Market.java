@@ -193,11 +193,7 @@ public final class Market {
         }
     }
 
-    /**
-     * Begins to tell somebody of trades, and of the book.
-     *
-     * @param depth levels a side that are followed; 0 for no book.
-     */
+    /** Begins to tell somebody of trades, and of so many levels a side of the book; 0 for none. */
     public void follow(final MarketFollower follower, final int depth) {
         followers.add(follower);
         if (depth > 0) {
@@ -224,12 +220,7 @@ public final class Market {
         };
     }
 
-    /**
-     * The latest trades that are known.
-     *
-     * @param count how many at most.
-     * @return oldest first.
-     */
+    /** The latest trades that are known, oldest first. */
     public List<FeedMessage.Trade> latestTrades(final int count) {
         return trades.stream().skip(Math.max(0, trades.size() - count)).toList();
     }

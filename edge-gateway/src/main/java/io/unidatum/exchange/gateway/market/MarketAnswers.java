@@ -17,11 +17,7 @@ public final class MarketAnswers {
         this.hub = hub;
     }
 
-    /**
-     * A book.
-     *
-     * @return as REST answers.
-     */
+    /** A book, as REST answers it. */
     public ObjectNode book(final Instrument instrument, final int depth) {
         final Market market = hub.require(instrument);
         final ObjectNode json = Json.object();
@@ -31,12 +27,7 @@ public final class MarketAnswers {
         return mark(json);
     }
 
-    /**
-     * Latest trades.
-     *
-     * @param limit how many at most.
-     * @return as REST answers, newest first.
-     */
+    /** The latest trades as REST answers them, newest first. */
     public ObjectNode trades(final Instrument instrument, final int limit) {
         final Market market = hub.require(instrument);
         final ObjectNode json = Json.object().put("symbol", market.symbol());
@@ -46,29 +37,17 @@ public final class MarketAnswers {
         return mark(json);
     }
 
-    /**
-     * The rolling 24 hours.
-     *
-     * @return as REST answers.
-     */
+    /** The rolling 24 hours, as REST answers them. */
     public ObjectNode ticker(final Instrument instrument) {
         return mark(MarketJson.ticker(hub.require(instrument), Json.object()));
     }
 
-    /**
-     * The rolling 24 hours of many markets.
-     *
-     * @return one entry each, as REST answers; markets of which nothing is known yet are left out.
-     */
+    /** The same for many markets, without those of which nothing is known yet. */
     public ArrayNode tickers(final List<Instrument> instruments) {
         return known(instruments, market -> MarketJson.ticker(market, Json.object()));
     }
 
-    /**
-     * The best prices of many markets, as their books have them now.
-     *
-     * @return one entry each, as REST answers; markets of which nothing is known yet are left out.
-     */
+    /** The best prices of many markets as their books have them now, without those of which nothing is known yet. */
     public ArrayNode bestPrices(final List<Instrument> instruments) {
         return known(instruments, MarketJson::bestPrices);
     }
@@ -84,11 +63,7 @@ public final class MarketAnswers {
         return list;
     }
 
-    /**
-     * What the call auction would give if it ended now.
-     *
-     * @return as REST answers; without prices and volume outside an auction.
-     */
+    /** What the call auction would give if it ended now; without prices and volume outside an auction. */
     public ObjectNode auction(final Instrument instrument) {
         final Market market = hub.require(instrument);
         final ObjectNode json = Json.object().put("symbol", market.symbol());

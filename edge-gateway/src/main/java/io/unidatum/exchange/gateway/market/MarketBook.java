@@ -52,11 +52,7 @@ public final class MarketBook {
         return collected;
     }
 
-    /**
-     * Ends it.
-     *
-     * @param collected that nobody wants any more.
-     */
+    /** Stops collecting changes that nobody wants any more. */
     public void forget(final DepthChanges collected) {
         changes.remove(collected);
     }

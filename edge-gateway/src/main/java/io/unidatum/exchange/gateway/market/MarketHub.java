@@ -116,29 +116,17 @@ public final class MarketHub {
         return market(instrument).lastUnknownTrade(count);
     }
 
-    /**
-     * Takes in the trades that the feed has not told.
-     *
-     * @param trades all there are, or as many as are kept; newest first.
-     */
+    /** Takes in the trades that the feed has not told, newest first: all there are, or as many as are kept. */
     public void addPastTrades(final Instrument instrument, final List<FeedMessage.Trade> trades) {
         market(instrument).addPast(trades);
     }
 
-    /**
-     * A market.
-     *
-     * @return the market, of which nothing may be known yet.
-     */
+    /** A market, of which nothing may be known yet. */
     public Market market(final int instrumentId) {
         return markets.computeIfAbsent(instrumentId, id -> new Market());
     }
 
-    /**
-     * A market whose book is known.
-     *
-     * @return the market; answers with 503 while there is no market data.
-     */
+    /** A market whose book is known; answers with 503 while there is no market data. */
     public Market require(final Instrument instrument) {
         final Market market = market(instrument);
         if (!market.isKnown()) {

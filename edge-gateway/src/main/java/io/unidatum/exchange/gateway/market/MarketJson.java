@@ -99,11 +99,7 @@ public final class MarketJson {
                 .put("time", time(market.book().timeNs()));
     }
 
-    /**
-     * A trade, for everybody.
-     *
-     * @return a new object.
-     */
+    /** A trade, for everybody. */
     public static ObjectNode trade(final FeedMessage.Trade trade) {
         return Json.object()
                 .put("trade_id", Long.toUnsignedString(trade.tradeId()))

@@ -37,11 +37,7 @@ final class TradeOrder {
         toldByImage.remove(image);
     }
 
-    /**
-     * Takes note of a book message.
-     *
-     * @param first sequence that it covers; of a snapshot the one behind it.
-     */
+    /** Notes a book message by the first sequence that it covers; for a snapshot, the one behind it. */
     void onBook(final int image, final long first, final long last) {
         final Told told = told(image);
         if (told.above == NOTHING || told.bookTo != NOTHING && first > told.bookTo + 1) {

@@ -12,7 +12,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Commands that concern many of an account's orders at once. Thread safe; never blocks. */
+/**
+ * Commands that concern many of an account's orders at once. Thread safe; never blocks.
+ *
+ * <p>Results fail with an {@link io.unidatum.exchange.gateway.api.ApiException}.
+ */
 public final class AccountCommands {
     private final CommandSender sender;
     private final ReadModel readModel;
@@ -23,20 +27,10 @@ public final class AccountCommands {
         this.readModel = readModel;
     }
 
-    /**
-     * What an account quotes in an instrument.
-     *
-     * @param complete false if the read model did not get there in time, so that the orders are not listed.
-     */
+    /** What an account quotes in an instrument; incomplete, without orders, if the read model was too late. */
     public record Quotes(List<OrderRecord> orders, boolean complete, Receipt receipt) {}
 
-    /**
-     * Cancels open orders.
-     *
-     * @param instrumentId 0 for every instrument.
-     * @param side NULL_VAL for both.
-     * @return the outcome; fails with an {@link io.unidatum.exchange.gateway.api.ApiException}.
-     */
+    /** Cancels open orders; instrument 0 and side NULL_VAL stand for all. */
     public CompletableFuture<Receipt> massCancel(final CommandOrigin origin, final int instrumentId, final Side side) {
         return send(Command.massCancel(sender.header(origin, Access.CANCEL, 0), instrumentId, side));
     }
@@ -46,11 +40,7 @@ public final class AccountCommands {
         return receipt.events();
     }
 
-    /**
-     * Replaces all quotes in an instrument.
-     *
-     * @return the quotes that are open then; fails with an {@link io.unidatum.exchange.gateway.api.ApiException}.
-     */
+    /** Replaces all quotes in an instrument, and gives those that are open then. */
     public CompletableFuture<Quotes> massQuote(final CommandOrigin origin, final QuoteRequest quote) {
         final Command.Header header = quote.levels().isEmpty()
                 ? sender.header(origin, Access.CANCEL, 0)
@@ -61,22 +51,12 @@ public final class AccountCommands {
                         new Quotes(failure == null ? orders : List.of(), failure == null, receipt)));
     }
 
-    /**
-     * Blocks the account and cancels all its orders.
-     *
-     * @param reason printable ASCII, 64 characters at most.
-     * @return the outcome; fails with an {@link io.unidatum.exchange.gateway.api.ApiException}.
-     */
+    /** Blocks the account and cancels all its orders. The reason is up to 64 characters of printable ASCII. */
     public CompletableFuture<Receipt> killSwitch(final CommandOrigin origin, final String reason) {
         return send(Command.killSwitch(sender.header(origin, Access.TRADE, 0), reason));
     }
 
-    /**
-     * Holds an amount and its fee until it has been paid on the asset's chain, or cannot be.
-     *
-     * @return the outcome, its order id is the withdrawal's; fails with an
-     *     {@link io.unidatum.exchange.gateway.api.ApiException}.
-     */
+    /** Holds an amount and its fee until it has been paid, or cannot be. The receipt has the withdrawal's id. */
     public CompletableFuture<Receipt> withdraw(
             final CommandOrigin origin, final int assetId, final WithdrawalRequest withdrawal) {
         return send(
@@ -88,17 +68,12 @@ public final class AccountCommands {
      * Starts the dead-man timer anew. Admitted as a cancel is: a timer that cannot be put off cancels everything.
      *
      * @param timeoutNs after which all the account's orders are cancelled, 0 to switch it off.
-     * @return the outcome; fails with an {@link io.unidatum.exchange.gateway.api.ApiException}.
      */
     public CompletableFuture<Receipt> deadManTimer(final CommandOrigin origin, final long timeoutNs) {
         return send(Command.deadManTimer(sender.header(origin, Access.CANCEL, 1), timeoutNs));
     }
 
-    /**
-     * Tells the cluster how a logical connection stands.
-     *
-     * @return the outcome; fails with an {@link io.unidatum.exchange.gateway.api.ApiException}.
-     */
+    /** Tells the cluster how a logical connection stands. */
     public CompletableFuture<Receipt> connection(
             final CommandOrigin origin, final long sessionId, final long gracePeriodNs, final ConnectionState state) {
         return send(Command.connection(sender.header(origin, Access.PUBLIC, 0), sessionId, gracePeriodNs, state));

@@ -15,7 +15,6 @@ public final class AccountRequests {
     /**
      * Reads a side.
      *
-     * @param text buy or sell, in either case.
      * @throws io.unidatum.exchange.gateway.api.ApiException 400 if it is neither.
      */
     public static Side side(final String text) {

@@ -10,21 +10,12 @@ import io.unidatum.exchange.sbe.order.NewOrderEncoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * An encoded command.
- *
- * @param buffer that holds it from index 0 on.
- * @param length in bytes.
- */
+/** An encoded command, so many bytes from index 0 of the buffer on. */
 record Command(DirectBuffer buffer, int length) {
     private static final int CAPACITY = CommandRules.MAX_FIXED_LENGTH;
     private static final int QUOTE_CAPACITY = CommandRules.MAX_LENGTH;
 
-    /**
-     * The header of every command.
-     *
-     * @param validUntilNs cluster time after which it must have no effect.
-     */
+    /** The header of every command, with the cluster time after which it must have no effect. */
     record Header(CommandOrigin origin, long validUntilNs) {
         /** The header of a part of the request, whose id is the same each time. */
         Header part(final int index) {

@@ -36,7 +36,6 @@ public final class CommandSender {
     /**
      * Constructs the way to the cluster.
      *
-     * @param admission decides who may send what.
      * @param timeout until a command without an answer is in doubt.
      * @param leaderPatience how long without any answer of the cluster until commands are refused at once.
      * @param roundTrips is told of each outcome.
@@ -88,12 +87,7 @@ public final class CommandSender {
         return outcome.future;
     }
 
-    /**
-     * Sends commands in one message.
-     *
-     * @param commands to send, at most as many as a batch may have.
-     * @return their outcomes, as {@link #send} gives them, in the same order.
-     */
+    /** Sends at most a batch of commands in one message; their outcomes are as {@link #send} gives them, in order. */
     List<CompletableFuture<CommandResult>> sendAll(final List<Command> commands) {
         if (commands.stream().anyMatch(command -> smallest.refuses(command.buffer(), 0))) {
             return commands.stream().map(command -> send(command, null)).toList();
@@ -131,7 +125,6 @@ public final class CommandSender {
      * @param orders that they count as.
      * @param validUntilNs cluster time after which the last of them has no effect.
      * @param listeners of which the first are told of the outcomes.
-     * @param count of the commands.
      * @return null if they are on their way, else why nothing was sent.
      */
     public Admission.Refusal send(

@@ -10,14 +10,11 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
 /**
  * A new order as a client asked for it.
  *
- * @param side buy or sell.
- * @param timeInForce how long it lasts.
  * @param prevention of trades with the account's own orders; NULL_VAL for the default.
  * @param postOnly whether it must not take.
  * @param reduceOnly whether it must not make the position larger.
  * @param price units of 10<sup>-8</sup>, 0 if the type has none.
  * @param quantity units of 10<sup>-8</sup>, 0 if a quote amount is given.
- * @param terms stop price and the like.
  * @param clientOrderId empty if none was given.
  */
 public record NewOrderRequest(

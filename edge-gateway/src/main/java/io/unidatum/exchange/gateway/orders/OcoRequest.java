@@ -11,7 +11,6 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
  * Two orders of which one cancels the other. Prices and quantity in units of 10<sup>-8</sup>.
  *
  * @param prevention of both; NULL_VAL for the default.
- * @param quantity of each.
  * @param stopLimitPrice of the stop order, 0 if it becomes a market order.
  * @param expireTime cluster time, ns; 0 for none.
  * @param clientOrderId of the limit order, empty if none was given.

@@ -22,6 +22,8 @@ import java.util.function.Function;
 /**
  * Takes requests to the cluster and answers them when they are committed: the outcome from egress, the order's terms
  * and fills from the read model once it has reached the outcome's last event. Thread safe; never blocks.
+ *
+ * <p>Results fail with an {@link ApiException}.
  */
 public final class OrderEntry {
     /**
@@ -37,11 +39,6 @@ public final class OrderEntry {
     private final ReadModel readModel;
     private final OrderFinder orders;
 
-    /**
-     * Constructs order entry.
-     *
-     * @param orders open and closed.
-     */
     public OrderEntry(
             final Admission admission,
             final CommandSender sender,
@@ -53,11 +50,7 @@ public final class OrderEntry {
         this.orders = orders;
     }
 
-    /**
-     * Places an order.
-     *
-     * @return the committed order; fails with an {@link ApiException}.
-     */
+    /** Places an order, and gives it as it was committed. */
     public CompletableFuture<PlacedOrder> place(final CommandOrigin origin, final NewOrderRequest order) {
         return send(origin, order).thenCompose(result -> placed(order, result));
     }
@@ -79,7 +72,6 @@ public final class OrderEntry {
      * Places an order under an id that may have been used for the same one before.
      *
      * @param onRepetition given the outcome if it is that of an earlier sending; null stands for that outcome.
-     * @return the committed order; fails with an {@link ApiException}.
      */
     public CompletableFuture<PlacedOrder> place(
             final CommandOrigin origin,
@@ -92,11 +84,7 @@ public final class OrderEntry {
         });
     }
 
-    /**
-     * Says what would become of an order, and does not place it.
-     *
-     * @return as REST answers; fails with the {@link ApiException} that the order would fail with.
-     */
+    /** Says as REST does what would become of an order, or fails as it would, and does not place it. */
     public CompletableFuture<ObjectNode> test(final Caller caller, final NewOrderRequest order) {
         admission.permit(caller, Access.TRADE);
         final long account = caller.account();
@@ -115,12 +103,7 @@ public final class OrderEntry {
         admission.admit(caller, Access.TRADE, 1);
     }
 
-    /**
-     * Fails as an order would that is to take the place of another, before that is given up. Changes nothing.
-     *
-     * @param replaced the one; what it holds counts as free.
-     * @return done if nothing speaks against it here.
-     */
+    /** Fails as an order would that is to replace another, whose hold counts as free. Changes nothing. */
     public CompletableFuture<Void> checkReplacement(
             final long account, final OrderName replaced, final NewOrderRequest order) {
         final long now = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
@@ -141,21 +124,13 @@ public final class OrderEntry {
         });
     }
 
-    /**
-     * Places two orders of which one cancels the other.
-     *
-     * @return the committed limit order and stop order; fails with an {@link ApiException}.
-     */
+    /** Places two orders of which one cancels the other, and gives the limit order and the stop order. */
     public CompletableFuture<List<PlacedOrder>> place(final CommandOrigin origin, final OcoRequest oco) {
         return sender.send(Command.oco(sender.header(origin, Access.TRADE, 1), oco), oco.clientOrderId())
                 .thenCompose(result -> placed(oco, result));
     }
 
-    /**
-     * Cancels an open order.
-     *
-     * @return the order as the cancel left it; fails with an {@link ApiException}.
-     */
+    /** Cancels an open order, and gives it as the cancel left it. */
     public CompletableFuture<PlacedOrder> cancel(final CommandOrigin origin, final OrderName target) {
         return sender.send(Command.cancel(sender.header(origin, Access.CANCEL, 0), target), null)
                 .thenCompose(result -> changed(target, result));
@@ -164,9 +139,6 @@ public final class OrderEntry {
     /**
      * Cancels an open order of an instrument. If the order is another instrument's, one of the two was a mistake,
      * and nothing is done.
-     *
-     * @param instrument it must be of.
-     * @return as {@link #cancel(CommandOrigin, OrderName)}.
      */
     public CompletableFuture<PlacedOrder> cancel(
             final CommandOrigin origin, final OrderName target, final Instrument instrument) {
@@ -186,11 +158,7 @@ public final class OrderEntry {
                 });
     }
 
-    /**
-     * Amends an open order.
-     *
-     * @return the order as the amendment left it; fails with an {@link ApiException}.
-     */
+    /** Amends an open order, and gives it as the amendment left it. */
     public CompletableFuture<PlacedOrder> amend(
             final CommandOrigin origin, final OrderName target, final AmendRequest terms) {
         return sender.send(Command.amend(sender.header(origin, Access.TRADE, 1), target, terms), null)

@@ -155,7 +155,6 @@ public final class OrderParser {
     /**
      * Checks a client's own order id.
      *
-     * @return the same.
      * @throws ApiException 400 if it is not 1 to 36 printable ASCII characters.
      */
     public static String checkClientOrderId(final String text) {

@@ -57,11 +57,7 @@ public final class OrderRateLimit {
         take(all, orders, "the exchange accepts " + perSecond + " orders a second here: send it again in a moment");
     }
 
-    /**
-     * Counts orders that come together, as {@link #admit} does, without an exception.
-     *
-     * @return false if there are too many: the batch counts nowhere, or with the account alone.
-     */
+    /** As {@link #admit}, but returns false for too many: they count nowhere then, or with the account alone. */
     boolean tryAdmit(final long account, final int orders) {
         if (orders == 0) {
             return true;
@@ -72,23 +68,14 @@ public final class OrderRateLimit {
         return (perAccountPerSecond <= 0 || own(account).tryConsume(orders)) && all.tryConsume(orders);
     }
 
-    /**
-     * What is left of a limit.
-     *
-     * @param limit orders a second.
-     */
+    /** What is left of a limit of orders a second. */
     public record Left(int limit, long remaining) {
         public long used() {
             return limit - remaining;
         }
     }
 
-    /**
-     * What is left for an account: of its own limit here, or of the gateway's if that is less.
-     *
-     * @param account that asks, 0 if it is not known.
-     * @return the tighter of the two.
-     */
+    /** What is left of an account's own limit here, or of the gateway's if that is less; account 0 if unknown. */
     public Left left(final long account) {
         final Left shared = leftOfGateway();
         final Left own = account == 0 ? null : leftOfAccount(account);
@@ -105,11 +92,7 @@ public final class OrderRateLimit {
         return new Left(perSecond, all.getAvailableTokens());
     }
 
-    /**
-     * What is left of an account's own limit at this gateway.
-     *
-     * @return null if accounts have none.
-     */
+    /** What is left of an account's own limit at this gateway; null if accounts have none. */
     public Left leftOfAccount(final long account) {
         if (perAccountPerSecond <= 0) {
             return null;

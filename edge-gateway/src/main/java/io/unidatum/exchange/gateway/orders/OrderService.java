@@ -28,11 +28,6 @@ public final class OrderService {
     private final AccountCommands commands;
     private final ConnectionDirectory connections;
 
-    /**
-     * Constructs the service.
-     *
-     * @param connections that orders may belong to.
-     */
     public OrderService(
             final OrderParser parser,
             final Admission admission,
@@ -47,19 +42,10 @@ public final class OrderService {
         this.connections = connections;
     }
 
-    /**
-     * What became of a request.
-     *
-     * @param json the order, or what else was asked for.
-     * @param replayed true if it repeats the outcome of an earlier request with the same id.
-     */
+    /** What became of a request; replayed if it repeats the outcome of an earlier request with the same id. */
     public record Answer(int status, ObjectNode json, boolean replayed) {}
 
-    /**
-     * Places an order.
-     *
-     * @return the answer; fails with an {@link ApiException}, as all methods do, or throws it at once.
-     */
+    /** Places an order. Fails with an {@link ApiException} or throws it at once, as all methods do. */
     public CompletableFuture<Answer> place(final CommandOrigin origin, final ObjectNode order) {
         admission.permit(origin.caller(), Access.TRADE);
         final NewOrderRequest request = parser.parseOrder(order);
@@ -72,11 +58,7 @@ public final class OrderService {
         return entry.test(caller, parser.parseOrder(order));
     }
 
-    /**
-     * Places two orders of which one cancels the other.
-     *
-     * @return both orders.
-     */
+    /** Places two orders of which one cancels the other. */
     public CompletableFuture<Answer> placeOco(final CommandOrigin origin, final ObjectNode pair) {
         admission.permit(origin.caller(), Access.TRADE);
         final OcoRequest request = parser.parseOco(pair);
@@ -85,11 +67,7 @@ public final class OrderService {
                 .thenApply(legs -> new Answer(201, pair(legs), legs.get(0).replayed()));
     }
 
-    /**
-     * Places, amends and cancels in one message to the cluster.
-     *
-     * @return a result for each entry.
-     */
+    /** Places, amends and cancels in one message to the cluster, with a result for each entry. */
     public CompletableFuture<Answer> batch(final CommandOrigin origin, final ObjectNode batch) {
         admission.permit(origin.caller(), Access.CANCEL);
         final List<BatchEntry> entries = batchParser.parse(batch);
@@ -99,18 +77,13 @@ public final class OrderService {
                 .handle((done, failure) -> results(entries, answers));
     }
 
-    /** Amends an order. */
     public CompletableFuture<Answer> amend(final CommandOrigin origin, final OrderName target, final ObjectNode terms) {
         admission.permit(origin.caller(), Access.TRADE);
         final AmendRequest request = parser.parseAmend(terms);
         return entry.amend(origin, target, request).thenApply(placed -> answer(200, placed));
     }
 
-    /**
-     * Cancels an order.
-     *
-     * @param symbol that it must be of, null for any.
-     */
+    /** Cancels an order, which must be of the symbol unless that is null. */
     public CompletableFuture<Answer> cancel(final CommandOrigin origin, final OrderName target, final String symbol) {
         admission.permit(origin.caller(), Access.CANCEL);
         final CompletableFuture<PlacedOrder> cancelled =
@@ -118,13 +91,7 @@ public final class OrderService {
         return cancelled.thenApply(placed -> answer(200, placed));
     }
 
-    /**
-     * Cancels all open orders that fit.
-     *
-     * @param symbol null for every one.
-     * @param side null for both.
-     * @return how many there were.
-     */
+    /** Cancels all open orders that fit, and says how many; a null symbol or side stands for all. */
     public CompletableFuture<Answer> cancelMany(final CommandOrigin origin, final String symbol, final String side) {
         admission.permit(origin.caller(), Access.CANCEL);
         return commands.massCancel(

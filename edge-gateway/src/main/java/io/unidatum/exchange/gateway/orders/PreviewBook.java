@@ -37,12 +37,7 @@ final class PreviewBook implements MatchListener<BookOrder> {
     private long filledLots;
     private BigInteger notional = BigInteger.ZERO;
 
-    /**
-     * Copies the side that an order would meet.
-     *
-     * @param worstPrice that it may trade at.
-     * @param wantedLots no more are looked for.
-     */
+    /** Copies the side that an order would meet, up to its worst price and until the wanted lots are found. */
     PreviewBook(
             final ExchangeView view,
             final InstrumentView instrument,

@@ -3,12 +3,7 @@ package io.unidatum.exchange.gateway.orders;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.math.BigInteger;
 
-/**
- * What an order would trade at once. Units of 10<sup>-8</sup>.
- *
- * @param quantity base asset.
- * @param left of the order, base asset.
- */
+/** What an order would trade at once, and what would be left of it. Units of 10<sup>-8</sup>. */
 record PreviewFill(long quantity, BigInteger notional, long left, boolean isCancelled) {
     private static final BigInteger ONE = BigInteger.TEN.pow(Decimal8.DECIMALS);
 

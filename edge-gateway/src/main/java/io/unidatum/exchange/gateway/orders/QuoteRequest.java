@@ -18,12 +18,6 @@ public record QuoteRequest(
     /** Most levels of one quote, both sides together. */
     public static final int MAX_LEVELS = CommandRules.MAX_QUOTES;
 
-    /**
-     * A price that is quoted.
-     *
-     * @param side buy or sell.
-     * @param price units of 10<sup>-8</sup>.
-     * @param quantity to be open there, units of 10<sup>-8</sup>.
-     */
+    /** A price that is quoted, and the quantity to be open there; units of 10<sup>-8</sup>. */
     public record Level(Side side, long price, long quantity) {}
 }

@@ -16,11 +16,7 @@ public record RequestId(long high, long low) {
     private static final Pattern KEY = Pattern.compile("[A-Za-z0-9._:-]{1,64}");
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /**
-     * The id of a request.
-     *
-     * @param idempotencyKey null if there is none.
-     */
+    /** The id of a request, whose idempotency key is null if it has none. */
     public static RequestId of(final Caller caller, final String idempotencyKey) {
         if (idempotencyKey != null) {
             final String text = Long.toUnsignedString(caller.account()) + ":" + idempotencyKey;
@@ -38,7 +34,6 @@ public record RequestId(long high, long low) {
      * Checks an Idempotency-Key.
      *
      * @param key the header's value, null if there is none.
-     * @return the same.
      * @throws io.unidatum.exchange.gateway.api.ApiException 400 if it has characters or a length it must not have.
      */
     public static String checkKey(final String key) {
@@ -49,11 +44,7 @@ public record RequestId(long high, long low) {
         return key;
     }
 
-    /**
-     * The id of a part of the request, the same each time.
-     *
-     * @return the part's id.
-     */
+    /** The id of a part of the request, the same each time. */
     public RequestId part(final int index) {
         return ofBytes(Sha256.of(ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES)
                 .putLong(high)

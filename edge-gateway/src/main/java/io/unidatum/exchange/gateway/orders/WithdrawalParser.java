@@ -67,11 +67,7 @@ public final class WithdrawalParser {
                 new Destination(canonical, choices.size() > 1 ? network.chain() : null).stored());
     }
 
-    /**
-     * Reads the name of an asset.
-     *
-     * @return in upper case.
-     */
+    /** Reads the name of an asset, and gives it in upper case. */
     public static String assetName(final String text) {
         return text.toUpperCase(Locale.ROOT);
     }

@@ -28,7 +28,6 @@ public final class ClientAddress {
      *
      * @param socket that was opened just now: later it has no headers any more.
      * @param isBehindProxy whether a proxy of the exchange's own stands in front, whose word counts.
-     * @return the address as text.
      */
     public static String of(final ServerWebSocket socket, final boolean isBehindProxy) {
         return of(socket.headers(), socket.remoteAddress(), isBehindProxy);

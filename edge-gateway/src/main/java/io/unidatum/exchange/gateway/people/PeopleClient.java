@@ -33,11 +33,7 @@ public final class PeopleClient {
     private final List<String> addresses;
     private volatile int preferred;
 
-    /**
-     * Constructs a client; nothing is connected yet.
-     *
-     * @param addresses host:port of each copy; empty if this exchange serves no people.
-     */
+    /** Connects to nothing yet. The addresses are host:port of each copy; none if the exchange serves no people. */
     public PeopleClient(final Vertx vertx, final List<String> addresses) {
         this.addresses = List.copyOf(addresses);
         client = vertx.createHttpClient(

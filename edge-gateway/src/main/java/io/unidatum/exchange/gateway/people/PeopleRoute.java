@@ -8,7 +8,6 @@ import java.util.Set;
  * Something that can be asked for below {@code /api/v1/people}.
  *
  * @param path below {@link #BASE}; empty or with a slash first.
- * @param fields that the body may have.
  */
 public record PeopleRoute(HttpMethod method, String path, Set<String> fields) {
     /** Where all of them are. */

@@ -39,11 +39,7 @@ public final class PeopleRoutes {
         this.authenticator = authenticator;
     }
 
-    /**
-     * Adds them.
-     *
-     * @param router for the world; its requests have passed the gateway's general checks.
-     */
+    /** Adds them to the public router, whose requests have passed the gateway's general checks. */
     public void add(final Router router) {
         router.route(PeopleRoute.BASE + "*")
                 .handler(BodyHandler.create(false).setBodyLimit(MAX_BODY))

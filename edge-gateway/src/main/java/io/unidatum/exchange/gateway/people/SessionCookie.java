@@ -22,11 +22,7 @@ public final class SessionCookie {
 
     private SessionCookie() {}
 
-    /**
-     * Reads who sends a request.
-     *
-     * @return what it says; the cookie counts only together with the header.
-     */
+    /** Reads who sends a request; the cookie counts only together with the header. */
     public static Credentials credentials(final HttpServerRequest request) {
         final String account = request.getHeader(ACCOUNT_HEADER);
         return new Credentials(

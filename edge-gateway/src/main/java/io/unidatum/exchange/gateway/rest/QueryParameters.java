@@ -13,7 +13,6 @@ final class QueryParameters {
     private final MultiMap given;
     private final KnownNames known;
 
-    /** Checks the query that was given. */
     QueryParameters(final MultiMap given, final KnownNames known) {
         this.given = given;
         this.known = known;

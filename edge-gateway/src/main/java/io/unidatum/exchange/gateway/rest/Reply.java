@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 /**
  * An answer.
  *
- * @param body JSON.
  * @param replayed true if it repeats the outcome of an earlier request with the same id.
  * @param retryAfterSeconds value of the Retry-After header, 0 for none.
  * @param download a file in place of the body, null for none.

@@ -16,7 +16,6 @@ final class RequestTrace {
         this.tracing = tracing;
     }
 
-    /** A request has become a command. */
     static void onCommand(final RoutingContext ctx, final RequestId id) {
         ctx.put(COMMAND_ID, id);
     }

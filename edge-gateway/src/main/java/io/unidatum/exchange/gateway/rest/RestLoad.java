@@ -43,7 +43,6 @@ public final class RestLoad {
         connections.decrementAndGet();
     }
 
-    /** The number of open connections. */
     public int connections() {
         return connections.get();
     }

@@ -88,7 +88,6 @@ public final class RestVerticle extends VerticleBase {
         this.metrics = metrics;
     }
 
-    /** The port that is served. */
     public int port() {
         return port;
     }

@@ -8,11 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 
-/**
- * The certificate that a port is served with. Immutable.
- *
- * @param certFile PEM file with the certificate chain; empty: no TLS.
- */
+/** The PEM files of the certificate chain and key that a port is served with; empty for no TLS. Immutable. */
 public record TlsFiles(String certFile, String keyFile) {
     /** No TLS. */
     public static final TlsFiles NONE = new TlsFiles("", "");
@@ -24,11 +20,7 @@ public record TlsFiles(String certFile, String keyFile) {
         return !certFile.isEmpty();
     }
 
-    /**
-     * Makes a server speak TLS, if there is a certificate.
-     *
-     * @return the same.
-     */
+    /** Makes a server speak TLS, if there is a certificate. */
     public HttpServerOptions applyTo(final HttpServerOptions options) {
         secure(options);
         return isPresent() ? options.setUseAlpn(true) : options;
@@ -47,8 +39,6 @@ public record TlsFiles(String certFile, String keyFile) {
     /**
      * Whether a port for orders may be opened: with TLS always, be it a proxy's; without it in development mode on this
      * machine alone.
-     *
-     * @return false if it must stay closed.
      */
     public boolean isSafe(final String bindHost, final boolean developmentMode, final boolean byProxy) {
         return isPresent() || byProxy || developmentMode && LOOPBACK.contains(bindHost);

@@ -16,11 +16,7 @@ public final class ProxyLine {
     private Buffer begun;
     private String client;
 
-    /**
-     * Constructs for a new connection.
-     *
-     * @param isExpected whether a proxy stands before the port: else all bytes are the client's own.
-     */
+    /** For a new connection. Unless a proxy is expected before the port, all bytes are the client's own. */
     public ProxyLine(final boolean isExpected) {
         begun = isExpected ? Buffer.buffer() : null;
     }
@@ -34,11 +30,7 @@ public final class ProxyLine {
         return client;
     }
 
-    /**
-     * Takes bytes as they come.
-     *
-     * @return those of them that are the client's own.
-     */
+    /** Takes bytes as they come, and returns those that are the client's own. */
     public Buffer behind(final Buffer bytes) {
         if (begun == null) {
             return bytes;

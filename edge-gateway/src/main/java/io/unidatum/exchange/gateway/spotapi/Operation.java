@@ -8,7 +8,6 @@ import java.util.function.Function;
 /**
  * Something that can be asked, over REST and WebSocket alike.
  *
- * @param access who may ask.
  * @param work carries it out without blocking; throws or fails with an {@link
  *     io.unidatum.exchange.gateway.api.ApiException} if it does not.
  */

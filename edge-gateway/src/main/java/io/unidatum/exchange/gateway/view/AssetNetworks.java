@@ -40,11 +40,7 @@ public record AssetNetworks(JsonNode entries) {
         }
     }
 
-    /**
-     * Where a withdrawal goes, as clients see it.
-     *
-     * @param network null if that cannot be told.
-     */
+    /** Where a withdrawal goes, as clients see it; the network is null if that cannot be told. */
     public record Target(String address, String network) {
         /** A transaction's id as its network writes it: the journal has the bare digits. Null for none. */
         public String transaction(final String digits) {
@@ -70,11 +66,7 @@ public record AssetNetworks(JsonNode entries) {
         return list;
     }
 
-    /**
-     * Whether an asset can be deposited.
-     *
-     * @param network null for any.
-     */
+    /** Whether an asset can be deposited on a network; null for any. */
     public boolean takesDeposits(final String asset, final String network) {
         return entries(asset)
                 .filter(entry ->

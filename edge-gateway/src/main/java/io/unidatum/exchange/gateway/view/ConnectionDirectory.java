@@ -25,11 +25,7 @@ public final class ConnectionDirectory {
         return isComplete.getAsBoolean();
     }
 
-    /**
-     * Whether orders can belong to a connection.
-     *
-     * @return true if it is open, or lost and its grace period runs.
-     */
+    /** Whether orders can belong to a connection: it is open, or lost and its grace period runs. */
     public boolean isKnown(final long account, final long connectionId) {
         return known.contains(new Key(account, connectionId));
     }

@@ -86,11 +86,7 @@ public record Instrument(
                 .put("instrument_id", Integer.toUnsignedString(instrumentId));
     }
 
-    /**
-     * A status in public text.
-     *
-     * @return such as {@code open}.
-     */
+    /** A status in public text, such as {@code open}. */
     public static String name(final InstrumentStatus status) {
         return status.name().toLowerCase(Locale.ROOT);
     }

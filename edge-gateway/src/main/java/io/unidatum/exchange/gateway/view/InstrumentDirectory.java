@@ -53,20 +53,12 @@ public final class InstrumentDirectory {
         contents = new Contents(List.copyOf(instruments), byName, byId, lastPrices);
     }
 
-    /**
-     * Takes in a trade.
-     *
-     * @param price of the trade, units of 10<sup>-8</sup>; 0 if there was none yet.
-     */
+    /** Takes in the price of a trade, in units of 10<sup>-8</sup>; 0 if there was none yet. */
     public void traded(final int instrumentId, final long price) {
         contents.lastPrices().get(instrumentId).setRelease(price);
     }
 
-    /**
-     * What an instrument last traded at.
-     *
-     * @return units of 10<sup>-8</sup>, 0 if it never traded.
-     */
+    /** What an instrument last traded at, in units of 10<sup>-8</sup>; 0 if it never traded. */
     public long lastPrice(final int instrumentId) {
         final AtomicLong price = contents.lastPrices().get(instrumentId);
         return price == null ? 0 : price.getAcquire();
@@ -82,21 +74,12 @@ public final class InstrumentDirectory {
         return contents.all().stream().map(Instrument::symbol).toList();
     }
 
-    /**
-     * Finds an instrument.
-     *
-     * @return null if there is none.
-     */
+    /** Null if there is no such instrument. */
     public Instrument find(final int instrumentId) {
         return contents.byId().get(instrumentId);
     }
 
-    /**
-     * Finds an instrument by what a client calls it.
-     *
-     * @param text {@code DEC/USD}, {@code DEC-USD}, {@code DEC_USD} or {@code DECUSD}, in either case.
-     * @return null if there is none.
-     */
+    /** By {@code DEC/USD}, {@code DEC-USD}, {@code DEC_USD} or {@code DECUSD}, in either case; null if unknown. */
     public Instrument find(final String text) {
         return text.length() > MAX_SYMBOL_LENGTH ? null : contents.byName().get(text.toUpperCase(Locale.ROOT));
     }

@@ -13,7 +13,6 @@ import io.unidatum.exchange.sbe.common.SelfTradePrevention;
  * @param prevention of trades with the account's own orders; NULL_VAL for the default.
  * @param postOnly whether it never takes.
  * @param reduceOnly whether it never makes the position larger.
- * @param terms stop price and the like.
  * @param waiting whether its trigger has not fired.
  * @param triggeredNs when it fired, cluster time, ns; 0 if it has not or that is not known.
  */

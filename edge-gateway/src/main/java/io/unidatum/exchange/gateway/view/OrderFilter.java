@@ -4,12 +4,7 @@ import io.unidatum.exchange.sbe.common.OrderStatus;
 import java.util.EnumSet;
 import java.util.Set;
 
-/**
- * Which of an account's orders are asked for.
- *
- * @param instrumentId 0 for any.
- * @param clientOrderId null for any.
- */
+/** Which of an account's orders are asked for; instrument 0 and a null client order id stand for any. */
 public record OrderFilter(long account, int instrumentId, Set<OrderStatus> statuses, String clientOrderId, Span span) {
     /** Orders that can still trade. */
     public static final Set<OrderStatus> OPEN = EnumSet.of(OrderStatus.NEW, OrderStatus.PARTIALLY_FILLED);
@@ -18,14 +13,7 @@ public record OrderFilter(long account, int instrumentId, Set<OrderStatus> statu
     public static final Set<OrderStatus> CLOSED =
             EnumSet.of(OrderStatus.FILLED, OrderStatus.CANCELLED, OrderStatus.REJECTED, OrderStatus.EXPIRED);
 
-    /**
-     * Asks for the newest orders below an id.
-     *
-     * @param instrumentId 0 for any.
-     * @param clientOrderId null for any.
-     * @param before only ids below this; {@link Long#MAX_VALUE} for all.
-     * @param limit how many at most, newest first.
-     */
+    /** Asks for the newest orders below an id, newest first; {@link Long#MAX_VALUE} for all. */
     public OrderFilter(
             final long account,
             final int instrumentId,

@@ -22,9 +22,6 @@ import java.util.Locale;
  * An order as it was at some moment, as clients see it. Immutable; what is not known is null.
  *
  * @param clientOrderId the client's id, empty if there is none.
- * @param side buy or sell.
- * @param timeInForce how long it lasts.
- * @param details stop price, flags and the like.
  * @param price limit price; the protection price of what is or becomes a market order; units of 10<sup>-8</sup>.
  * @param quantity total, units of 10<sup>-8</sup>.
  * @param leaves still open, units of 10<sup>-8</sup>.
@@ -170,11 +167,7 @@ public record OrderRecord(
         return linked == 0 ? 0 : Math.min(linked, orderId);
     }
 
-    /**
-     * Whether an order's own account had it cancelled; else the exchange's rules did.
-     *
-     * @return true if so.
-     */
+    /** Whether an order's own account had it cancelled; else the exchange's rules did. */
     public static boolean isByOwner(final CancelReason reason) {
         return switch (reason) {
             case USER, MASS_CANCEL, MASS_QUOTE, DISCONNECT, DEAD_MAN, KILL_SWITCH -> true;
@@ -191,12 +184,7 @@ public record OrderRecord(
         return sum == filledQuantity;
     }
 
-    /**
-     * This order with its fills from elsewhere.
-     *
-     * @param known fills of it, oldest first; later ones than the order's last event are left out.
-     * @return the same at the same moment.
-     */
+    /** This order with fills from elsewhere, oldest first; those after its last event are left out. */
     public OrderRecord withFills(final List<Fill> known) {
         return with(known, state(sequence));
     }
@@ -239,11 +227,7 @@ public record OrderRecord(
         return json;
     }
 
-    /**
-     * A value of an enumeration in public text.
-     *
-     * @return lower case, such as {@code partially_filled}.
-     */
+    /** A value of an enumeration in public text, such as {@code partially_filled}. */
     public static String name(final Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT);
     }

@@ -11,7 +11,6 @@ import java.util.function.Function;
  * @param deadlineNs on the clock of {@link System#nanoTime()}, after which it is given up.
  * @param question to ask on the view's thread.
  * @param answer completed on the view's thread.
- * @param <T> type of the answer.
  */
 record Query<T>(long minSequence, long deadlineNs, Function<ExchangeView, T> question, CompletableFuture<T> answer) {
     void run(final ExchangeView view) {

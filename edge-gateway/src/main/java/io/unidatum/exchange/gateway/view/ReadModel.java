@@ -29,11 +29,6 @@ public final class ReadModel {
     private final ReadModelAgent agent;
     private final ConcurrentHashMap<Long, Long> expected = new ConcurrentHashMap<>();
 
-    /**
-     * Constructs a read model.
-     *
-     * @param agent that owns the view.
-     */
     public ReadModel(final ReadModelAgent agent) {
         this.agent = agent;
     }
@@ -65,8 +60,6 @@ public final class ReadModel {
     /**
      * Whether all that has happened to API keys is known. Earlier than {@link #hasCaughtUp}, which waits for PostgreSQL
      * too; and not for a moment after the process was suspended for long.
-     *
-     * @return false while the view may be the past.
      */
     public boolean hasPresentKeys() {
         return agent.hasPresentKeys();
@@ -91,20 +84,12 @@ public final class ReadModel {
         };
     }
 
-    /**
-     * Makes an account's reads wait for what it has been told.
-     *
-     * @param sequence of the last event it was told of.
-     */
+    /** Makes an account's reads wait for the last event that it has been told of. */
     public void expect(final long account, final long sequence) {
         expected.merge(account, sequence, Math::max);
     }
 
-    /**
-     * What an account has been told of and may not be in everybody's view yet.
-     *
-     * @return sequence that its reads must have reached, 0 for none.
-     */
+    /** The sequence that an account's reads must have reached, because it has been told of it; 0 for none. */
     public long promised(final long account) {
         return expected.getOrDefault(account, 0L);
     }
@@ -115,7 +100,6 @@ public final class ReadModel {
      * @param minSequence that the view must have reached.
      * @param wait how long it may take to get there.
      * @param question run on the view's thread.
-     * @param <T> type of the answer.
      * @return the answer; fails with an {@link io.unidatum.exchange.gateway.api.ApiException} 503 if the view does not
      *     get there in time.
      */
@@ -128,13 +112,7 @@ public final class ReadModel {
         return agent.ask(Math.max(minSequence, promised == null ? 0 : promised), wait, question);
     }
 
-    /**
-     * An account's order.
-     *
-     * @param minSequence that the view must have reached.
-     * @param wait how long it may take to get there.
-     * @return null if the account has no such order in the view.
-     */
+    /** An account's order, waiting for a sequence as {@link #ask} does; null if the view does not have it. */
     public CompletableFuture<OrderRecord> order(
             final long account, final long orderId, final long minSequence, final Duration wait) {
         return ask(account, minSequence, wait, view -> record(view, view.order(orderId), account));
@@ -149,15 +127,7 @@ public final class ReadModel {
                 .toList());
     }
 
-    /**
-     * An account's order by its id or the client's.
-     *
-     * @param orderId of the order, 0 to name it by the client's id.
-     * @param clientOrderId the client's id, looked at only if orderId is 0.
-     * @param minSequence that the view must have reached.
-     * @param wait how long it may take to get there.
-     * @return the order, or none.
-     */
+    /** The same by its id, or if that is 0 by the client's: the order, or none. */
     public CompletableFuture<Orders> find(
             final long account,
             final long orderId,
@@ -179,25 +149,14 @@ public final class ReadModel {
         });
     }
 
-    /**
-     * An account's order, without waiting for anything.
-     *
-     * @param orderId of the order, 0 to name it by the client's id.
-     * @param clientOrderId the client's id, looked at only if orderId is 0.
-     * @return null if the account has no such order in the view.
-     */
+    /** The same without waiting for anything; null if the view does not have it. */
     public CompletableFuture<OrderRecord> orderNow(final long account, final long orderId, final String clientOrderId) {
         return find(account, orderId, clientOrderId, 0, Duration.ofSeconds(1))
                 .thenApply(known ->
                         known.orders().isEmpty() ? null : known.orders().get(0));
     }
 
-    /**
-     * Has something done to the view, behind what was handed in before.
-     *
-     * @param task run on the view's thread, whether or not the view can be asked.
-     * @return done, on the view's thread, when the task is.
-     */
+    /** Runs a task on the view's thread, behind those before it, whether or not the view can be asked. */
     public CompletableFuture<Void> execute(final Runnable task) {
         final CompletableFuture<Void> done = new CompletableFuture<>();
         agent.execute(() -> {
@@ -216,13 +175,7 @@ public final class ReadModel {
         return agent.journalEnd();
     }
 
-    /**
-     * What mass quotes of an account have open in an instrument.
-     *
-     * @param minSequence that the view must have reached.
-     * @param wait how long it may take to get there.
-     * @return bids and asks, each best first.
-     */
+    /** What an account's mass quotes have open in an instrument: bids and asks, each best first. */
     public CompletableFuture<List<OrderRecord>> quotes(
             final long account, final int instrumentId, final long minSequence, final Duration wait) {
         return ask(account, minSequence, wait, view -> requireAccount(view, account).openOrders().stream()
@@ -233,13 +186,7 @@ public final class ReadModel {
                 .toList());
     }
 
-    /**
-     * An account's orders, open and recently closed.
-     *
-     * @param minSequence that the view must have reached.
-     * @param wait how long it may take to get there.
-     * @return the orders that the view knows.
-     */
+    /** An account's orders that the view knows, open and recently closed. */
     public CompletableFuture<Orders> orders(final OrderFilter filter, final long minSequence, final Duration wait) {
         return ask(filter.account(), minSequence, wait, view -> {
             final AccountView account = requireAccount(view, filter.account());

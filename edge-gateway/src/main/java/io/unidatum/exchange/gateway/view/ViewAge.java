@@ -36,11 +36,7 @@ final class ViewAge {
     private volatile boolean isKnown;
     private volatile boolean hasBeenPresent;
 
-    /**
-     * Constructs with whom to ask.
-     *
-     * @param journalEnd asks the cluster for the sequence of the journal's last event.
-     */
+    /** The supplier asks the cluster for the sequence of the journal's last event. */
     ViewAge(final Supplier<CompletableFuture<Long>> journalEnd, final long nowNs) {
         this.journalEnd = journalEnd;
         this.lastStepNs = nowNs;

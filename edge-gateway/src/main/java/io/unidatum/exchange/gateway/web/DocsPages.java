@@ -43,11 +43,7 @@ public final class DocsPages {
         return Held.PAGES;
     }
 
-    /**
-     * Adds the documentation.
-     *
-     * @param router for the world; its requests have passed the gateway's general checks.
-     */
+    /** Adds the documentation to the public router, whose requests have passed the gateway's general checks. */
     public void add(final Router router) {
         router.route(HttpMethod.GET, FOLDER + "*").handler(this::serve);
         router.route(HttpMethod.HEAD, FOLDER + "*").handler(this::serve);

@@ -15,12 +15,7 @@ public record OwnOrigin(boolean developmentMode) {
             "\\[[0-9a-f:.]+]|[0-9.]+|[a-z0-9-]+|.+\\.(localhost|local|internal|lan|test|home\\.arpa)",
             Pattern.CASE_INSENSITIVE);
 
-    /**
-     * Whether a page that this gateway has served sent a request.
-     *
-     * @param authority that the request is for, null if it does not say.
-     * @return true if the page came from where the request went.
-     */
+    /** Whether a request's page came from the authority that it went to, which is null if it does not say. */
     public boolean isOwn(final String origin, final HostAndPort authority) {
         if (authority == null) {
             return false;

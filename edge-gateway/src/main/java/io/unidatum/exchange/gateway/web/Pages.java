@@ -18,20 +18,12 @@ public final class Pages {
 
     private final PageFiles files = PageFiles.load();
 
-    /**
-     * Adds the trading page, at {@code /}.
-     *
-     * @param router for the world; its requests have passed the gateway's general checks.
-     */
+    /** Adds the trading page at {@code /} of the public router, behind the gateway's general checks. */
     public void addTrading(final Router router) {
         add(router, "/", files.pages().get(PageFiles.TRADING));
     }
 
-    /**
-     * Adds the page that shows operators how the exchange is, at {@code /operator}.
-     *
-     * @param router for the inside, which serves {@code /health} too.
-     */
+    /** Adds the page that shows operators how the exchange is, at {@code /operator} of the internal router. */
     public void addOperator(final Router router) {
         add(router, "/operator", files.pages().get(PageFiles.OPERATOR));
     }

@@ -78,7 +78,6 @@ public final class AccountStreams implements AccountListener {
      * Begins to report on an account.
      *
      * @param from sequence of the last message that the client has, which comes again; 0 for a snapshot.
-     * @param wait how long the view may take.
      * @return fails with an {@link io.unidatum.exchange.gateway.api.ApiException} 409 CANNOT_RESUME if this gateway no
      *     longer has all of it.
      */

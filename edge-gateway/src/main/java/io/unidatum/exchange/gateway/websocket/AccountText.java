@@ -6,13 +6,11 @@ import io.unidatum.exchange.gateway.view.OrderRecord;
 
 /** JSON that an account's listeners are sent. Immutable. */
 public interface AccountText {
-    /** The text. */
     String json();
 
     /** What it takes in memory until it is sent, in bytes, roughly. */
     int size();
 
-    /** A text as it is. */
     static AccountText of(final ObjectNode json) {
         return new Written(Json.text(json));
     }

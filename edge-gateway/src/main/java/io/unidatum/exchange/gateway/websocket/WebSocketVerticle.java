@@ -80,7 +80,6 @@ public final class WebSocketVerticle extends VerticleBase {
         return loop;
     }
 
-    /** The port that is served. */
     public int port() {
         return port;
     }

@@ -14,7 +14,6 @@ import picocli.CommandLine.Model.PositionalParamSpec;
  * An action of {@code exchange admin} as something to fill in.
  *
  * @param name of the action; of one of a group, the group's name is before it.
- * @param fields what it can be told.
  */
 public record ActionForm(String name, List<String> description, List<Field> fields) {
     /** Why somebody does something: a field of its own wherever the journal takes one. */
@@ -24,7 +23,6 @@ public record ActionForm(String name, List<String> description, List<Field> fiel
      * A parameter or an option.
      *
      * @param name as {@link AdminConsole} takes it: {@code SYMBOL} or {@code --for}.
-     * @param required whether it must be given.
      * @param flag whether it is given without a value.
      * @param choices what it can be; empty if it is free.
      */

@@ -116,7 +116,6 @@ abstract class AdminAction implements Callable<Integer> {
     /**
      * Sends a command and waits.
      *
-     * @return its outcome.
      * @throws UserError if it is rejected, or there is no outcome.
      */
     static CommandResult apply(final OperatorClient client, final Request request) {

@@ -54,11 +54,7 @@ public final class AdminConsole implements AutoCloseable {
         client.beforeSending(view::release);
     }
 
-    /**
-     * What an action would do.
-     *
-     * @param movement money that it moves; null if none.
-     */
+    /** What an action would do; the movement is null if it moves no money. */
     public record Plan(String command, String effect, Movement movement) {}
 
     /** A form for each action, in the order of the help. */
@@ -130,8 +126,6 @@ public final class AdminConsole implements AutoCloseable {
     /**
      * Looks at the state of the exchange.
      *
-     * @param <T> what that is.
-     * @return what the reader returned.
      * @throws UserError if the state cannot be read at present.
      */
     public <T> T read(final Function<ExchangeView, T> reader) {

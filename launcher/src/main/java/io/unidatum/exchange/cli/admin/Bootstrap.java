@@ -51,12 +51,7 @@ public final class Bootstrap {
     private final String egressHost;
     private Set<String> withdrawable = Set.of("DEC");
 
-    /**
-     * Constructs a setup.
-     *
-     * @param operator key of the first operator.
-     * @param settings of the operator: name and fees of the genesis.
-     */
+    /** Takes the first operator's key, and the settings with the name and fees of the genesis. */
     public Bootstrap(
             final Ed25519Key operator,
             final OperatorSettings settings,

@@ -8,11 +8,7 @@ import io.unidatum.exchange.sbe.order.DepositDecoder;
 import io.unidatum.exchange.sbe.order.EndWithdrawalDecoder;
 import org.agrona.DirectBuffer;
 
-/**
- * Money that a command moves.
- *
- * @param amount units of 10<sup>-8</sup>, never below 0.
- */
+/** Money that a command moves, in units of 10<sup>-8</sup>; never below 0. */
 public record Movement(String asset, long amount) {
     /** Reads the movement from an encoded command; null if it moves no money. */
     static Movement of(final DirectBuffer command, final ExchangeView view) {

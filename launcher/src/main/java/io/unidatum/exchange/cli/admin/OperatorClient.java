@@ -110,11 +110,7 @@ class OperatorClient implements AutoCloseable {
         return client.status();
     }
 
-    /**
-     * Sends a command.
-     *
-     * @return its outcome, accepted or rejected, when it is there.
-     */
+    /** Sends a command, and gives its outcome, accepted or rejected. */
     CompletableFuture<CommandResult> send(final Request request) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MAX_LENGTH]);
         final long validUntil = client.clusterTimeNs() + TIMEOUT_NS;
@@ -137,11 +133,7 @@ class OperatorClient implements AutoCloseable {
         }
     }
 
-    /**
-     * Asks all members to take a snapshot.
-     *
-     * @return completes when the leader has accepted the request.
-     */
+    /** Asks all members to take a snapshot; completes when the leader has accepted that. */
     CompletableFuture<Void> requestSnapshot() {
         return client.requestSnapshot(TIMEOUT_NS);
     }

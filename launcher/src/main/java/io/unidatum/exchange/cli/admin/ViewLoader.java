@@ -61,11 +61,7 @@ final class ViewLoader {
         return new JournalReader(journal.readerContext(image, view));
     }
 
-    /**
-     * Reads a stretch of the journal.
-     *
-     * @param target and reaches at least to this one.
-     */
+    /** Reads a stretch of the journal that reaches at least to the target. */
     static void stretch(
             final List<MemberEndpoints> members,
             final String replayHost,

@@ -4,11 +4,7 @@ package io.unidatum.exchange.cli.base;
 public final class UserError extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * Constructs an error.
-     *
-     * @param message one line that says what is wrong and what to set or do.
-     */
+    /** The message is one line that says what is wrong and what to set or do. */
     public UserError(final String message) {
         super(message, null, false, false);
     }

@@ -4,11 +4,7 @@ import picocli.CommandLine.IVersionProvider;
 
 /** The version of this build. */
 public final class Version implements IVersionProvider {
-    /**
-     * The version of this build and the commit that it was made of, such as {@code 0.2.0+1a2b3c4d}.
-     *
-     * @return as in the distribution's manifest; "development" outside of it.
-     */
+    /** Version and commit, such as {@code 0.2.0+1a2b3c4d}, from the distribution's manifest; else "development". */
     public static String text() {
         final String version = Version.class.getPackage().getImplementationVersion();
         // Built from an archive of the sources, whose commit nobody knows, it ends in a variable's name.

@@ -32,11 +32,7 @@ public final class Serving {
         AutoCloseable launch(Serving serving) throws Exception;
     }
 
-    /**
-     * Launches a component and serves until the process is told to stop or the component fails.
-     *
-     * @return exit code of the process.
-     */
+    /** Launches a component, serves until the process is told to stop or that fails, and returns the exit code. */
     public static int until(final String component, final DataSettings data, final Launch launch) {
         if (data.logsJson()) {
             LogConfigurator.json();

@@ -15,7 +15,6 @@ import java.util.regex.Pattern;
 /**
  * An alert of Prometheus' rules, with its line of the runbook.
  *
- * @param expression when it holds.
  * @param holdsFor how long it must hold before it fires.
  * @param severity {@code page} or {@code ticket}.
  */

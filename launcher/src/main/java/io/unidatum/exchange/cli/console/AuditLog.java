@@ -56,7 +56,6 @@ final class AuditLog implements AutoCloseable {
     /**
      * Something that was done, or tried.
      *
-     * @param id of its own.
      * @param time when it began, ms.
      * @param second who approved it; null if nobody had to.
      * @param did the command, or what else it was.

@@ -18,12 +18,7 @@ final class Desk implements AutoCloseable {
     private final AuditLog audit;
     private final DeskServer server;
 
-    /**
-     * Starts it. It need not find the cluster yet.
-     *
-     * @param exchange what it looks after.
-     * @param rules who may do what.
-     */
+    /** Starts it. It need not find the cluster yet. */
     Desk(final Path folder, final Address address, final Exchange exchange, final Rules rules) {
         final InstantSource clock = InstantSource.system();
         audit = new AuditLog(folder.resolve("audit.jsonl"), clock);

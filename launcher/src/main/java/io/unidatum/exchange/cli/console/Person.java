@@ -6,7 +6,6 @@ import java.util.Set;
 /**
  * Somebody who may use the operators' page.
  *
- * @param roles what he may do.
  * @param password its hash; null if he comes by links alone, which only development allows.
  * @param secret of the authenticator app, hex; null likewise.
  * @param invited when his last invitation was made, ms: neither it nor an older one is good again.

@@ -70,11 +70,7 @@ final class DeploymentSecrets {
     private final Path root;
     private final SettingSource source;
 
-    /**
-     * Constructs the secrets of a folder; touches nothing yet.
-     *
-     * @param source may give passwords.
-     */
+    /** The secrets of a folder, with the passwords that the settings give; touches nothing yet. */
     DeploymentSecrets(final Path root, final SettingSource source) {
         this.root = root;
         this.source = source;

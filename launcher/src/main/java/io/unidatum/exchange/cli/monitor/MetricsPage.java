@@ -22,27 +22,15 @@ public final class MetricsPage {
         });
     }
 
-    /**
-     * A line of the page.
-     *
-     * @param labels in their braces; empty if there are none.
-     */
+    /** A line of the page, with its labels in their braces; empty if there are none. */
     public record Sample(String name, String labels, double value) {}
 
-    /**
-     * A metric's samples.
-     *
-     * @return one for each combination of labels.
-     */
+    /** A metric's samples, one for each combination of labels. */
     public List<Sample> samples(final String name) {
         return samples.stream().filter(sample -> sample.name().equals(name)).toList();
     }
 
-    /**
-     * Adds a metric's samples up.
-     *
-     * @return their sum; NaN if there is none.
-     */
+    /** The sum of a metric's samples; NaN if there is none. */
     public double sum(final String name) {
         final double[] values =
                 samples(name).stream().mapToDouble(Sample::value).toArray();
@@ -53,12 +41,7 @@ public final class MetricsPage {
         return sum;
     }
 
-    /**
-     * A histogram of requests that change something.
-     *
-     * @param name of the metric, without its ending.
-     * @return cumulated counts by upper bound.
-     */
+    /** Cumulated counts, by upper bound, of requests that change something; the name is without its ending. */
     Map<Double, Double> writes(final String name) {
         final Map<Double, Double> buckets = new TreeMap<>();
         for (final Sample sample : samples) {

@@ -6,41 +6,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/**
- * A process to look at.
- *
- * @param endpoint host:port of its health and metrics.
- */
+/** A process to look at, with the host:port of its health and metrics. */
 public record MonitoredProcess(String name, Kind kind, String endpoint) {
-    /**
-     * Names the copies of a part.
-     *
-     * @param name of the first copy.
-     * @return one each.
-     */
+    /** The copies of a part, named after the first. */
     public static List<MonitoredProcess> copies(final String name, final Kind kind, final List<String> endpoints) {
         return IntStream.range(0, endpoints.size())
                 .mapToObj(i -> new MonitoredProcess(i == 0 ? name : name + "-" + i, kind, endpoints.get(i)))
                 .toList();
     }
 
-    /**
-     * Names the cluster's members.
-     *
-     * @return one each.
-     */
+    /** The cluster's members. */
     public static List<MonitoredProcess> nodes(final List<MemberEndpoints> members) {
         return members.stream()
                 .map(member -> new MonitoredProcess("node-" + member.memberId(), Kind.NODE, member.status()))
                 .toList();
     }
 
-    /**
-     * Names all processes of an exchange that have metrics.
-     *
-     * @param gateways host:port of each.
-     * @return one each.
-     */
+    /** All processes of an exchange that have metrics; gateways are given as host:port. */
     public static List<MonitoredProcess> all(
             final List<MemberEndpoints> members, final List<String> gateways, final GatewaySettings readers) {
         final List<MonitoredProcess> processes = new ArrayList<>(nodes(members));

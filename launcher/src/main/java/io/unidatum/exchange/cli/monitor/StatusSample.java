@@ -38,11 +38,7 @@ public record StatusSample(long timeNs, List<Facts> facts) {
         return greatest("exchange_node_sequence");
     }
 
-    /**
-     * Asks every process now.
-     *
-     * @return what they said.
-     */
+    /** Asks every process now. */
     public static StatusSample at(final List<MonitoredProcess> processes) {
         final List<Facts> facts = processes.parallelStream()
                 .map(process -> new Facts(
@@ -94,11 +90,7 @@ public record StatusSample(long timeNs, List<Facts> facts) {
         return Double.isNaN(value) ? UNKNOWN : String.format(Locale.ROOT, "%,." + decimals + "f", value);
     }
 
-    /**
-     * How fast a counter that all nodes have rises.
-     *
-     * @return per second, of the node where it rose most; NaN if none has it.
-     */
+    /** How much a counter rises per second on the node where it rose most; NaN if none has it. */
     public double rate(final StatusSample earlier, final String name) {
         double most = Double.NaN;
         for (int i = 0; i < facts.size(); i++) {

@@ -12,11 +12,7 @@ final class PortsCheck {
         this.findings = findings;
     }
 
-    /**
-     * Checks the ports of one process.
-     *
-     * @param status host:port on which it answers {@code /health} once it runs.
-     */
+    /** Checks the ports of one process, which answers {@code /health} at the status host:port once it runs. */
     void run(final Part part, final String status, final PortCheck ports) {
         final String what = part.command() + "'s ports";
         if (Health.of(status).code() != 0) {

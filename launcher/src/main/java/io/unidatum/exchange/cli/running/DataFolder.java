@@ -34,11 +34,6 @@ public final class DataFolder {
         return root.resolve("logs");
     }
 
-    /**
-     * The log of a process.
-     *
-     * @return the file.
-     */
     public Path log(final String process) {
         return logs().resolve(process + ".log");
     }
@@ -68,11 +63,7 @@ public final class DataFolder {
         return "1 " + String.join(" ", publicKeys) + " " + testAccounts;
     }
 
-    /**
-     * Whether an exchange was set up here without test accounts, whose orders and DEC are somebody's.
-     *
-     * @return true if so.
-     */
+    /** Whether an exchange was set up here without test accounts, whose orders and DEC are somebody's. */
     public boolean isProduction() {
         try {
             return Files.exists(bootstrapMark())
@@ -121,11 +112,7 @@ public final class DataFolder {
         return Files.exists(root.resolve(MARKER));
     }
 
-    /**
-     * Locks the folder for this process, until it ends.
-     *
-     * @return the lock; empty if another process has it.
-     */
+    /** Locks the folder for this process, until it ends; empty if another process has it. */
     public Optional<FileLock> lock() {
         try {
             final FileChannel channel =

@@ -29,21 +29,13 @@ public final class Health {
             return code == HttpURLConnection.HTTP_OK;
         }
 
-        /**
-         * A fact of the answer.
-         *
-         * @return its text, "" if it is not there.
-         */
+        /** A fact of the answer as text; "" if it is not there. */
         public String text(final String name) {
             return body.path(name).asText("");
         }
     }
 
-    /**
-     * Asks once.
-     *
-     * @param endpoint host:port.
-     */
+    /** Asks a host:port once. */
     public static Answer of(final String endpoint) {
         return get("http://" + endpoint + "/health");
     }
@@ -68,12 +60,7 @@ public final class Health {
         }
     }
 
-    /**
-     * Asks once for metrics.
-     *
-     * @param endpoint host:port.
-     * @return the page in Prometheus' text format; empty if there was no answer.
-     */
+    /** Asks a host:port once for its metrics, in Prometheus' text format; empty if there was no answer. */
     public static String metrics(final String endpoint) {
         try {
             final HttpURLConnection connection = (HttpURLConnection)

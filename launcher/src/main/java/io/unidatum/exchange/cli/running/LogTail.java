@@ -17,23 +17,14 @@ final class LogTail {
     private long position;
     private String partial = "";
 
-    /**
-     * Constructs a tail that begins at the file's present end.
-     *
-     * @param prefix of each line.
-     */
+    /** A tail that begins at the file's present end, and puts a prefix before each line. */
     LogTail(final Path file, final String prefix) throws IOException {
         this.file = file;
         this.prefix = prefix;
         this.position = Files.size(file);
     }
 
-    /**
-     * The last lines before the tail.
-     *
-     * @param count at most.
-     * @return the lines with their prefix.
-     */
+    /** The last lines before the tail, with their prefix. */
     List<String> last(final int count) throws IOException {
         final long begin = Math.max(0, position - MAX_BYTES);
         final String[] all = read(begin, position).split("\n", -1);

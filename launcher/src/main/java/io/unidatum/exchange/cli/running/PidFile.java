@@ -29,11 +29,7 @@ public final class PidFile {
         return new PidFile(file);
     }
 
-    /**
-     * Reads a file.
-     *
-     * @return what it holds; nothing if it is not there. Lines that make no sense are passed over.
-     */
+    /** Reads a file; nothing if it is not there. Lines that make no sense are passed over. */
     public static PidFile read(final Path file) {
         final PidFile pids = new PidFile(file);
         if (!Files.exists(file)) {
@@ -52,11 +48,7 @@ public final class PidFile {
         return pids;
     }
 
-    /**
-     * Lists a process, in place of an earlier one of that name.
-     *
-     * @param name of the process, without a space.
-     */
+    /** Lists a process, in place of an earlier one of that name, which has no spaces. */
     public synchronized void put(final String name, final ProcessIdentity identity) {
         entries.put(name, identity);
         write();
@@ -81,7 +73,6 @@ public final class PidFile {
         return living;
     }
 
-    /** Removes the file. */
     public synchronized void delete() {
         entries.clear();
         try {

@@ -19,13 +19,11 @@ public final class PortCheck {
 
     private record Need(String host, int port, boolean udp, String setting) {}
 
-    /** Adds a TCP port. */
     public PortCheck tcp(final String host, final int port, final String setting) {
         needs.add(new Need(host, port, false, setting));
         return this;
     }
 
-    /** Adds a UDP port. */
     public PortCheck udp(final String host, final int port, final String setting) {
         needs.add(new Need(host, port, true, setting));
         return this;

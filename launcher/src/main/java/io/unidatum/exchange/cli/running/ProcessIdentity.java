@@ -22,11 +22,7 @@ public record ProcessIdentity(long pid, String start) {
                 .orElseThrow(() -> new IllegalStateException("this process cannot be identified"));
     }
 
-    /**
-     * Identifies a living process.
-     *
-     * @return its identity; empty if there is none.
-     */
+    /** Identifies a living process; empty if there is none. */
     public static Optional<ProcessIdentity> of(final long pid) {
         return start(pid).map(start -> new ProcessIdentity(pid, start));
     }
@@ -36,11 +32,7 @@ public record ProcessIdentity(long pid, String start) {
         return handle().isPresent();
     }
 
-    /**
-     * The handle of this very process.
-     *
-     * @return empty if it is gone, or another one has its pid.
-     */
+    /** The handle of this very process; empty if it is gone, or another one has its pid. */
     public Optional<ProcessHandle> handle() {
         return ProcessHandle.of(pid)
                 .filter(ProcessHandle::isAlive)

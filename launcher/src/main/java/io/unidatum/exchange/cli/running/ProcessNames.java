@@ -40,11 +40,7 @@ public final class ProcessNames {
 
     private ProcessNames() {}
 
-    /**
-     * The names without those of further copies.
-     *
-     * @return in the order in which people look at them.
-     */
+    /** The names without those of further copies, in the order in which people look at them. */
     static List<String> all() {
         final List<String> names = new ArrayList<>();
         for (int i = 0; i < MEMBERS; i++) {

@@ -16,11 +16,7 @@ public final class RunningSettings {
 
     private RunningSettings() {}
 
-    /**
-     * Adds the settings of the exchange in the data folder, if one runs there.
-     *
-     * @param args of the command line, which may name the folder.
-     */
+    /** Adds the settings of the exchange in the data folder, which the arguments may name, if one runs there. */
     public static SettingSource add(final SettingSource source, final String... args) {
         final Path root = Path.of(dataDir(source, args)).toAbsolutePath().normalize();
         final Path file = new DataFolder(root).settings();
@@ -41,11 +37,7 @@ public final class RunningSettings {
         return source.withRunning(values);
     }
 
-    /**
-     * Writes the settings of an exchange that starts.
-     *
-     * @param settings names and texts, no secrets.
-     */
+    /** Writes the settings of an exchange that starts, which must have no secrets among them. */
     public static void write(final DataFolder folder, final Map<String, String> settings) {
         try {
             Files.writeString(

@@ -34,11 +34,7 @@ final class StatusLines {
         return lines.stream().anyMatch(line -> line.answer().code() != 0);
     }
 
-    /**
-     * Prints them all.
-     *
-     * @return whether each is well and there is a leader.
-     */
+    /** Prints them all, and returns whether each is well and there is a leader. */
     boolean print(final PrintWriter out) {
         out.printf(LINE, "PROCESS", "ADDRESS", "STATUS", "");
         for (final Line line : lines) {

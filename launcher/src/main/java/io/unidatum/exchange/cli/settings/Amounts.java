@@ -7,18 +7,13 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Amounts of several assets.
- *
- * @param units of 10<sup>-8</sup> by the asset's name.
- */
+/** Amounts of several assets, in units of 10<sup>-8</sup> by the asset's name. */
 public record Amounts(Map<String, Long> units) {
     /** No amount of anything. */
     public static final Amounts NONE = new Amounts(Map.of());
 
     private static final Pattern AMOUNT = Pattern.compile("([A-Z0-9]{1,8})=([0-9.]{1,20})");
 
-    /** Copies them. */
     public Amounts {
         units = Map.copyOf(units);
     }

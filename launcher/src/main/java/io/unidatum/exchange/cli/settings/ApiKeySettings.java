@@ -29,7 +29,6 @@ public final class ApiKeySettings extends SettingGroup {
     /**
      * The secret that the secrets of all API keys are derived from.
      *
-     * @return its bytes.
      * @throws UserError if there is none, or it is too short.
      */
     public byte[] masterSecret(final DataSettings data) {

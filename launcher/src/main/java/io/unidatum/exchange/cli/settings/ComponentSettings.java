@@ -2,11 +2,7 @@ package io.unidatum.exchange.cli.settings;
 
 import java.util.List;
 
-/**
- * The settings that a component declares itself, as a mixin.
- *
- * @param <T> what the component is told at its start.
- */
+/** The settings that a component declares itself in its context, as a mixin. */
 public final class ComponentSettings<T> extends SettingGroup {
     private final T values;
 

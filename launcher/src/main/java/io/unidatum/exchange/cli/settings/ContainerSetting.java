@@ -2,11 +2,7 @@ package io.unidatum.exchange.cli.settings;
 
 import java.util.List;
 
-/**
- * A variable that the compose file and the scripts beside it read from the settings, and no process does.
- *
- * @param defaultText what holds when it is not set.
- */
+/** A variable that the compose file and the scripts beside it read from the settings, and no process does. */
 public record ContainerSetting(String name, String defaultText, String description) {
     /** All of them, in the order in which they are documented. */
     public static final List<ContainerSetting> ALL = List.of(

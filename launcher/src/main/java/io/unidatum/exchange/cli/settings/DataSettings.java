@@ -38,12 +38,7 @@ public final class DataSettings extends SettingGroup {
         return logFormat.equals("json");
     }
 
-    /**
-     * Resolves a path of a setting.
-     *
-     * @param path as set: {@code DATA_DIR} at its beginning stands for the data folder.
-     * @return the absolute path.
-     */
+    /** The absolute path of a setting, at whose beginning {@code DATA_DIR} stands for the data folder. */
     public Path resolve(final Path path) {
         if (!path.isAbsolute() && path.getName(0).toString().equals("DATA_DIR")) {
             return path.getNameCount() == 1

@@ -19,7 +19,6 @@ public final class GateSecretSettings extends SettingGroup {
     /**
      * The secret, from wherever it is set.
      *
-     * @return the secret.
      * @throws UserError if there is none.
      */
     public String secret(final DataSettings data) {

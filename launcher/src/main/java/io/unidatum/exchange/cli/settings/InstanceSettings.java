@@ -13,21 +13,12 @@ public final class InstanceSettings extends SettingGroup {
                     + "sets it")
     private int instance;
 
-    /**
-     * The name of this process.
-     *
-     * @return the part's name, from the second copy on with its number.
-     */
+    /** The name of this process: that of its part, from the second copy on with its number. */
     public String name(final String part) {
         return name(part, instance);
     }
 
-    /**
-     * The name of a copy.
-     *
-     * @param copy its number, from 0.
-     * @return the part's name, from the second copy on with its number.
-     */
+    /** The same for a copy, counted from 0. */
     public static String name(final String part, final int copy) {
         return copy == 0 ? part : part + "-" + copy;
     }

@@ -13,7 +13,6 @@ public final class KeyFile {
     /**
      * Loads a key.
      *
-     * @return the key pair.
      * @throws UserError if there is no key there.
      */
     public static Ed25519Key load(final Path file, final String setting) {

@@ -41,11 +41,7 @@ public final class NetworkSettings extends SettingGroup {
         return connectHost(bindHost);
     }
 
-    /**
-     * Where to reach something that listens on an address.
-     *
-     * @return the same, or the loopback address if it means every address.
-     */
+    /** Where to reach what listens on an address: the same, or the loopback address if it means every address. */
     public static String connectHost(final String bindHost) {
         return "0.0.0.0".equals(bindHost) || "::".equals(bindHost) ? "127.0.0.1" : bindHost;
     }
@@ -55,11 +51,7 @@ public final class NetworkSettings extends SettingGroup {
         return ownHost == null ? bindHost : ownHost;
     }
 
-    /**
-     * A folder of shared memory for one process's media driver. It is the same one each time that process starts.
-     *
-     * @return absolute path.
-     */
+    /** The absolute folder of shared memory for one process's media driver; the same each time that process starts. */
     public String aeronDirectory(final DataSettings data, final String process) {
         final String exchange = Integer.toHexString(data.dataDir().toString().hashCode());
         return aeronFolder(data).resolve("exchange-" + exchange + "-" + process).toString();

@@ -58,11 +58,7 @@ public final class PostgresSettings extends SettingGroup {
         return new PostgresServers(jdbcUrl(data, other), properties);
     }
 
-    /**
-     * How PostgreSQL's own programs reach the database.
-     *
-     * @return the whole command.
-     */
+    /** The whole command by which one of PostgreSQL's own programs reaches the database. */
     public List<String> command(final String... program) {
         final List<String> command = new ArrayList<>(List.of(program));
         command.add("--host=" + server.hosts((name, ownPort) -> name));
@@ -72,11 +68,7 @@ public final class PostgresSettings extends SettingGroup {
         return command;
     }
 
-    /**
-     * What {@link #command} needs besides: the password never stands on a command line.
-     *
-     * @return environment variables of libpq.
-     */
+    /** The libpq variables that {@link #command} needs besides: the password never stands on a command line. */
     public Map<String, String> environment(final DataSettings data) {
         return Map.of(
                 "PGPASSWORD", password(data),

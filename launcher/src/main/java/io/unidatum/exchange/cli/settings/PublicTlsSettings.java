@@ -25,20 +25,12 @@ public final class PublicTlsSettings extends SettingGroup {
             text = "Internal port for /health and /metrics, in plaintext, when REST uses TLS")
     public int statusPort = 9_041;
 
-    /**
-     * The certificate.
-     *
-     * @return its files, none if there is no TLS.
-     */
+    /** The certificate's files; none if there is no TLS. */
     public TlsFiles files(final DataSettings data) {
         return data.tls(certFile, keyFile);
     }
 
-    /**
-     * Where a gateway on this machine serves /health in plaintext.
-     *
-     * @return the port of the first gateway.
-     */
+    /** The port on which the first gateway on this machine serves /health in plaintext. */
     public int healthPort(final GatewaySettings gateway) {
         return certFile == null ? gateway.ctx.restPort : statusPort;
     }

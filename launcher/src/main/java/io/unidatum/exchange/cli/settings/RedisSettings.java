@@ -50,11 +50,7 @@ public final class RedisSettings extends SettingGroup {
                     + "trusts")
     private Path caFile;
 
-    /**
-     * Where Redis is, with all that is needed to connect.
-     *
-     * @return a server, or sentinels.
-     */
+    /** Where the Redis server or its sentinels are, with all that is needed to connect. */
     public RedisAddress address(final DataSettings data) {
         return new RedisAddress(
                 sentinels == null ? List.of(host + ":" + port) : sentinels.all(),

@@ -42,7 +42,6 @@ public final class SecretFile {
     /**
      * Reads a secret, or makes a random one and keeps it in the file.
      *
-     * @param file to read or write.
      * @return the secret, two hex digits a byte when it is new.
      * @throws UserError if the file can be neither read nor written.
      */

@@ -52,8 +52,6 @@ public final class SettingSource implements IDefaultValueProvider {
     /**
      * Adds the settings of an exchange that runs on this machine: commands that look at it take them where nothing else
      * is given.
-     *
-     * @return a source that has them too.
      */
     public SettingSource withRunning(final Map<String, String> settings) {
         return new SettingSource(environment, file, fileName, Map.copyOf(settings));
@@ -88,12 +86,7 @@ public final class SettingSource implements IDefaultValueProvider {
         return new SettingSource(environment, values, path.toString(), Map.of());
     }
 
-    /**
-     * The setting that an option is: {@code --rest-port} is {@code REST_PORT}.
-     *
-     * @param arg an option or parameter of a command.
-     * @return the setting, or empty if it is none.
-     */
+    /** The setting that an option is, if it is one: {@code --rest-port} is {@code REST_PORT}. */
     public static Optional<SettingField> settingOf(final ArgSpec arg) {
         if (!(arg instanceof OptionSpec option)
                 || option.converters().length == 0
@@ -103,20 +96,12 @@ public final class SettingSource implements IDefaultValueProvider {
         return Optional.of(reader.setting());
     }
 
-    /**
-     * Looks a setting up.
-     *
-     * @return its text, or empty if neither the environment nor the file has it.
-     */
+    /** The text of a setting; empty if neither the environment nor the file has it. */
     public Optional<String> find(final String name) {
         return nonEmpty(environment.get(name)).or(() -> nonEmpty(file.get(name)));
     }
 
-    /**
-     * Where a setting comes from.
-     *
-     * @return words such as "in the environment".
-     */
+    /** Where a setting comes from, in words such as "in the environment". */
     public String origin(final String name) {
         if (nonEmpty(environment.get(name)).isPresent()) {
             return "in the environment";
@@ -129,12 +114,7 @@ public final class SettingSource implements IDefaultValueProvider {
         return !file.isEmpty();
     }
 
-    /**
-     * Finds slips of the pen in the settings file.
-     *
-     * @param root the whole command line.
-     * @return the names in the file that are settings of no command.
-     */
+    /** Finds misspelt names in the settings file: those that are settings of no command. */
     public List<String> unknownIn(final CommandLine root) {
         final List<String> unknown = new ArrayList<>(file.keySet());
         SettingTable.of(root).entries().forEach(entry -> unknown.remove(entry.name()));

@@ -97,12 +97,7 @@ public final class SettingTable {
         }
     }
 
-    /**
-     * Collects the settings of all commands.
-     *
-     * @param root the whole command line.
-     * @return the table, in the order of the commands and their options.
-     */
+    /** Collects the settings of all commands, in the order of the commands and their options. */
     public static SettingTable of(final CommandLine root) {
         final Map<String, Entry> entries = new LinkedHashMap<>();
         collect(root, "", entries);
@@ -173,11 +168,7 @@ public final class SettingTable {
         return out.toString();
     }
 
-    /**
-     * What each setting is now.
-     *
-     * @return one line a setting.
-     */
+    /** What each setting is now, a line for each. */
     public String values(final SettingSource source) {
         final StringBuilder out = new StringBuilder();
         for (final Entry entry : entries) {

@@ -59,7 +59,6 @@ public final class AdoptionOrder {
     /**
      * Whether settlement has stopped, as it does when the chain knows more than its records.
      *
-     * @return false if it goes on, or has never run.
      * @throws SQLException if PostgreSQL does not answer.
      */
     public boolean isStopped() throws SQLException {
@@ -121,7 +120,6 @@ public final class AdoptionOrder {
     /**
      * The highest number that a payment on chain names of a withdrawal that the books do not know.
      *
-     * @return it, with what else is not known.
      * @throws SQLException if PostgreSQL does not answer.
      */
     public LastIds lastIds() throws SQLException {
@@ -149,7 +147,6 @@ public final class AdoptionOrder {
     /**
      * Whether an account has been adjusted for a reason before, by a command that could not note it any more.
      *
-     * @return true if so.
      * @throws SQLException if PostgreSQL does not answer.
      */
     public boolean isTakenOff(final long account, final String reason) throws SQLException {
@@ -172,7 +169,6 @@ public final class AdoptionOrder {
     /**
      * DEC's number.
      *
-     * @return the asset's id.
      * @throws SQLException if there is no DEC.
      */
     public int asset() throws SQLException {

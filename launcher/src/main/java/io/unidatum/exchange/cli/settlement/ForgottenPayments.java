@@ -14,11 +14,7 @@ public record ForgottenPayments(DataSource database) {
             WHERE NOT is_taken_off AND amount > 0 ORDER BY withdrawal_id""";
     private static final int DIGITS_IN_REASON = 16;
 
-    /**
-     * One of them.
-     *
-     * @param amount units of 10<sup>-8</sup>.
-     */
+    /** One of them, with its amount in units of 10<sup>-8</sup>. */
     public record Forgotten(String transaction, long withdrawal, long account, int assetId, String asset, long amount) {
         /** What its adjustment says, by which that is found again. */
         public String reason() {

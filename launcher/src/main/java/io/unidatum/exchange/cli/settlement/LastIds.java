@@ -1,19 +1,11 @@
 package io.unidatum.exchange.cli.settlement;
 
-/**
- * The highest ids that are known to have been given.
- *
- * @param order to an order; 0: not known.
- */
+/** The highest ids that are known to have been given; 0 if one is not known. */
 public record LastIds(long order, long trade, long withdrawal) {
     /** None is known. */
     public static final LastIds NONE = new LastIds(0, 0, 0);
 
-    /**
-     * The higher of each.
-     *
-     * @return the highest ids that either knows.
-     */
+    /** The higher of each. */
     public LastIds max(final LastIds other) {
         return new LastIds(
                 Math.max(order, other.order), Math.max(trade, other.trade), Math.max(withdrawal, other.withdrawal));

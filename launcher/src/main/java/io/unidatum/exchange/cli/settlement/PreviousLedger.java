@@ -22,11 +22,7 @@ public final class PreviousLedger {
 
     private final DataSource database;
 
-    /**
-     * Constructs them; connects when asked.
-     *
-     * @param database that may not exist.
-     */
+    /** Connects when asked; the database may not exist. */
     public PreviousLedger(final DataSource database) {
         this.database = database;
     }

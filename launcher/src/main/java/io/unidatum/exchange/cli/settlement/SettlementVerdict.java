@@ -28,7 +28,6 @@ record SettlementVerdict(int code, List<String> lines) {
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
 
-    /** Judges. */
     static SettlementVerdict of(final TradeProof proof, final Function<String, Health.Answer> node) {
         final List<String> lines = new ArrayList<>();
         if (proof.batchId() == null) {

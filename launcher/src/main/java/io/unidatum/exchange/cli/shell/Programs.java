@@ -12,11 +12,7 @@ import java.util.Map;
 final class Programs {
     private Programs() {}
 
-    /**
-     * Looks for a program.
-     *
-     * @return true if it is on the path.
-     */
+    /** Whether a program is on the path. */
     static boolean has(final String name) {
         for (final String folder : System.getenv().getOrDefault("PATH", "").split(File.pathSeparator)) {
             if (!folder.isEmpty() && Files.isExecutable(Path.of(folder, name))) {

@@ -30,11 +30,7 @@ public final class AdapterClient implements CommandGateway, AutoCloseable {
         this.client = client;
     }
 
-    /**
-     * Starts the session in the background.
-     *
-     * @param context members, key and media driver; the rest is set here.
-     */
+    /** Starts the session in the background. The context has members, key and media driver; the rest is set here. */
     public static AdapterClient launch(final ClusterClientContext context) {
         context.windowSize = WINDOW;
         context.threadName = "adapter-client";

@@ -12,11 +12,7 @@ public final class CommandThreads {
 
     private CommandThreads() {}
 
-    /**
-     * Makes some.
-     *
-     * @param whose for their name.
-     */
+    /** Makes some, named after their owner. */
     public static ExecutorService create(final String whose) {
         final ThreadPoolExecutor threads = new ThreadPoolExecutor(
                 THREADS, THREADS, IDLE_S, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {

@@ -5,12 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ThreadLocalRandom;
 
-/**
- * The 128-bit id that makes a command idempotent.
- *
- * @param high upper 64 bits.
- * @param low lower 64 bits.
- */
+/** The 128-bit id that makes a command idempotent. */
 public record RequestId(long high, long low) {
     /**
      * An id that follows from what the command is about, so that a process that died in between asks again under the

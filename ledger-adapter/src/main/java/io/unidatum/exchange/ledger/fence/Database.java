@@ -12,21 +12,12 @@ public final class Database {
     private final DataSource dataSource;
     private final Term term;
 
-    /**
-     * Constructs access to a database.
-     *
-     * @param dataSource of connections, one for each transaction.
-     */
+    /** Access to a database, with a connection for each transaction. */
     public Database(final DataSource dataSource) {
         this(dataSource, Term.unfenced());
     }
 
-    /**
-     * Constructs access to a database for one term of the adapter.
-     *
-     * @param dataSource of connections, one for each transaction.
-     * @param term that each transaction belongs to: after its end none is committed.
-     */
+    /** The same for one term of the adapter: after its end no transaction is committed. */
     public Database(final DataSource dataSource, final Term term) {
         this.dataSource = dataSource;
         this.term = term;
@@ -35,7 +26,6 @@ public final class Database {
     /**
      * Runs work in a transaction.
      *
-     * @param <T> its result.
      * @return the result, once committed.
      * @throws SQLException if it was not committed, or it is not known whether it was.
      */
@@ -46,8 +36,6 @@ public final class Database {
     /**
      * Asks what finds its rows by an index: also if a plan is made while the tables are small, and kept.
      *
-     * @param <T> its result.
-     * @return the result.
      * @throws SQLException if PostgreSQL does not answer.
      */
     public <T> T look(final Work<T> work) throws SQLException {
@@ -79,16 +67,11 @@ public final class Database {
         }
     }
 
-    /**
-     * Work in a transaction.
-     *
-     * @param <T> its result.
-     */
+    /** Work in a transaction. */
     public interface Work<T> {
         /**
          * Does it.
          *
-         * @return the result.
          * @throws SQLException to roll back.
          */
         T run(Connection connection) throws SQLException;

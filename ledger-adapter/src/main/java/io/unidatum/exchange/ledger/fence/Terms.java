@@ -26,20 +26,12 @@ public final class Terms {
         return Optional.ofNullable(current);
     }
 
-    /**
-     * Whether a term has not ended, as far as this process knows.
-     *
-     * @return true if so.
-     */
+    /** Whether a term has not ended, as far as this process knows. */
     public boolean isCurrent(final Term term) {
         return current == term;
     }
 
-    /**
-     * This adapter was promoted. Writer's thread.
-     *
-     * @return the new term.
-     */
+    /** This adapter was promoted: begins a new term. Writer's thread. */
     public Term begin(final long token) {
         final Term term = Term.of(token);
         current = term;

@@ -10,20 +10,12 @@ public final class DecoinAddress {
 
     private DecoinAddress() {}
 
-    /**
-     * Address of a public key.
-     *
-     * @param publicKey x and y, 64 bytes.
-     */
+    /** The address of a public key of 64 bytes, x and y. */
     public static String of(final byte[] publicKey) {
         return "DEC" + HexFormat.of().formatHex(Secp256k1.hash160(publicKey));
     }
 
-    /**
-     * Says whether text has the form of an address. The node does not check recipients, so everybody else must.
-     *
-     * @return true if it could be an address.
-     */
+    /** Says whether text has the form of an address. The node does not check recipients, so everybody else must. */
     public static boolean isValid(final String text) {
         return FORM.matcher(text).matches();
     }

@@ -83,12 +83,7 @@ public final class DecoinNodeClient implements AutoCloseable {
         return url;
     }
 
-    /**
-     * Posts a transfer, once.
-     *
-     * @param body made by {@link Transfer}.
-     * @return what became of it; never fails.
-     */
+    /** Posts a transfer's body, once, and says what became of it; never fails. */
     public CompletableFuture<PostOutcome> post(final String body) {
         return post(HttpRequest.newBuilder(URI.create(url + "/transaction")), body, timeout);
     }
@@ -96,7 +91,6 @@ public final class DecoinNodeClient implements AutoCloseable {
     /**
      * Posts a transfer, once: by the gate if there is one, as part of the term that was announced last.
      *
-     * @param body made by {@link Transfer}.
      * @return what became of it; never fails.
      */
     public CompletableFuture<PostOutcome> post(final String body, final String id) {
@@ -245,20 +239,12 @@ public final class DecoinNodeClient implements AutoCloseable {
         });
     }
 
-    /**
-     * Balance of an address: confirmed, less what it has pending to spend.
-     *
-     * @return base units; see {@link FloatStep} for large ones.
-     */
+    /** What an address has confirmed, less what it has pending, in base units; see {@link FloatStep} for large ones. */
     public CompletableFuture<Long> balance(final String address) {
         return announced(get("/balance/" + address).thenApply(NodeAnswers::balance));
     }
 
-    /**
-     * A block.
-     *
-     * @return the block; empty if the chain is not that long.
-     */
+    /** A block; empty if the chain is not that long. */
     public CompletableFuture<Optional<NodeBlock>> block(final long height) {
         return announced(get("/block/" + height)
                 .thenApply(response -> response.statusCode() == NOT_FOUND
@@ -292,12 +278,7 @@ public final class DecoinNodeClient implements AutoCloseable {
                 get("/peers").thenApply(response -> NodeAnswers.json(response).size()));
     }
 
-    /**
-     * What the node says, with all that it says.
-     *
-     * @param path such as {@code /block/7}.
-     * @return JSON; empty if there is no such thing.
-     */
+    /** All that the node says at a path such as {@code /block/7}; empty if there is no such thing. */
     public CompletableFuture<Optional<JsonNode>> read(final String path) {
         return announced(get(path)
                 .thenApply(response -> response.statusCode() == NOT_FOUND

@@ -6,24 +6,12 @@ public final class FloatStep {
 
     private FloatStep() {}
 
-    /**
-     * How far what the node tells can be from the truth.
-     *
-     * @param balance in base units.
-     * @return base units, 0 where floats are exact.
-     */
+    /** How far a balance that the node tells can be from the truth, in base units; 0 where floats are exact. */
     public static long of(final long balance) {
         return Math.abs(balance) <= EXACT ? 0 : (long) Math.ulp((double) balance);
     }
 
-    /**
-     * Whether a balance can be within bounds.
-     *
-     * @param told by the node, base units.
-     * @param least base units.
-     * @param most base units.
-     * @return false if no rounding explains it.
-     */
+    /** Whether rounding explains that a balance which the node tells is within bounds; all in base units. */
     public static boolean isWithin(final long told, final long least, final long most) {
         final long step = of(told);
         return told >= least - step && told - step <= most;

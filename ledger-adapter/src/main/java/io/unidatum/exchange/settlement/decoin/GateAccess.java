@@ -7,7 +7,6 @@ import java.util.Objects;
  * How posts reach the node where there is more than one ledger adapter: by the gate beside it.
  *
  * @param url of the gate, without a trailing slash.
- * @param secret that both know.
  */
 public record GateAccess(URI url, String secret) {
     /** Header of a post: the token of the sender's term. */
@@ -25,7 +24,6 @@ public record GateAccess(URI url, String secret) {
     /** Path at which a term's token is announced by POST, before anything is looked up or posted. */
     public static final String ANNOUNCE = "/gate/token";
 
-    /** Checks them. */
     public GateAccess {
         Objects.requireNonNull(url, "url of the gate");
         Objects.requireNonNull(secret, "secret of the gate");

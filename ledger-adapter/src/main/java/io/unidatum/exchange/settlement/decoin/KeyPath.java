@@ -46,20 +46,12 @@ public record KeyPath(Branch branch, int index, int oldSeed) {
         }
     }
 
-    /**
-     * Constructs a path below the present seed.
-     *
-     * @param index of the key in its branch, from 0.
-     */
+    /** A path below the present seed. */
     public KeyPath(final Branch branch, final int index) {
         this(branch, index, 0);
     }
 
-    /**
-     * The same place below another seed.
-     *
-     * @param number of a seed that was replaced, from 1; 0 for the present one.
-     */
+    /** The same place below a seed that was replaced, counted from 1; 0 for the present one. */
     public KeyPath below(final int number) {
         return new KeyPath(branch, index, number);
     }

@@ -13,7 +13,6 @@ public final class NodeException extends IOException {
         this.status = status;
     }
 
-    /** The HTTP status of the answer. */
     public int status() {
         return status;
     }

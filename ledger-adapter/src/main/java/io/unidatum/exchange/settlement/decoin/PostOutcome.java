@@ -1,10 +1,6 @@
 package io.unidatum.exchange.settlement.decoin;
 
-/**
- * What became of posting a transfer.
- *
- * @param detail for people: never parsed.
- */
+/** What became of posting a transfer. The detail is for people, and never parsed. */
 public record PostOutcome(Kind kind, String detail) {
     /** What is known after a post. */
     public enum Kind {

@@ -79,11 +79,7 @@ public record Transfer(
                 + hex.formatHex(signature) + "\"}";
     }
 
-    /**
-     * Body for {@code POST /transaction} of a transfer by {@link #SYSTEM}.
-     *
-     * @return JSON.
-     */
+    /** The JSON body for {@code POST /transaction} of a transfer by {@link #SYSTEM}. */
     public String unsignedBody() {
         return members() + "}";
     }

@@ -7,17 +7,9 @@ public interface TransferSigner {
         return 0;
     }
 
-    /**
-     * Public key of a wallet.
-     *
-     * @return x and y, 64 bytes.
-     */
+    /** The public key of a wallet: x and y, 64 bytes. */
     byte[] publicKey(KeyPath path);
 
-    /**
-     * Signs a transfer: ECDSA over one SHA-256 of its bytes.
-     *
-     * @return r and s, 64 bytes.
-     */
+    /** Signs a transfer by ECDSA over one SHA-256 of its bytes: r and s, 64 bytes. */
     byte[] sign(KeyPath path, byte[] signedBytes);
 }

@@ -34,7 +34,6 @@ public final class Funds implements LedgerCompanion, FundsWork.Factory, DepositR
     /**
      * Prepares; nothing runs yet. To be given to {@code SettlementContext.funds} and, as a companion, to the ledger.
      *
-     * @param context settings; concluded here.
      * @throws IllegalArgumentException if a setting is missing or wrong.
      */
     public Funds(final FundsContext context) {

@@ -103,10 +103,6 @@ final class ScanRecords {
         }
     }
 
-    /**
-     * How far a chain was read.
-     *
-     * @param lastHash of the block before it; null if that was not read.
-     */
+    /** How far a chain was read, with the hash of the last block; null if that was not read. */
     record Position(long nextHeight, String lastHash) {}
 }

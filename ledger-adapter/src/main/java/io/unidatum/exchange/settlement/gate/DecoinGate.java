@@ -68,8 +68,6 @@ public final class DecoinGate implements AutoCloseable {
     /**
      * Starts the gate.
      *
-     * @param context settings; concluded here.
-     * @return the running gate.
      * @throws IOException if a port cannot be bound or the file cannot be used.
      */
     public static DecoinGate launch(final GateContext context) throws IOException {

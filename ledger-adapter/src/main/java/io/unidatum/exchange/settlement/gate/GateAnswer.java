@@ -6,12 +6,7 @@ import io.unidatum.exchange.settlement.decoin.GateCode;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/**
- * An answer to who posted.
- *
- * @param code of the gate's own answers; null for what the node answered.
- * @param body bytes.
- */
+/** An answer to who posted; the code is null for what the node itself answered. */
 record GateAnswer(int status, GateCode code, String contentType, byte[] body) {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final String JSON = "application/json";

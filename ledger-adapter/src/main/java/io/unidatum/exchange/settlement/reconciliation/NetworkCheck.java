@@ -57,11 +57,7 @@ final class NetworkCheck {
     private final Database database;
     private final boolean isComplete;
 
-    /**
-     * Constructs it.
-     *
-     * @param isComplete whether the node is asked for each deposit address, too.
-     */
+    /** A complete check asks the node for each deposit address, too. */
     NetworkCheck(final List<NetworkSettings> networks, final Database database, final boolean isComplete) {
         this.networks = networks;
         this.database = database;

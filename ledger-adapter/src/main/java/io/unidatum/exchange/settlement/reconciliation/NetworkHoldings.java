@@ -41,11 +41,7 @@ record NetworkHoldings(NetworkSettings network, NetworkAsset asset, long height,
         return sum;
     }
 
-    /**
-     * At all deposit addresses.
-     *
-     * @param notes told of addresses that have more than was seen to arrive.
-     */
+    /** At all deposit addresses; those that have more than was seen to arrive are noted. */
     BigInteger atAddresses(final List<String> notes) throws SQLException, NodeException {
         if (network.isBitcoin()) {
             return coins(true);

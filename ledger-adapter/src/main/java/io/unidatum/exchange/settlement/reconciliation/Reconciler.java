@@ -39,12 +39,7 @@ public final class Reconciler {
     private final DecoinNodeClient node;
     private final List<NetworkSettings> networks;
 
-    /**
-     * Constructs a reconciler.
-     *
-     * @param node of the DeCoin chain; null if there is none.
-     * @param networks on which other assets are.
-     */
+    /** The DeCoin node is null if there is none; other assets are on the networks. */
     public Reconciler(
             final BalanceSource source,
             final DataSource dataSource,

@@ -40,7 +40,6 @@ final class ChainView {
      *
      * @param from height of the first block to read.
      * @param lastHash of the block before it; null if that is not known.
-     * @return what was found.
      * @throws CompletionException if the node does not answer, or has another chain.
      */
     static ChainView read(final DecoinNodeClient node, final OwnAddresses own, final long from, final String lastHash) {

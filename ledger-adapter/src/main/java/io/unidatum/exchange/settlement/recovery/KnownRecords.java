@@ -26,12 +26,7 @@ final class KnownRecords {
 
     private KnownRecords() {}
 
-    /**
-     * How far blocks were looked through.
-     *
-     * @param nextHeight of the first that was not.
-     * @param lastHash of the block before; null if it is not known.
-     */
+    /** The first block that was not looked through, and the hash of the one before; null if that is not known. */
     record Scanned(long nextHeight, String lastHash) {}
 
     /** A transfer in the records. */

@@ -33,11 +33,7 @@ final class NonceFinder {
     private List<Long> zones = zones(0, WESTMOST, EASTMOST);
     private long zoneS;
 
-    /**
-     * Constructs a finder.
-     *
-     * @param next lowest nonce that a sender's next transfer can have, by address; 0 where there is none.
-     */
+    /** Takes the lowest nonce that each sender's next transfer can have, by address; 0 where there is none. */
     NonceFinder(final Map<String, Long> next) {
         this.next = new HashMap<>(next);
     }

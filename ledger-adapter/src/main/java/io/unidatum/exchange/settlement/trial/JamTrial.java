@@ -24,7 +24,6 @@ public final class JamTrial {
     /**
      * Prepares the trial.
      *
-     * @param findings told of each as it comes.
      * @param patience for how long nothing must be mined before the node counts as jammed.
      */
     public JamTrial(final DecoinNodeClient node, final Consumer<Finding> findings, final Duration patience) {
@@ -33,7 +32,6 @@ public final class JamTrial {
         this.patience = patience;
     }
 
-    /** Runs it. */
     public void run() {
         final long carries = node.validators().join().stream()
                 .mapToLong(NodeValidator::carries)

@@ -26,11 +26,7 @@ public final class NodeTrial {
     private final DecoinNodeClient node;
     private final Consumer<Finding> findings;
 
-    /**
-     * Prepares trials.
-     *
-     * @param findings told of each as it comes.
-     */
+    /** Prepares trials that tell each finding as it comes. */
     public NodeTrial(final DecoinNodeClient node, final Consumer<Finding> findings) {
         this.node = node;
         this.findings = findings;

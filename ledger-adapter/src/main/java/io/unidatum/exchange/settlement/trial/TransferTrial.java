@@ -23,11 +23,7 @@ public final class TransferTrial {
     private final TrialWallet wallet = new TrialWallet();
     private final TrialWallet other = new TrialWallet();
 
-    /**
-     * Prepares trials.
-     *
-     * @param findings told of each as it comes.
-     */
+    /** Prepares trials that tell each finding as it comes. */
     public TransferTrial(final DecoinNodeClient node, final Consumer<Finding> findings) {
         this.node = node;
         this.findings = findings;

@@ -41,12 +41,7 @@ public final class BitcoinTransfer {
     /** What an address gets. */
     public record Output(String address, long units) {}
 
-    /**
-     * A signed transaction.
-     *
-     * @param id under which the network knows it.
-     * @param raw what is sent, in hex.
-     */
+    /** A signed transaction: the id under which the network knows it, and what is sent, in hex. */
     public record Signed(String id, String raw) {}
 
     /** How many bytes a fee is paid for. */

@@ -17,11 +17,7 @@ public final class EthereumAddress {
 
     private EthereumAddress() {}
 
-    /**
-     * The address of a public key.
-     *
-     * @param publicKey x and y, 64 bytes.
-     */
+    /** The address of a public key of 64 bytes, x and y. */
     public static String of(final byte[] publicKey) {
         final byte[] hash = keccak(publicKey);
         return checked(HexFormat.of().formatHex(hash, hash.length - LENGTH, hash.length));

@@ -14,7 +14,6 @@ import org.bouncycastle.util.BigIntegers;
  * A transaction that sends ether or a token (EIP-1559).
  *
  * @param nonce number of the sender's transaction.
- * @param asset what is sent.
  * @param units in the asset's smallest unit.
  */
 public record EthereumTransfer(
@@ -24,12 +23,7 @@ public record EthereumTransfer(
     private static final int WORD = 32;
     private static final int PREFIX = 2;
 
-    /**
-     * A signed transaction.
-     *
-     * @param id under which the network knows it.
-     * @param raw what is sent, in hex.
-     */
+    /** A signed transaction: the id under which the network knows it, and what is sent, in hex. */
     public record Signed(String id, String raw) {}
 
     /** Signs it with the sender's key. */

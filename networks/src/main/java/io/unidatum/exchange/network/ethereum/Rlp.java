@@ -13,11 +13,7 @@ final class Rlp {
 
     private Rlp() {}
 
-    /**
-     * Writes a value.
-     *
-     * @param value bytes, a {@link BigInteger} of 0 or more, or a list of such.
-     */
+    /** Writes bytes, a {@link BigInteger} of 0 or more, or a list of such. */
     static byte[] encode(final Object value) {
         if (value instanceof BigInteger number) {
             return encode(number.signum() == 0 ? new byte[0] : BigIntegers.asUnsignedByteArray(number));

@@ -21,11 +21,7 @@ public final class Bip32Key {
         return new Bip32Key(secret, Bip32Node.master(Secp256k1.point(secret), halves.right()));
     }
 
-    /**
-     * A child key.
-     *
-     * @param number of the child; hardened if its top bit is set.
-     */
+    /** A child key; hardened if the top bit of its number is set. */
     public Bip32Key child(final int number) {
         final byte[] data = node.childData(number);
         if (number < 0) {

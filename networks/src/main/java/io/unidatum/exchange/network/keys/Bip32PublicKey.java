@@ -48,11 +48,7 @@ public final class Bip32PublicKey {
         return new Bip32PublicKey(new Bip32Node(depth, parent, number, Secp256k1.decode(key), chainCode));
     }
 
-    /**
-     * A child key.
-     *
-     * @param number of the child, 0 or more: hardened ones need the private key.
-     */
+    /** A child key by a number of 0 or more: hardened ones need the private key. */
     public Bip32PublicKey child(final int number) {
         if (number < 0) {
             throw new IllegalArgumentException("a hardened key cannot be derived from a public one");

@@ -36,11 +36,7 @@ public final class Secp256k1 {
         return coordinates(point(secret));
     }
 
-    /**
-     * Signs one SHA-256 of a message.
-     *
-     * @return r and s, 64 bytes.
-     */
+    /** Signs one SHA-256 of a message: r and s, 64 bytes. */
     public static byte[] sign(final BigInteger secret, final byte[] message) {
         final ECDSASigner signer = new ECDSASigner(new HMacDSAKCalculator(new SHA256Digest()));
         signer.init(true, new ECPrivateKeyParameters(secret, DOMAIN));
@@ -51,11 +47,7 @@ public final class Secp256k1 {
         return signature;
     }
 
-    /**
-     * A signature from which the signer's public key can be found.
-     *
-     * @param recovery whether the y of the point behind r is odd.
-     */
+    /** A signature from which the signer's public key can be found: recovery says if the y behind r is odd. */
     public record Signature(BigInteger r, BigInteger s, int recovery) {}
 
     /** Signs a hash of 32 bytes, so that only this one signature of it is valid (low s). */

@@ -28,11 +28,7 @@ public final class PostgresServers implements DataSource {
     private final Properties properties;
     private final List<Candidates> candidates;
 
-    /**
-     * Constructs a source; connects to nothing yet.
-     *
-     * @param properties of the driver. Time limits are each server's own.
-     */
+    /** Connects to nothing yet. Time limits among the driver's properties are each server's own. */
     public PostgresServers(final String url, final Properties properties) {
         this.properties = new Properties();
         this.properties.putAll(properties);

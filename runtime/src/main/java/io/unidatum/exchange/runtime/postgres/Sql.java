@@ -19,11 +19,7 @@ import java.util.function.Function;
 public final class Sql {
     private Sql() {}
 
-    /**
-     * Makes a value of a row.
-     *
-     * @param <T> type of the value.
-     */
+    /** Makes a value of a row. */
     @FunctionalInterface
     public interface Row<T> {
         /** Reads the row that the result is at. */

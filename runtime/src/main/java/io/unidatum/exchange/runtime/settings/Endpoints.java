@@ -2,16 +2,11 @@ package io.unidatum.exchange.runtime.settings;
 
 import java.util.List;
 
-/**
- * Where the copies of a part are reached.
- *
- * @param all host:port of each, the first copy first.
- */
+/** Where the copies of a part are reached: host:port of each, the first copy first. */
 public record Endpoints(List<String> all) {
     private static final int MOST = 9;
     private static final int MAX_PORT = 65_535;
 
-    /** Copies them. */
     public Endpoints {
         all = List.copyOf(all);
     }
@@ -38,11 +33,7 @@ public record Endpoints(List<String> all) {
         return port >= 1 && port <= MAX_PORT;
     }
 
-    /**
-     * Each as an address.
-     *
-     * @return URLs in the same order.
-     */
+    /** Each as a URL, in the same order. */
     public List<String> urls(final String path) {
         return all.stream().map(endpoint -> "http://" + endpoint + path).toList();
     }

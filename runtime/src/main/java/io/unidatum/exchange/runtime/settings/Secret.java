@@ -1,10 +1,6 @@
 package io.unidatum.exchange.runtime.settings;
 
-/**
- * A secret value: it never prints itself.
- *
- * @param value the secret.
- */
+/** A secret value: it never prints itself. */
 public record Secret(String value) {
     @Override
     public String toString() {

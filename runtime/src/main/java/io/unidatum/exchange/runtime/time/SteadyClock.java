@@ -13,11 +13,7 @@ public final class SteadyClock implements EpochClock {
     private final long startMs;
     private final long startNs;
 
-    /**
-     * Makes a clock.
-     *
-     * @param ticks that never jump.
-     */
+    /** The ticks must never jump. */
     public SteadyClock(final EpochClock wall, final NanoClock ticks) {
         this.ticks = ticks;
         startMs = wall.time();

@@ -7,11 +7,7 @@ final class RequestIds implements IdGenerator {
     private String traceId;
     private String spanId;
 
-    /**
-     * Sets the ids of the step that is begun next.
-     *
-     * @param span id of the step; null for a random one.
-     */
+    /** Sets the ids of the step that is begun next; a null span stands for a random one. */
     void next(final String trace, final String span) {
         traceId = trace;
         spanId = span;

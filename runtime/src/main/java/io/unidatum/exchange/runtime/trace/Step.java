@@ -2,9 +2,5 @@ package io.unidatum.exchange.runtime.trace;
 
 import io.opentelemetry.api.common.Attributes;
 
-/**
- * A part of a request's way that is over. Immutable.
- *
- * @param name of the step; few different ones.
- */
+/** A part of a request's way that is over, under one of a few names. Immutable. */
 public record Step(String name, boolean isRoot, long startNs, long endNs, Attributes attributes) {}

@@ -13,7 +13,6 @@ public record TraceSettings(URI endpoint, int oneIn, int maxPerSecond) {
     /** Nothing is traced. */
     public static final TraceSettings OFF = new TraceSettings(null, 1, 1);
 
-    /** Validates. */
     public TraceSettings {
         if (oneIn < 1 || maxPerSecond < 1) {
             throw new IllegalArgumentException("one request in " + oneIn + ", at most " + maxPerSecond

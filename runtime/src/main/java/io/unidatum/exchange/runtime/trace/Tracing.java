@@ -51,12 +51,7 @@ public final class Tracing implements AutoCloseable {
         this.tracer = provider == null ? null : provider.get("exchange");
     }
 
-    /**
-     * Starts to trace, if it is wanted.
-     *
-     * @param process name of this process, which a trace shows beside each step.
-     * @return to be told of requests.
-     */
+    /** Starts to trace, if it is wanted. A trace shows the name of the process beside each step. */
     public static Tracing launch(final String process, final TraceSettings settings) {
         if (settings.endpoint() == null) {
             return OFF;
@@ -86,11 +81,7 @@ public final class Tracing implements AutoCloseable {
         return tracer != null;
     }
 
-    /**
-     * Whether a request is one of those that are traced: the same answer in each process.
-     *
-     * @return false if its steps need not be told.
-     */
+    /** Whether a request is one of those that are traced: the same answer in each process. */
     public boolean isTraced(final long requestIdHigh, final long requestIdLow) {
         return tracer != null
                 && Long.remainderUnsigned(requestIdLow, settings.oneIn()) == 0

@@ -69,11 +69,7 @@ final class Chain {
         return mempool.stream().filter(which).limit(maxTransactions).toList();
     }
 
-    /**
-     * Says why a block of these cannot be built.
-     *
-     * @return the reason, or empty if the block is valid.
-     */
+    /** Why a block of these cannot be built; empty if the block is valid. */
     Optional<Jam> jamOf(final List<Transaction> candidate) {
         long total = Minting.reward(blocks.size());
         for (final Transaction transaction : candidate) {
@@ -233,17 +229,9 @@ final class Chain {
         return a > 0 && b > Long.MAX_VALUE - a ? Long.MAX_VALUE : a + b;
     }
 
-    /**
-     * A transaction where it stands.
-     *
-     * @param height of its block; negative while it is pending.
-     */
+    /** A transaction and the height of its block, which is negative while it is pending. */
     record Placed(Transaction transaction, int height) {}
 
-    /**
-     * Why no block can be built.
-     *
-     * @param transactionId the first offender.
-     */
+    /** Why no block can be built, with the first transaction that offends. */
     record Jam(String transactionId, String reason, boolean overCap) {}
 }

@@ -44,7 +44,6 @@ public final class DecoinDevnet implements AutoCloseable {
     /**
      * Starts a node.
      *
-     * @return the node, serving.
      * @throws IOException if the address cannot be bound or the data file not be used.
      */
     public static DecoinDevnet launch(final DecoinDevnetContext context) throws IOException {

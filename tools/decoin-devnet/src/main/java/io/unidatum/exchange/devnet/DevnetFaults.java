@@ -46,11 +46,7 @@ public final class DevnetFaults {
         return this;
     }
 
-    /**
-     * Sets how long every request waits before it is served.
-     *
-     * @param delayMs in milliseconds.
-     */
+    /** Sets how long every request waits before it is served. */
     public DevnetFaults answerDelayMs(final long delayMs) {
         answerDelayMs = delayMs;
         return this;
@@ -62,11 +58,7 @@ public final class DevnetFaults {
         return this;
     }
 
-    /**
-     * Sets how many transfers a second are taken at most; those that come faster wait.
-     *
-     * @param rate of transfers, 0 for no limit.
-     */
+    /** Sets how many transfers a second are taken at most, 0 for no limit; those that come faster wait. */
     public DevnetFaults transfersPerSecond(final int rate) {
         transfersPerSecond = rate;
         return this;

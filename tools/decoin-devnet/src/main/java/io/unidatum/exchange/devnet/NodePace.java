@@ -22,11 +22,7 @@ final class NodePace {
         mostMs = context.typicalAnswerMs * 8 / 3;
     }
 
-    /**
-     * How long a request waits until it is served.
-     *
-     * @return milliseconds.
-     */
+    /** How long a request waits until it is served. */
     long delayMs(final boolean transfer) {
         final int rate = faults.transfersPerSecond();
         double waitMs = answerMs();

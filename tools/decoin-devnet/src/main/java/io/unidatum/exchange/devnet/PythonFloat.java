@@ -13,11 +13,7 @@ final class PythonFloat {
 
     private PythonFloat() {}
 
-    /**
-     * Formats.
-     *
-     * @return the text that Python's {@code repr} gives.
-     */
+    /** The text that Python's {@code repr} gives. */
     static String format(final double value) {
         if (value == 0) {
             return 1 / value < 0 ? "-0.0" : "0.0";

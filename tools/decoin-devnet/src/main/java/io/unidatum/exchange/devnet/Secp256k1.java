@@ -23,12 +23,7 @@ final class Secp256k1 {
 
     private Secp256k1() {}
 
-    /**
-     * Address of a public key.
-     *
-     * @param publicKey x and y, 64 bytes.
-     * @return {@code DEC} and 40 hex digits.
-     */
+    /** The address, {@code DEC} and 40 hex digits, of a public key of 64 bytes, x and y. */
     static String address(final byte[] publicKey) {
         final RIPEMD160Digest ripemd = new RIPEMD160Digest();
         final byte[] sha = sha256(publicKey);
@@ -44,7 +39,6 @@ final class Secp256k1 {
      * @param publicKey x and y, 64 bytes.
      * @param message that was signed: ECDSA over one SHA-256 of it.
      * @param signature r and s, 64 bytes.
-     * @return true if it is the key's signature of the message.
      */
     static boolean verify(final byte[] publicKey, final byte[] message, final byte[] signature) {
         if (publicKey.length != KEY_LENGTH || signature.length != KEY_LENGTH) {

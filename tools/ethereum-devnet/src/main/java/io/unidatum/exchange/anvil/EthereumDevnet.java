@@ -59,11 +59,7 @@ public final class EthereumDevnet implements AutoCloseable {
         this.process = process;
     }
 
-    /**
-     * Looks for the program that is the node.
-     *
-     * @param named where it should be; null to look on the PATH.
-     */
+    /** Looks for the node's program where it is named, or on the PATH if that is null. */
     public static Optional<Path> program(final Path named) {
         final Stream<Path> places = named != null
                 ? Stream.of(named)
@@ -92,11 +88,7 @@ public final class EthereumDevnet implements AutoCloseable {
         return new EthereumDevnet(url, null);
     }
 
-    /**
-     * Starts a node on a free port, with the token.
-     *
-     * @param options of the program.
-     */
+    /** Starts a node on a free port, with the token. */
     public static EthereumDevnet launch(final Path program, final String... options) throws IOException {
         final List<String> command = new ArrayList<>(command(program, "127.0.0.1", 0));
         command.addAll(List.of(options));
@@ -124,7 +116,6 @@ public final class EthereumDevnet implements AutoCloseable {
         return url;
     }
 
-    /** Whether the node answers. */
     public boolean isReady() {
         try {
             return call("eth_chainId").isTextual();

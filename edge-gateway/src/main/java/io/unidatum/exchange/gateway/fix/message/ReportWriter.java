@@ -57,7 +57,6 @@ public final class ReportWriter {
      *
      * @param name that the client gave it last, or that of the request that caused this.
      * @param original name of the order before that request, null if no request is meant.
-     * @return the message, without a header.
      */
     public static ExecutionReport of(final Execution execution, final String name, final String original) {
         final OrderRecord order = execution.order();

@@ -13,11 +13,7 @@ import java.util.Map;
 final class Changes {
     private final Map<Integer, Change> underWay = new LinkedHashMap<>();
 
-    /**
-     * A request to change an order.
-     *
-     * @param effect that it has if it is carried out.
-     */
+    /** A request to change an order, and the effect that it has if it is carried out. */
     record Change(int number, OrderName order, Execution.Kind effect, String name) {
         private boolean isCauseOf(final Execution execution) {
             return effect == execution.kind()

@@ -13,11 +13,7 @@ final class GivenNames {
     private final String kind;
     private final Map<String, Long> ids = new HashMap<>();
 
-    /**
-     * Constructs with those that the session has noted.
-     *
-     * @param kind with which their notes begin.
-     */
+    /** Begins with those of the session's notes whose names begin with the kind. */
     GivenNames(final FixClient client, final String kind) {
         this.client = client;
         this.kind = kind;

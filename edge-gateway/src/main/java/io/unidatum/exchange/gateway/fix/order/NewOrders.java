@@ -112,11 +112,7 @@ final class NewOrders {
         }
     }
 
-    /**
-     * What became of an order.
-     *
-     * @param known the order if there was one of its name before, else null.
-     */
+    /** What became of an order; known is an earlier one of its name, null if there was none. */
     private record Outcome(RejectReason reason, boolean isReplayed, OrderRecord known) {}
 
     private CompletableFuture<Outcome> submit(final OrderSession session, final NewOrderRequest order) {
@@ -139,12 +135,7 @@ final class NewOrders {
         return order.side() == Side.SELL && order.terms().quoteAmount() != 0;
     }
 
-    /**
-     * What was found under an order's name.
-     *
-     * @param known null for nothing.
-     * @param sinceNs when it was looked for, by {@link System#nanoTime()}.
-     */
+    /** What was found under an order's name, null for nothing, and when by {@link System#nanoTime()}. */
     private record Earlier(OrderRecord known, long sinceNs) {}
 
     /** What is known under an order's name when it is to be placed, not when it was first looked for. */

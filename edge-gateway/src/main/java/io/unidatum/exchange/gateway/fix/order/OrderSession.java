@@ -144,7 +144,6 @@ final class OrderSession {
      * is being carried out.
      *
      * @param request given what was found; sends the request.
-     * @return the request's result.
      */
     <T, R> CompletableFuture<R> lookUp(
             final CompletableFuture<T> lookup, final Function<T, CompletableFuture<R>> request) {

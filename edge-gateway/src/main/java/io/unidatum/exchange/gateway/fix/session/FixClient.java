@@ -56,11 +56,7 @@ public interface FixClient {
     /** What the service has noted with the session, by name. For calls in turn only. */
     Map<String, String> notes();
 
-    /**
-     * Notes something with the session, stored together with the next message. For calls in turn only.
-     *
-     * @param value null to forget it.
-     */
+    /** Stores a note with the session's next message; a null value forgets it. For calls in turn only. */
     void note(String name, String value);
 
     /** Whether any session of the account, at whichever gateway, has noted this. */
@@ -71,7 +67,6 @@ public interface FixClient {
      *
      * @param apiKey as Username (553) is one.
      * @param signature of the same text as the log-on's, under this key's secret; null for a test account.
-     * @return whom the key acts for.
      * @throws io.unidatum.exchange.gateway.api.ApiException 401 if it is not valid.
      */
     Caller prove(String apiKey, String signature);

@@ -10,11 +10,7 @@ import quickfix.UnsupportedMessageType;
  * serves other clients as well and must not be held up.
  */
 public interface FixService {
-    /**
-     * A client has logged on; its messages follow.
-     *
-     * @param client that can be sent messages from now on.
-     */
+    /** A client has logged on and can be sent messages; its own follow. */
     void onLogon(FixClient client);
 
     /** Everything that the client had sent before it logged on is in, also what had to be asked for again. */

@@ -8,7 +8,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * @param state whose notes are new ones; null stands for one that is forgotten.
  * @param sequence number of the message, 0 if only the session's numbers are to be stored.
  * @param content null for what nobody can ask for again.
- * @param isStored whether all this is there.
  */
 record SessionWrite(
         FixConnection connection, SessionState state, int sequence, String content, AtomicBoolean isStored) {}

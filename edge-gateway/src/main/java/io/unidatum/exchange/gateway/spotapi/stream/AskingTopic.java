@@ -4,11 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * A stream of what the history says, asked every so often and never twice at once. On the event loop.
- *
- * @param <T> type of an answer.
- */
+/** A stream of what the history says, asked every so often and never twice at once. On the event loop. */
 abstract class AskingTopic<T> extends Topic {
     /** Everybody's questions to the history wait in one queue: however many streams there are, they leave it room. */
     private static final int MOST_AT_ONCE = 16;

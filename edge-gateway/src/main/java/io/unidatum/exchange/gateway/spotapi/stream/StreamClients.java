@@ -28,7 +28,6 @@ public final class StreamClients {
     private final Streams streams;
     private final Set<StreamClient> clients = new HashSet<>();
 
-    /** Constructs without clients. */
     public StreamClients(final Streams streams) {
         this.streams = streams;
     }
@@ -81,7 +80,6 @@ public final class StreamClients {
         return client;
     }
 
-    /** The number of open connections. */
     public int open() {
         return clients.size();
     }

@@ -15,7 +15,6 @@ public final class Streams {
     private long timer;
     private long tick;
 
-    /** Constructs without any stream. */
     public Streams(final Core core) {
         factory = new TopicFactory(core);
         core.markets().hub().listen(this::onMessage);

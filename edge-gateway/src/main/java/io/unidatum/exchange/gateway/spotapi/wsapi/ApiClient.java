@@ -34,7 +34,6 @@ final class ApiClient {
         this.core = core;
     }
 
-    /** Where it is. */
     String address() {
         return address;
     }

@@ -44,7 +44,6 @@ public final class ApiClients {
     private final Set<ApiClient> clients = new HashSet<>();
     private final SecureRandom random = new SecureRandom();
 
-    /** Constructs without clients. */
     public ApiClients(final Core core, final Operations operations, final AccountFeed feed) {
         this.core = core;
         this.operations = operations;

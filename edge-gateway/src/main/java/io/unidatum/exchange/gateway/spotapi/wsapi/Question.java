@@ -13,7 +13,6 @@ record Question(JsonNode id, boolean wantsLimits, long traderId) {
         return new Question(id, wantsLimits, account);
     }
 
-    /** Begins an answer. */
     ObjectNode answer(final int status) {
         final ObjectNode json = Json.object();
         json.set("id", id);

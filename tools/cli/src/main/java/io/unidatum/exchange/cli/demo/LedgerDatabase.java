@@ -45,11 +45,7 @@ final class LedgerDatabase implements AutoCloseable {
 
     private final Connection connection;
 
-    /**
-     * A row of the orders.
-     *
-     * @param filledQuantity with 8 decimals.
-     */
+    /** A row of the orders, whose filled quantity has 8 decimals. */
     record OrderRow(String orderId, long account, String clientOrderId, String status, long filledQuantity) {}
 
     /**

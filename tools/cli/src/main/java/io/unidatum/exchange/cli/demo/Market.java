@@ -45,11 +45,7 @@ final class Market {
         this.out = out;
     }
 
-    /**
-     * Plays.
-     *
-     * @return how long it took until the last answer, ns.
-     */
+    /** Plays, and returns how long it took until the last answer, in ns. */
     long play(final int orders, final int seconds) {
         final long intervalNs = TimeUnit.SECONDS.toNanos(seconds) / orders;
         final long startNs = System.nanoTime();

@@ -13,11 +13,7 @@ public final class Distribution {
         return Optional.ofNullable(System.getenv("EXCHANGE_HOME")).map(Path::of).filter(Files::isDirectory);
     }
 
-    /**
-     * The folder with the servers' binaries: the one that the build prepared, else one to unpack them into.
-     *
-     * @param otherwise folder to use when nothing was prepared.
-     */
+    /** The folder with the servers' binaries: the one that the build prepared, else the given one to unpack into. */
     public static Path binaries(final Path otherwise) {
         return home().map(folder -> folder.resolve("embedded"))
                 .filter(Files::isDirectory)

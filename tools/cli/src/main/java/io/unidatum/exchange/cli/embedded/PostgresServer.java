@@ -30,11 +30,7 @@ public final class PostgresServer {
     private final String user;
     private final String password;
 
-    /**
-     * Describes a server; nothing is done yet.
-     *
-     * @param user who owns everything.
-     */
+    /** Describes a server, whose user owns everything; nothing is done yet. */
     public PostgresServer(
             final Path binaries,
             final Path folder,

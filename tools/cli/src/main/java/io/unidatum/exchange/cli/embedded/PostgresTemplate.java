@@ -21,11 +21,7 @@ public final class PostgresTemplate {
     private final Path binaries;
     private final Path folder;
 
-    /**
-     * Names the folders; nothing is done yet.
-     *
-     * @param binaries folder of all binaries; the template is beside them.
-     */
+    /** Names the folders, the template beside all binaries; nothing is done yet. */
     public PostgresTemplate(final Path binaries) {
         this.binaries = binaries;
         this.folder = binaries.resolve("postgres-18-template");
@@ -54,17 +50,11 @@ public final class PostgresTemplate {
         }
     }
 
-    /**
-     * Whether the template will do.
-     *
-     * @param user who is to own everything.
-     * @return false if it is not there or is for others.
-     */
+    /** Whether the template is there, and is for the user who is to own everything. */
     boolean fits(final String user, final String database) {
         return user.equals(USER) && database.equals(DATABASE) && Files.isReadable(folder);
     }
 
-    /** Copies the template. */
     void copyTo(final Path data, final String password) throws IOException {
         FileTree.delete(data);
         FileTree.copy(folder, data);

@@ -23,11 +23,7 @@ public final class RedisServer {
     private final int port;
     private final String password;
 
-    /**
-     * Describes a server; nothing is done yet.
-     *
-     * @param password that clients must give; empty for none.
-     */
+    /** Describes a server, whose password is empty for none; nothing is done yet. */
     public RedisServer(
             final Path binaries, final Path folder, final String host, final int port, final String password) {
         this.binary = binaries.resolve("redis-6.2").resolve("redis-server");
@@ -72,11 +68,6 @@ public final class RedisServer {
         return List.of(binary.toString(), configuration().toString());
     }
 
-    /**
-     * Whether the server answers.
-     *
-     * @return false if it does not yet.
-     */
     public boolean isReady() {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(host, port), TIMEOUT_MS);

@@ -64,7 +64,6 @@ final class Replayer {
     /**
      * Replays.
      *
-     * @return what it came to.
      * @throws UserError if a file is no recording, or the exchange goes away.
      */
     ReplayResult run() throws IOException {

@@ -39,7 +39,6 @@ public final class MarketStream implements AutoCloseable {
     /**
      * Connects.
      *
-     * @param handler takes each message.
      * @return the open stream, subscribed to nothing yet.
      * @throws UserError if the gateway cannot be reached.
      */
@@ -69,12 +68,7 @@ public final class MarketStream implements AutoCloseable {
         }
     }
 
-    /**
-     * Subscribes.
-     *
-     * @param channel such as orderbook.
-     * @param symbols such as DEC/USD.
-     */
+    /** Subscribes to a channel, such as orderbook, for symbols such as DEC/USD. */
     public void subscribe(final String channel, final List<String> symbols, final int depth) {
         final ObjectNode message = JsonNodeFactory.instance
                 .objectNode()

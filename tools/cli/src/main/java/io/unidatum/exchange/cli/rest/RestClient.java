@@ -38,11 +38,7 @@ public final class RestClient implements AutoCloseable {
     private final String host;
     private final int port;
 
-    /**
-     * Constructs a client; nothing is connected yet.
-     *
-     * @param connections at most.
-     */
+    /** A client with at most so many connections; nothing is connected yet. */
     public RestClient(final String host, final int port, final int connections) {
         this.host = host;
         this.port = port;
@@ -55,11 +51,7 @@ public final class RestClient implements AutoCloseable {
                 new PoolOptions().setHttp1MaxSize(connections).setMaxWaitQueueSize(MAX_WAITING));
     }
 
-    /**
-     * Sends a request.
-     *
-     * @return the answer; fails if the exchange cannot be reached or does not answer in 30 s.
-     */
+    /** Sends a request; fails if the exchange cannot be reached or does not answer in 30 s. */
     public CompletableFuture<RestAnswer> send(final RestRequest request) {
         return client.request(options(request))
                 .compose(open -> exchange(open, request))

@@ -12,30 +12,17 @@ import java.nio.charset.StandardCharsets;
  * @param idempotencyKey under which it may be sent again without a second effect; null for none.
  */
 public record RestRequest(String method, String path, long account, JsonNode body, String idempotencyKey) {
-    /**
-     * A question.
-     *
-     * @param account that asks; 0 for none.
-     */
+    /** A question of an account; 0 for none. */
     public static RestRequest get(final String path, final long account) {
         return new RestRequest("GET", path, account, null, null);
     }
 
-    /**
-     * Escapes a value for a query.
-     *
-     * @return as it stands in a URL.
-     */
+    /** Escapes a value for a query. */
     public static String escape(final String value) {
         return URLEncoder.encode(value, StandardCharsets.UTF_8);
     }
 
-    /**
-     * A symbol as it stands in a path.
-     *
-     * @param symbol such as DEC/USD.
-     * @return such as DEC-USD.
-     */
+    /** A symbol as it stands in a path: DEC/USD becomes DEC-USD. */
     public static String pathOf(final String symbol) {
         return symbol.replace('/', '-');
     }

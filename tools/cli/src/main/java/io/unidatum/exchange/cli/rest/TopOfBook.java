@@ -1,11 +1,6 @@
 package io.unidatum.exchange.cli.rest;
 
-/**
- * The best level of both sides.
- *
- * @param bid highest buyer, or {@link BookLevel#NONE}.
- * @param ask lowest seller, or {@link BookLevel#NONE}.
- */
+/** The best level of both sides; {@link BookLevel#NONE} for an empty one. */
 public record TopOfBook(BookLevel bid, BookLevel ask) {
     @Override
     public String toString() {

@@ -23,11 +23,7 @@ public final class ExplicitSettings {
         this.given = given;
     }
 
-    /**
-     * Collects the settings of a command.
-     *
-     * @param source of what they do not give.
-     */
+    /** Collects the settings of a command from its arguments, and else from the source. */
     public static ExplicitSettings of(final ParseResult result, final SettingSource source) {
         final Map<String, String> values = new LinkedHashMap<>();
         final Set<String> given = new HashSet<>();
@@ -47,11 +43,7 @@ public final class ExplicitSettings {
         return new ExplicitSettings(values, given);
     }
 
-    /**
-     * Whether a setting was given on the command line, in the environment or in the settings file.
-     *
-     * @return false if it has its default.
-     */
+    /** Whether a setting was given on the command line, in the environment or in the settings file. */
     public boolean isGiven(final String name) {
         return given.contains(name);
     }

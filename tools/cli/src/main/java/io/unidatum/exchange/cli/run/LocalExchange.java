@@ -183,7 +183,6 @@ final class LocalExchange {
         return options.tls.files(options.data).isPresent();
     }
 
-    /** Checks that all ports are free. */
     void checkPorts() {
         final String bound = options.network.bindHost;
         final PortCheck check = new PortCheck();

@@ -18,7 +18,6 @@ record RunSecrets(Ed25519Key operator, Ed25519Key gateway, Ed25519Key adapter, E
     /**
      * Loads what is there and makes what is missing.
      *
-     * @return the keys.
      * @throws UserError if a file can be neither read nor written.
      */
     static RunSecrets prepare(final RunOptions options, final LocalExchange exchange) {

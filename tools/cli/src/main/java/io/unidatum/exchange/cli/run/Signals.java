@@ -6,11 +6,7 @@ import java.io.IOException;
 final class Signals {
     private Signals() {}
 
-    /**
-     * Sends a signal; a process that cannot get it by name is asked to terminate.
-     *
-     * @param signal TERM or INT.
-     */
+    /** Sends TERM or INT; a process that cannot get it by name is asked to terminate. */
     static void send(final ProcessHandle handle, final String signal) {
         if (!signal.equals("TERM")) {
             try {
