@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.client.binary.BinaryClientContext;
 import io.unidatum.exchange.client.binary.BinaryFailure;
 import io.unidatum.exchange.gateway.BinaryTrader.Result;
+import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.Side;
@@ -18,6 +19,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.session.RejectCode;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -30,19 +32,22 @@ class SmallestOrderTest {
     private static final int DEC_BTC = 4;
     private static final long LEAST = 1_000;
 
+    private static Exchange exchange;
     private static EdgeGateway gateway;
     private static RestClient trader;
 
     @BeforeAll
     static void start() {
-        gateway = Exchange.shared().gateway(ctx -> ctx.binary.port = 0);
+        // Its trades leave a last price that would trigger the stops of other tests.
+        exchange = Exchange.launch(1, FreePorts.basePort(1));
+        gateway = exchange.gateway(ctx -> ctx.binary.port = 0);
         trader = new RestClient(gateway.restPort()).as(1010);
         OrdersOverRestTest.awaitReady(trader);
     }
 
     @AfterAll
     static void stop() {
-        gateway.close();
+        CloseHelper.quietCloseAll(gateway, exchange);
     }
 
     @AfterEach
