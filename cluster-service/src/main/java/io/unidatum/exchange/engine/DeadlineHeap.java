@@ -6,8 +6,6 @@ import java.util.Comparator;
 /**
  * What is due at a time, first the earliest, at one time by ascending ids. Items know where they stand, so any of them
  * can be moved or taken out in logarithmic time. Allocates nothing but to grow.
- *
- * @param <T> kind of item.
  */
 final class DeadlineHeap<T extends Timed> {
     private static final int INITIAL_CAPACITY = 64;

@@ -5,11 +5,7 @@ package io.unidatum.exchange.engine;
  * then the dead-man timers run out; then the connections' grace; then instruments change their status.
  */
 final class DueWork {
-    /**
-     * Does what an item was waiting for.
-     *
-     * @param <T> kind of item.
-     */
+    /** Does what an item was waiting for. */
     @FunctionalInterface
     interface Action<T> {
         /** The item is due, and has been taken off its heap. */

@@ -93,7 +93,6 @@ public final class ExchangeNode implements AutoCloseable {
      * node without data, or with a damaged file, returns earlier and copies first what it needs from its peers.
      *
      * @param ctx configuration; concluded here.
-     * @return the running node.
      * @throws IllegalArgumentException if the configuration is wrong.
      * @throws NodeStartException if the node cannot start; the message is one line for people and says what to do.
      */

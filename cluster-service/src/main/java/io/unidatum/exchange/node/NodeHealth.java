@@ -52,7 +52,6 @@ public final class NodeHealth {
      * failed.
      *
      * @param failure of the node, or null.
-     * @return facts by name.
      */
     Map<String, Object> answer(final Throwable failure) {
         final Reading last = reading;

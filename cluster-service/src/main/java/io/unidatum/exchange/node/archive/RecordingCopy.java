@@ -92,7 +92,6 @@ public final class RecordingCopy implements AutoCloseable {
      * Copies a recording, or what follows of one that was copied in part.
      *
      * @param destinationId here, or {@link #NEW}.
-     * @return the copy's id.
      * @throws IllegalStateException if it cannot be copied that far.
      * @throws CancellationException if it was cancelled.
      */

@@ -70,7 +70,6 @@ public final class PeerWatch implements AutoCloseable, Runnable {
      * Starts to watch.
      *
      * @param onProcessEnded called on the watch's thread with the id of a member whose process has ended.
-     * @return the running watch.
      * @throws IOException if the port cannot be bound.
      */
     public static PeerWatch launch(

@@ -40,7 +40,6 @@ final class RecordedTail implements FragmentHandler, AutoCloseable {
      * Starts reading.
      *
      * @param position at which a frame, or padding, begins.
-     * @param idleStrategy while waiting for the archive.
      */
     RecordedTail(
             final Aeron aeron,

@@ -13,7 +13,6 @@ final class SnapshotLoader {
     /**
      * Loads a snapshot to its end.
      *
-     * @param idleStrategy while waiting for the archive.
      * @throws IllegalStateException if the snapshot is damaged or ends too early.
      */
     static void load(final Image image, final ExchangeStateMachine machine, final IdleStrategy idleStrategy) {

@@ -28,11 +28,7 @@ public interface NodeThreads extends AutoCloseable {
                 : new OwnThreads(idleStrategy::create, errors, electionTrace);
     }
 
-    /**
-     * Starts the media driver.
-     *
-     * @return the running driver.
-     */
+    /** Starts the media driver. */
     MediaDriver launch(MediaDriver.Context context);
 
     /** Starts the archive. */

@@ -58,9 +58,7 @@ public final class DriverLoop implements AutoCloseable {
     /**
      * Starts the thread; nothing lives on it yet.
      *
-     * @param name of the thread.
      * @param threads makes the thread; its handler of uncaught exceptions learns what ends the loop unasked.
-     * @return the running loop.
      */
     public static DriverLoop start(final String name, final ThreadFactory threads) {
         return start(name, threads, () -> 0);
@@ -69,10 +67,8 @@ public final class DriverLoop implements AutoCloseable {
     /**
      * Starts a thread that may take its time.
      *
-     * @param name of the thread.
      * @param threads makes the thread; its handler of uncaught exceptions learns what ends the loop unasked.
      * @param restNs how long it sleeps after work, ns, to take what has come meanwhile in one go; asked each time.
-     * @return the running loop.
      */
     public static DriverLoop start(final String name, final ThreadFactory threads, final LongSupplier restNs) {
         final DriverLoop loop = new DriverLoop(name, threads, restNs);
@@ -94,7 +90,6 @@ public final class DriverLoop implements AutoCloseable {
      * Starts a media driver on this thread.
      *
      * @param context of the driver; its threading is set here. Endpoints that it supplies must be watched ones.
-     * @return the running driver.
      */
     public MediaDriver launch(final MediaDriver.Context context) {
         final ReceiveChannelEndpointSupplier receivers =
@@ -125,23 +120,12 @@ public final class DriverLoop implements AutoCloseable {
         steps = extended;
     }
 
-    /**
-     * Runs something between two cycles and waits for it.
-     *
-     * @param task to run on this thread.
-     * @param <T> what it gives.
-     */
+    /** Runs something between two cycles and waits for it. */
     public <T> T call(final Callable<T> task) {
         return resultOf(submit(task));
     }
 
-    /**
-     * Runs something between two cycles.
-     *
-     * @param task to run on this thread.
-     * @param <T> what it gives.
-     * @return that, once it is there.
-     */
+    /** Runs something between two cycles. */
     public <T> CompletableFuture<T> submit(final Callable<T> task) {
         final CompletableFuture<T> result = new CompletableFuture<>();
         final Runnable run = () -> {
@@ -160,7 +144,6 @@ public final class DriverLoop implements AutoCloseable {
     /**
      * Waits for a result.
      *
-     * @param <T> what the task gives.
      * @return that; what the task threw is thrown here.
      */
     public static <T> T resultOf(final CompletableFuture<T> future) {

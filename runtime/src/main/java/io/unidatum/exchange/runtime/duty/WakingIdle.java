@@ -29,7 +29,6 @@ abstract class WakingIdle implements IdleStrategy {
     /**
      * Constructs a strategy.
      *
-     * @param group of the thread.
      * @param restNs how long the thread sleeps after work, whatever there is to do: who only reads takes what has come
      *     meanwhile in one go, and leaves the processor to those who trade.
      */

@@ -38,7 +38,6 @@ public final class BenchmarkPostgres implements AutoCloseable {
      * Starts one, and prints what it is.
      *
      * @param settings with {@code FOLDER}, where its data shall lie; by default where the system has such files.
-     * @return the server.
      */
     public static BenchmarkPostgres start(final Settings settings) throws IOException, SQLException {
         final BenchmarkPostgres postgres =

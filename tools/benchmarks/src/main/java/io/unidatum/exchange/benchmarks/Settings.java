@@ -22,7 +22,6 @@ public final class Settings {
      * A number.
      *
      * @param standard if it is not set.
-     * @return its value.
      * @throws IllegalArgumentException if it is no number, or less.
      */
     public long number(final String name, final long standard, final long least) {
@@ -45,7 +44,6 @@ public final class Settings {
      * A number that fits an {@code int}.
      *
      * @param standard if it is not set.
-     * @return its value.
      * @throws IllegalArgumentException if it is no number, or less, or too large.
      */
     public int count(final String name, final int standard, final int least) {
@@ -60,7 +58,6 @@ public final class Settings {
      * A word.
      *
      * @param standard if it is not set.
-     * @return its value.
      */
     public String word(final String name, final String standard) {
         final String value = values.get(name);

@@ -82,11 +82,7 @@ public final class DrillSession implements AutoCloseable {
         return new DrillSession(exchange, settings, folder, new Console("session"));
     }
 
-    /**
-     * Lets a fault happen, heals it, and waits until all is well again.
-     *
-     * @param lasts how long it lasts.
-     */
+    /** Lets a fault happen, heals it, and waits until all is well again. */
     public void inject(final Fault fault, final Duration lasts) {
         awaitOrders();
         final int inFlight = load.counts().inFlight();

@@ -17,7 +17,6 @@ import java.util.Random;
  * @param disks of its nodes; null if they have none of their own.
  * @param clocks of its nodes; null if they have none of their own.
  * @param slowDisks disks that can be slow; null if there are none.
- * @param seed of everything that is drawn.
  */
 record DrillTargets(
         RunningExchange exchange,

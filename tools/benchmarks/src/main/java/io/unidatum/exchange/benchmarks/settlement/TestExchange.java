@@ -86,11 +86,7 @@ final class TestExchange implements AutoCloseable {
         awaitSettled();
     }
 
-    /**
-     * Trades at a rate.
-     *
-     * @param seconds for how long.
-     */
+    /** Trades at a rate. */
     void trade(final int perSecond, final int seconds) {
         final long startNs = System.nanoTime();
         final long total = (long) perSecond * seconds;

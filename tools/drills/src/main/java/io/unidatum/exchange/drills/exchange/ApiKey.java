@@ -18,11 +18,7 @@ public record ApiKey(String id, String secret) {
     private static final Pattern ID = Pattern.compile("X-API-Key: *(\\S+)");
     private static final Pattern SECRET = Pattern.compile("secret: *(\\S+)");
 
-    /**
-     * Has the operator's command make one.
-     *
-     * @return a new key.
-     */
+    /** Has the operator's command make one. */
     public static ApiKey make(final RunningExchange exchange, final long account) {
         final String text = exchange.run(0, "admin", "api-key", Long.toString(account));
         return new ApiKey(find(ID, text), find(SECRET, text));

@@ -15,7 +15,6 @@ public final class Await {
     /**
      * Waits.
      *
-     * @param atMost how long.
      * @param condition to become true.
      * @throws IllegalStateException if it does not in time, or if the condition throws: at once.
      */

@@ -34,7 +34,6 @@ public final class Cluster {
     /**
      * Waits for a leader.
      *
-     * @param atMost how long.
      * @return its process's name.
      */
     public String leader(final Duration atMost) {
@@ -46,7 +45,6 @@ public final class Cluster {
     /**
      * Waits for a leader.
      *
-     * @param atMost how long.
      * @return the other processes' names.
      */
     public List<String> followers(final Duration atMost) {
@@ -74,11 +72,7 @@ public final class Cluster {
         return sum;
     }
 
-    /**
-     * Waits until every member serves, and has what the furthest had when it was asked first.
-     *
-     * @param atMost how long.
-     */
+    /** Waits until every member serves, and has what the furthest had when it was asked first. */
     public void awaitWhole(final Duration atMost) {
         long sequence = 0;
         for (int member = 0; member < MEMBERS; member++) {

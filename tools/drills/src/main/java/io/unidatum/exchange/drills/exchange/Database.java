@@ -85,11 +85,7 @@ public final class Database {
         }
     }
 
-    /**
-     * Waits until the ledger reaches a sequence.
-     *
-     * @param atMost how long to wait.
-     */
+    /** Waits until the ledger reaches a sequence. */
     public void awaitSequence(final long sequence, final Duration atMost) {
         Await.until("the ledger reaches " + sequence, atMost, () -> sequence() >= sequence);
     }

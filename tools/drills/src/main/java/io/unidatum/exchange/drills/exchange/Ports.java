@@ -92,11 +92,7 @@ public record Ports(int first) {
         return first + PER_MEMBER * member + NODE_STATUS;
     }
 
-    /**
-     * The settings that say all this.
-     *
-     * @return names and values.
-     */
+    /** The settings that say all this. */
     Map<String, String> settings(final String host) {
         final Map<String, String> settings = new HashMap<>();
         settings.put("BIND_HOST", host);

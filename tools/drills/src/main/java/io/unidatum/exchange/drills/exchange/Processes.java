@@ -130,11 +130,7 @@ public final class Processes {
         }
     }
 
-    /**
-     * Waits until a process that was killed runs again.
-     *
-     * @param atMost how long to wait.
-     */
+    /** Waits until a process that was killed runs again. */
     public void awaitRestart(final String name, final long oldPid, final Duration atMost) {
         Await.until(name + " is started again", atMost, () -> isRestarted(name, oldPid));
     }

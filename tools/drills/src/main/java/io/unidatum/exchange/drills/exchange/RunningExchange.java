@@ -179,11 +179,7 @@ public final class RunningExchange implements AutoCloseable {
         return trader(account, 0);
     }
 
-    /**
-     * A test account at one of several gateways.
-     *
-     * @return its view of REST.
-     */
+    /** A test account at one of several gateways. */
     public Trader trader(final long account, final int copy) {
         return new Trader(http, host(), ports.rest(copy), account);
     }

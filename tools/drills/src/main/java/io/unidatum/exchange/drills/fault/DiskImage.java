@@ -80,11 +80,7 @@ public final class DiskImage implements AutoCloseable {
         Commands.run("fsfreeze -u " + folder);
     }
 
-    /**
-     * Takes all room but a little.
-     *
-     * @return the file that takes it.
-     */
+    /** Takes all room but a little. */
     static Path fill(final Path folder, final int megabytes) {
         final Path filler = folder.resolve("filler");
         try {

@@ -29,7 +29,6 @@ final class Preload {
      * Builds it.
      *
      * @param name of its source, without the ending.
-     * @return the library.
      * @throws IllegalStateException if it cannot be built; the message says why.
      */
     static Preload build(final Path folder, final String name, final String variable) {

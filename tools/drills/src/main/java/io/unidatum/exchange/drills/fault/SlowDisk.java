@@ -27,11 +27,7 @@ public final class SlowDisk implements Fault {
         this.eachByte = eachByte;
     }
 
-    /**
-     * Disks that take their time for each write, be it small or large.
-     *
-     * @return the fault.
-     */
+    /** Disks that take their time for each write, be it small or large. */
     public static SlowDisk late(final SlowDisks disks, final List<String> nodes, final Duration eachWrite) {
         return new SlowDisk(disks, nodes, eachWrite.toMillis() + " ms a write", eachWrite, Duration.ZERO);
     }
@@ -40,7 +36,6 @@ public final class SlowDisk implements Fault {
      * Disks that write a few bytes at once and many slowly.
      *
      * @param kilobytes that one writes in a second.
-     * @return the fault.
      */
     public static SlowDisk narrow(final SlowDisks disks, final List<String> nodes, final int kilobytes) {
         return new SlowDisk(

@@ -21,7 +21,6 @@ public final class SlowDisks {
     /**
      * Builds the library.
      *
-     * @return disks that are as quick as the machine's.
      * @throws IllegalStateException if it cannot be built; the message says why.
      */
     public static SlowDisks create(final Path folder) {

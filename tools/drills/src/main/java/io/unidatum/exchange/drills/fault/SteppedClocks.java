@@ -20,7 +20,6 @@ public final class SteppedClocks {
     /**
      * Builds the library.
      *
-     * @return clocks that are right.
      * @throws IllegalStateException if it cannot be built; the message says why.
      */
     public static SteppedClocks create(final Path folder) {

@@ -15,7 +15,6 @@ public enum Refusal {
      * Of a reason's code.
      *
      * @param code of REST or SBE, possibly behind a status: {@code 409 ORDER_CLOSED}.
-     * @return what it says.
      */
     public static Refusal of(final String code) {
         return switch (code.substring(code.lastIndexOf(' ') + 1)) {

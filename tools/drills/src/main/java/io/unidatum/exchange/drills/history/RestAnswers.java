@@ -13,7 +13,6 @@ public final class RestAnswers {
      * Reads an answer.
      *
      * @param body of a 200 or 201.
-     * @return what it tells.
      */
     public static Answer answer(final Kind kind, final JsonNode body) {
         final long sequence = body.path("sequence").asLong();

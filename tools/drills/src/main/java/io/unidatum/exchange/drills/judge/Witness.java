@@ -44,7 +44,6 @@ public final class Witness {
      * Verifies a history.
      *
      * @param journal from its first event on, to the end.
-     * @return what was found.
      */
     public static Witness verify(final List<Operation> operations, final Journal journal) {
         final Witness witness = new Witness(operations);

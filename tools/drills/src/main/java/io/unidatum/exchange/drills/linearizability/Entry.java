@@ -8,7 +8,6 @@ package io.unidatum.exchange.drills.linearizability;
  * @param mustHappen false if it may as well never have taken effect; then it has no return.
  * @param after indices, in the list of entries, of others that took effect before it, beside those that had returned
  *     before it was called.
- * @param <O> type of operation.
  */
 public record Entry<O>(O operation, long callNs, long returnNs, boolean mustHappen, int[] after) {
     private static final int[] NONE = {};

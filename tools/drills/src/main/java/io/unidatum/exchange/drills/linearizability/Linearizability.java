@@ -74,8 +74,6 @@ public final class Linearizability<S, O> {
      * @param maxSteps after which the search is given up.
      * @param maxNs after which the search is given up, ns.
      * @param <S> state of the object.
-     * @param <O> its operations.
-     * @return what was found.
      */
     public static <S, O> Finding check(
             final Specification<S, O> specification,

@@ -38,8 +38,6 @@ public final class FullLoad {
     /**
      * Waits for a second at full load, and notes how fast the last one was. Returns also if there is none: then the
      * machine does not carry it.
-     *
-     * @param atMost how long.
      */
     public void await(final Duration atMost) {
         final long startNs = System.nanoTime();

@@ -75,11 +75,7 @@ public final class RacingLoad implements AutoCloseable {
         }
     }
 
-    /**
-     * Waits until every request has its last answer, and ends the history.
-     *
-     * @param atMost how long to wait.
-     */
+    /** Waits until every request has its last answer, and ends the history. */
     public void awaitAnswers(final Duration atMost) throws IOException {
         Await.until("all requests are answered", atMost, () -> counts().inFlight() == 0);
         history.close();
