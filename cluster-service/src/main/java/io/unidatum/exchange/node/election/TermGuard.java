@@ -53,6 +53,7 @@ final class TermGuard implements FragmentHandler {
     static final long NO_LOG = -1;
 
     private static final Logger LOGGER = LoggerFactory.getLogger(TermGuard.class);
+    private static final long UNREAD = Long.MIN_VALUE;
     private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
 
     private final Member self;
@@ -64,7 +65,7 @@ final class TermGuard implements FragmentHandler {
     private final VoteDecoder vote = new VoteDecoder();
     private final ExpandableArrayBuffer copy = new ExpandableArrayBuffer();
     /** The latest term in which this member has given or got a vote. */
-    private long votedTerm;
+    private long votedTerm = UNREAD;
 
     private long latestLeaderTerm = -1;
     private long refusedTerm = -1;
@@ -72,12 +73,15 @@ final class TermGuard implements FragmentHandler {
     TermGuard(final Member self, final FragmentHandler module) {
         this.self = self;
         this.module = module;
-        // Nothing tells how the last ballot before a restart went.
-        votedTerm = self.ballotTerm();
     }
 
     @Override
     public void onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header) {
+        // Not earlier: a module whose start has failed has unmapped its files.
+        if (votedTerm == UNREAD) {
+            // Nothing tells how the last ballot before a restart went.
+            votedTerm = self.ballotTerm();
+        }
         message.wrap(buffer, offset);
         final int body = offset + BODY;
         switch (message.schemaId() == MessageHeaderDecoder.SCHEMA_ID ? message.templateId() : -1) {
