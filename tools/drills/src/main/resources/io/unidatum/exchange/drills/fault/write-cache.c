@@ -1,6 +1,6 @@
 /*
- * A disk with a write cache that loses its power: write-cache IMAGE DEVICE SEED. The file DEVICE shows IMAGE, for a loop
- * device to lie on. What is written goes to IMAGE at once, and what stood there is kept until the next flush.
+ * A disk with a write cache that loses its power: write-cache IMAGE DEVICE SEED. The file DEVICE shows IMAGE, for a
+ * loop device to lie on. What is written goes to IMAGE at once, and what stood there is kept until the next flush.
  *
  * After SIGUSR1 the power fails in one of the next flushes, when most is at stake: all sectors that were written since
  * the last flush, or some, get their old content back. The program prints how many, and answers no more. Whoever waits
@@ -51,7 +51,8 @@ static void lose_power(void) {
     for (const struct overwritten *old = newest; old != NULL; old = old->before) {
         for (size_t at = 0; at < old->length; at += SECTOR, written++) {
             const off_t offset = old->offset + (off_t) at;
-            if (is_lost(salt, (uint64_t) (offset / unit), percent)) {
+            /* The first page stays in one piece: ext4 does not mount a superblock that is torn. */
+            if (is_lost(salt, offset < PAGE ? 0 : (uint64_t) (offset / unit), percent)) {
                 if (pwrite(image, old->bytes + at, SECTOR, offset) != SECTOR) {
                     exit(1);
                 }
