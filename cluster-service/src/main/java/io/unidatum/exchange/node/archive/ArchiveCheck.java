@@ -65,7 +65,7 @@ public final class ArchiveCheck {
             return end >= recording.stopPosition() ? Optional.empty() : Optional.of(damaged(recording, end));
         }
         final long end = frames.wholeUpTo(recording, from, Long.MAX_VALUE);
-        if (end < position || !isEnd(recording, end)) {
+        if (end < position || !isEnd(recording, end, lastSegmentBase(recording))) {
             return Optional.of(damaged(recording, end));
         }
         catalog.stop(recording, end);
@@ -82,7 +82,7 @@ public final class ArchiveCheck {
         // The archive enters a recording before it creates the first file.
         if (lastBase >= 0) {
             end = frames.wholeUpTo(recording, end, Long.MAX_VALUE);
-            if (!isEnd(recording, end)) {
+            if (!isEnd(recording, end, lastBase)) {
                 damaged(recording, end);
             }
         }
@@ -96,14 +96,15 @@ public final class ArchiveCheck {
     }
 
     /** Whether no whole frame ever followed. */
-    private boolean isEnd(final RecordingExtent recording, final long position) throws IOException {
+    private boolean isEnd(final RecordingExtent recording, final long position, final long lastBase)
+            throws IOException {
         final long base = recording.segmentBase(position);
-        final long lastBase = lastSegmentBase(recording);
-        return base > lastBase
-                ? lastBase >= 0 && position == lastBase + recording.segmentLength()
-                : base == lastBase
-                        && frames.isHeaderPlausible()
-                        && TornWrite.erase(recording.file(archiveDir, position), (int) (position - base));
+        if (base != lastBase) {
+            // The last file is full, and the next was not created yet.
+            return lastBase >= 0 && position == lastBase + recording.segmentLength();
+        }
+        return frames.isHeaderPlausible()
+                && TornWrite.erase(recording.file(archiveDir, position), (int) (position - base));
     }
 
     /** The position at which a recording's last file begins; -1 if it has none. */

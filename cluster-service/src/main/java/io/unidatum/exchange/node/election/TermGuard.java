@@ -97,24 +97,30 @@ final class TermGuard implements FragmentHandler {
             }
             case CanvassPositionDecoder.TEMPLATE_ID -> {
                 canvass.wrap(buffer, body, message.blockLength(), message.version());
-                final long shared = Math.min(canvass.logPosition(), self.endOfTerm(canvass.logLeadershipTermId()));
-                copy.putBytes(0, buffer, offset, length);
-                copy.putLong(
-                        BODY + CanvassPositionEncoder.logPositionEncodingOffset(), shared, ByteOrder.LITTLE_ENDIAN);
-                module.onFragment(copy, 0, length, header);
+                final int field = CanvassPositionEncoder.logPositionEncodingOffset();
+                module.onFragment(
+                        withSharedLog(buffer, offset, length, field, canvass.logLeadershipTermId()), 0, length, header);
             }
             case VoteDecoder.TEMPLATE_ID -> {
                 vote.wrap(buffer, body, message.blockLength(), message.version());
                 if (vote.vote() == BooleanType.TRUE && self.state() == ElectionState.CANDIDATE_BALLOT) {
                     votedTerm = Math.max(votedTerm, vote.candidateTermId());
                 }
-                final long shared = Math.min(vote.logPosition(), self.endOfTerm(vote.logLeadershipTermId()));
-                copy.putBytes(0, buffer, offset, length);
-                copy.putLong(BODY + VoteEncoder.logPositionEncodingOffset(), shared, ByteOrder.LITTLE_ENDIAN);
-                module.onFragment(copy, 0, length, header);
+                final int field = VoteEncoder.logPositionEncodingOffset();
+                module.onFragment(
+                        withSharedLog(buffer, offset, length, field, vote.logLeadershipTermId()), 0, length, header);
             }
             default -> module.onFragment(buffer, offset, length, header);
         }
+    }
+
+    /** Copies a message, with the log position in one of its fields cut to where the sender's last term ends here. */
+    private DirectBuffer withSharedLog(
+            final DirectBuffer buffer, final int offset, final int length, final int field, final long logTerm) {
+        copy.putBytes(0, buffer, offset, length);
+        final long claimed = copy.getLong(BODY + field, ByteOrder.LITTLE_ENDIAN);
+        copy.putLong(BODY + field, Math.min(claimed, self.endOfTerm(logTerm)), ByteOrder.LITTLE_ENDIAN);
+        return copy;
     }
 
     /** In no other state than canvassing does Aeron take a leader of an earlier term. */
