@@ -60,11 +60,7 @@ public final class Processes {
 
     /** kill -9 of several processes in one moment; returns once they are gone. */
     public void kill(final List<String> names) {
-        final List<ProcessHandle> handles = names.stream()
-                .flatMap(name -> ProcessHandle.of(pid(name)).stream())
-                .toList();
-        handles.forEach(ProcessHandle::destroyForcibly);
-        handles.forEach(Processes::awaitEnd);
+        kill(handles(names).toList(), () -> {});
     }
 
     /**
@@ -73,10 +69,18 @@ public final class Processes {
      * @param unblock run after the signals: a process that waits for its disk does not die before that answers.
      */
     public void killWithChildren(final List<String> names, final Runnable unblock) {
-        final List<ProcessHandle> handles = names.stream()
-                .flatMap(name -> ProcessHandle.of(pid(name)).stream())
-                .flatMap(handle -> Stream.concat(Stream.of(handle), handle.descendants()))
-                .toList();
+        kill(
+                handles(names)
+                        .flatMap(handle -> Stream.concat(Stream.of(handle), handle.descendants()))
+                        .toList(),
+                unblock);
+    }
+
+    private Stream<ProcessHandle> handles(final List<String> names) {
+        return names.stream().flatMap(name -> ProcessHandle.of(pid(name)).stream());
+    }
+
+    private static void kill(final List<ProcessHandle> handles, final Runnable unblock) {
         handles.forEach(ProcessHandle::destroyForcibly);
         unblock.run();
         handles.forEach(Processes::awaitEnd);
