@@ -19,6 +19,7 @@ import org.agrona.IoUtil;
  */
 public final class VolatileDisk implements AutoCloseable {
     private static final String PROGRAM = "write-cache";
+    private static final String FUSE_HEADERS = "/usr/include/fuse3";
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final Path folder;
@@ -55,7 +56,7 @@ public final class VolatileDisk implements AutoCloseable {
         try {
             DiskImage.format(folder, megabytes);
             if (!Files.exists(disk.program)) {
-                Commands.compile(PROGRAM, disk.program, "-I/usr/include/fuse3 -D_FILE_OFFSET_BITS=64 -lfuse3");
+                Commands.compile(PROGRAM, disk.program, "-I" + FUSE_HEADERS + " -D_FILE_OFFSET_BITS=64 -lfuse3");
             }
             disk.switchOn();
         } catch (final IllegalStateException ex) {
@@ -65,19 +66,12 @@ public final class VolatileDisk implements AutoCloseable {
         return disk;
     }
 
-    /** Why such disks cannot be used here; empty if they can. */
+    /** What this machine lacks for such disks; empty if nothing. A fault of our own program is no such reason. */
     public static Optional<String> whyNot() {
-        try {
-            final Path folder = Files.createTempDirectory("volatile-disk");
-            try {
-                mount(folder.resolve("disk"), 8, 0).close();
-                return Optional.empty();
-            } finally {
-                IoUtil.delete(folder.toFile(), true);
-            }
-        } catch (final IOException | IllegalStateException ex) {
-            return Optional.of("a disk that loses power needs root, cc and libfuse3-dev: " + ex.getMessage());
+        if (!Files.exists(Path.of(FUSE_HEADERS, "fuse.h")) || !Files.isWritable(Path.of("/dev/fuse"))) {
+            return Optional.of("a disk that loses power needs /dev/fuse and libfuse3-dev");
         }
+        return Preload.whyNot().or(DiskImage::whyNot);
     }
 
     /** Moves a folder that nobody uses to this disk, and leaves a link. */
