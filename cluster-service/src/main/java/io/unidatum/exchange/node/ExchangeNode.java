@@ -194,6 +194,11 @@ public final class ExchangeNode implements AutoCloseable {
         return health.facts();
     }
 
+    /** The step that its election is at. */
+    String electionState() {
+        return electionTrace.state();
+    }
+
     /** What the housekeeping last saw. */
     HousekeepingFacts housekeepingFacts() {
         return health.housekeeping();

@@ -218,10 +218,7 @@ public final class DriverLoop implements AutoCloseable {
     private void run() {
         try {
             while (!isClosing) {
-                final int work = runTasks() + stepAll();
-                idle.letGoOfClosed();
-                workSinceRest += work;
-                idle.idle(work);
+                cycle();
             }
         } finally {
             synchronized (tasks) {
@@ -230,6 +227,14 @@ public final class DriverLoop implements AutoCloseable {
             runTasks();
             idle.close();
         }
+    }
+
+    /** The simulation of {@code drill years} calls this by name, and expects it to end with the wait. */
+    private void cycle() {
+        final int work = runTasks() + stepAll();
+        idle.letGoOfClosed();
+        workSinceRest += work;
+        idle.idle(work);
     }
 
     /**
