@@ -7,6 +7,7 @@ import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.unidatum.exchange.node.archive.FrameChecksum;
+import io.unidatum.exchange.node.archive.UnflushedRecording;
 import io.unidatum.exchange.node.election.ClusterTime;
 import io.unidatum.exchange.node.election.LogInvitation;
 import io.unidatum.exchange.node.election.LogPace;
@@ -88,6 +89,7 @@ final class ComponentContexts {
                 .segmentFileLength(ctx.archiveSegmentLength)
                 .fileSyncLevel(ctx.fileSyncLevel)
                 .catalogFileSyncLevel(ctx.fileSyncLevel)
+                .conductorDutyCycleTracker(new UnflushedRecording())
                 .maxConcurrentRecordings(MAX_RECORDINGS)
                 .maxConcurrentReplays(MAX_REPLAYS)
                 .recordChecksum(ctx.recordChecksum)

@@ -15,6 +15,7 @@ import io.unidatum.exchange.node.election.LeaderLog;
 import io.unidatum.exchange.node.election.LogEnd;
 import io.unidatum.exchange.node.election.PeerWatch;
 import io.unidatum.exchange.node.election.StuckElection;
+import io.unidatum.exchange.node.journal.JournalFlush;
 import io.unidatum.exchange.node.membership.Admission;
 import io.unidatum.exchange.node.membership.JoinDecision;
 import io.unidatum.exchange.node.membership.LocalMember;
@@ -247,7 +248,13 @@ public final class ExchangeNode implements AutoCloseable {
         final OperatorKeys operators = new OperatorKeys();
         final SnapshotPause pause = new SnapshotPause();
         final ClusteredService service = ctx.service.apply(new ServiceContext(
-                operators, leaderLog, pause, health::onFacts, this::onFailure, ctx.journalAwaitTimeoutNs));
+                operators,
+                leaderLog,
+                pause,
+                health::onFacts,
+                this::onFailure,
+                new JournalFlush(archive),
+                ctx.journalAwaitTimeoutNs));
         consensusModule = threads.launch(contexts.consensusModule(
                 operators, pause, () -> health.housekeeping().snapshotRoom()));
         consensusModule.whenComplete((module, failure) -> {

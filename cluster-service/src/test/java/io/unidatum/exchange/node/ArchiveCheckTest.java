@@ -306,7 +306,7 @@ class ArchiveCheckTest {
         return dataDir.resolve("archive").resolve("0-0.rec");
     }
 
-    private static void write(final Path file, final long position, final byte[] bytes) throws IOException {
+    static void write(final Path file, final long position, final byte[] bytes) throws IOException {
         try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
             out.seek(position);
             out.write(bytes);

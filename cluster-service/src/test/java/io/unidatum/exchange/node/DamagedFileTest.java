@@ -13,6 +13,7 @@ import io.unidatum.exchange.node.membership.MemberCopy;
 import io.unidatum.exchange.sbe.common.Side;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,8 @@ class DamagedFileTest {
     private static final long ONE = 100_000_000L;
     /** In the content of a recording's first frame. */
     private static final int FIRST_CONTENT = 40;
+
+    private static final int SECTOR = 512;
 
     @RegisterExtension
     final LoggedErrors errors = new LoggedErrors();
@@ -75,6 +78,28 @@ class DamagedFileTest {
                 .isInstanceOf(NodeStartException.class)
                 .hasMessageContaining(snapshot + " is damaged: restore a backup");
         assertThat(errors.expected()).hasSize(2).allMatch(line -> line.contains("damaged"));
+    }
+
+    @Test
+    void shouldComputeAgainWhatAPowerCutHasTakenFromTheJournalBehindTheSnapshot() throws IOException {
+        cluster = ExchangeTestCluster.launch(1, ctx -> ctx.fileSyncLevel = 1);
+        cluster.bootstrap(1);
+        cluster.takeSnapshot();
+        cluster.awaitSameJournals();
+        final long flushed = cluster.node(0).facts().journalPosition();
+        while (cluster.node(0).facts().journalPosition() < flushed + 3 * SECTOR) {
+            trade();
+        }
+        cluster.awaitSameJournals();
+        final List<TestJournal.Frame> heard = cluster.journal(0);
+        final Path journal = cluster.dataDir(0).resolve("archive").resolve(journalId(0) + "-0.rec");
+        cluster.stop(0);
+        ArchiveCheckTest.write(journal, flushed - flushed % SECTOR + SECTOR, new byte[SECTOR]);
+
+        cluster.start(0);
+
+        awaitBack(0);
+        assertThat(cluster.journal(0)).startsWith(heard.toArray(TestJournal.Frame[]::new));
     }
 
     private void launch(final int size) {

@@ -80,7 +80,7 @@ class JournalDivergenceTest {
         cluster.awaitSameJournals();
 
         assertThat(cluster.journal(0)).isEqualTo(journal);
-        assertThat(errors.expected()).anyMatch(line -> line.contains("journal diverges"));
+        assertThat(errors.expected()).singleElement().asString().contains("a file is damaged", "position=" + position);
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.aeron.driver.status.StreamCounter;
 import io.unidatum.exchange.node.archive.ArchiveCheck;
 import io.unidatum.exchange.node.archive.SnapshotList;
 import io.unidatum.exchange.node.election.ElectionTrace;
+import io.unidatum.exchange.node.journal.JournalFlush;
 import io.unidatum.exchange.node.journal.JournalRecording;
 import io.unidatum.exchange.node.journal.JournalWriter;
 import io.unidatum.exchange.node.threads.NodeErrors;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.agrona.collections.MutableLong;
@@ -33,6 +35,7 @@ import org.agrona.concurrent.status.CountersReader;
 final class JournalFixture implements AutoCloseable {
     final MemberEndpoints member =
             MemberEndpoints.parse("127.0.0.1", FreePorts.basePort(1)).get(0);
+    private final Consumer<ExchangeNodeContext> settings;
     private final Path folder;
     private NodeThreads threads;
     private MediaDriver driver;
@@ -41,6 +44,11 @@ final class JournalFixture implements AutoCloseable {
     private JournalWriter writer;
 
     JournalFixture() throws IOException {
+        this(ctx -> {});
+    }
+
+    JournalFixture(final Consumer<ExchangeNodeContext> settings) throws IOException {
+        this.settings = settings;
         folder = TestFolders.create("exchange-journal");
         start(folder.resolve("node"));
     }
@@ -73,6 +81,7 @@ final class JournalFixture implements AutoCloseable {
         ctx.idleStrategy = IdleStrategies.BACKOFF;
         ctx.aeronDirectoryName = "/dev/shm/exchange-test-" + UUID.randomUUID();
         ctx.storageChecks = false;
+        settings.accept(ctx);
         ctx.conclude();
         final NodeErrors errors = new NodeErrors(error -> {});
         final ComponentContexts contexts = new ComponentContexts(ctx, errors);
@@ -89,6 +98,7 @@ final class JournalFixture implements AutoCloseable {
     JournalWriter open(final long sequence, final long position, final long chainHash) {
         writer = new JournalWriter(
                 new JournalRecording(archiveContext(), YieldingIdleStrategy.INSTANCE, TimeUnit.SECONDS.toNanos(20)),
+                new JournalFlush(archive),
                 YieldingIdleStrategy.INSTANCE,
                 TimeUnit.SECONDS.toNanos(20));
         writer.open(sequence, position, chainHash);
@@ -118,6 +128,10 @@ final class JournalFixture implements AutoCloseable {
             }
         });
         return position.value;
+    }
+
+    Path archiveDir() {
+        return archive.context().archiveDir().toPath();
     }
 
     Aeron aeron() {

@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Readies the archive's files for a start: checks the newest snapshot and the log behind it, and ends each recording
- * that was not stopped in good order behind its last whole frame. The archive's own search for that end is not enough:
- * it looks at the last frame alone, takes some torn ones for whole, and refuses to start on some whole ones.
+ * Readies the archive's files for a start: checks the newest snapshot and the log and journal behind it, and ends each
+ * recording that was not stopped in good order behind its last whole frame. The archive's own search for that end is
+ * not enough: it looks at the last frame alone, takes some torn ones for whole, and refuses some whole ones.
  */
 public final class ArchiveCheck {
     private static final Logger LOGGER = LoggerFactory.getLogger(ArchiveCheck.class);
@@ -42,6 +42,11 @@ public final class ArchiveCheck {
         final List<Path> damaged = new ArrayList<>();
         try (CatalogFile catalog = new CatalogFile(archiveDir)) {
             final ArchiveCheck check = new ArchiveCheck(archiveDir, catalog);
+            final long flushed = catalog.recordings().stream()
+                    .filter(recording -> newest != null && recording.recordingId() == newest.serviceRecordingId())
+                    .mapToLong(snapshot -> SnapshotHeaderReader.journalPosition(archiveDir, snapshot))
+                    .findFirst()
+                    .orElse(newest == null ? 0 : Long.MAX_VALUE);
             for (final RecordingExtent recording : catalog.recordings()) {
                 final long id = recording.recordingId();
                 if (id == snapshots.logRecordingId()) {
@@ -49,6 +54,8 @@ public final class ArchiveCheck {
                             .ifPresent(damaged::add);
                 } else if (newest != null && (id == newest.moduleRecordingId() || id == newest.serviceRecordingId())) {
                     check.needed(recording, 0).ifPresent(damaged::add);
+                } else if (recording.isJournal()) {
+                    check.journal(recording, flushed);
                 } else if (recording.isActive()) {
                     check.replaceable(recording);
                 }
@@ -73,8 +80,40 @@ public final class ArchiveCheck {
     }
 
     /**
-     * Ends the journal, or an unfinished snapshot, before its first bad frame, whether that is torn or damaged: the log
-     * or another member gives the rest of the journal again.
+     * Behind the newest snapshot a power cut may have left any part of the journal, even if it was stopped in good
+     * order. It ends before the first bad frame there, and the log gives the rest again.
+     *
+     * @param flushed the snapshot's position in the journal.
+     */
+    private void journal(final RecordingExtent recording, final long flushed) throws IOException {
+        final boolean isActive = recording.isActive();
+        final long stop = isActive ? Long.MAX_VALUE : recording.stopPosition();
+        final long from = isActive ? Math.min(flushed, lastSegmentBase(recording)) : Math.min(flushed, stop);
+        final long end = frames.wholeUpTo(recording, Math.max(recording.startPosition(), from), stop);
+        if (end < flushed) {
+            if (isActive) {
+                replaceable(recording);
+            }
+            return;
+        }
+        final Path file = recording.file(archiveDir, end);
+        final long base = recording.segmentBase(end);
+        if (Files.exists(file)
+                && !TornWrite.eraseRest(
+                        file, (int) (end - base), recording.segmentLength(), frames.isHeaderPlausible())) {
+            damaged(recording, end);
+        }
+        for (long last = lastSegmentBase(recording); last > base; last -= recording.segmentLength()) {
+            Files.deleteIfExists(recording.file(archiveDir, last));
+        }
+        if (end != stop) {
+            catalog.stop(recording, end);
+        }
+    }
+
+    /**
+     * Ends an unfinished snapshot, or a journal that does not reach the newest one, before its first bad frame, whether
+     * that is torn or damaged. Another member gives the rest of the journal.
      */
     private void replaceable(final RecordingExtent recording) throws IOException {
         final long lastBase = lastSegmentBase(recording);

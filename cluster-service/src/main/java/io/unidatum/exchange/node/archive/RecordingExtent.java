@@ -1,6 +1,7 @@
 package io.unidatum.exchange.node.archive;
 
 import io.aeron.archive.client.AeronArchive;
+import io.unidatum.exchange.protocol.JournalLayout;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
@@ -27,6 +28,10 @@ public record RecordingExtent(
     /** Whether the archive is recording it now. */
     public boolean isActive() {
         return stopPosition == AeronArchive.NULL_POSITION;
+    }
+
+    public boolean isJournal() {
+        return streamId == JournalLayout.STREAM_ID && channel.startsWith("aeron:ipc");
     }
 
     /** The position, in bytes, at which the segment file that holds a position begins. */

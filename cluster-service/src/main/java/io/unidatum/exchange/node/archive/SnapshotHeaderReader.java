@@ -5,14 +5,23 @@ import io.aeron.Image;
 import io.aeron.Subscription;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.exceptions.TimeoutException;
+import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
+import io.aeron.protocol.DataHeaderFlyweight;
 import io.unidatum.exchange.protocol.ChainHash;
 import io.unidatum.exchange.protocol.JournalLayout;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.snapshot.SnapshotHeaderDecoder;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** Reads from a recorded snapshot at which point of the journal it was taken. */
 public final class SnapshotHeaderReader {
@@ -21,6 +30,10 @@ public final class SnapshotHeaderReader {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long PARK_NS = TimeUnit.MICROSECONDS.toNanos(200);
     private static final long NONE = -1;
+    private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
+
+    /** Nothing but the cluster's sessions comes before the header, some hundred bytes each. */
+    private static final int MOST_BEFORE_HEADER = 4 * 1024 * 1024;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final SnapshotHeaderDecoder decoder = new SnapshotHeaderDecoder();
@@ -50,6 +63,32 @@ public final class SnapshotHeaderReader {
     public static long journalPosition(final AeronArchive archive, final RecordingExtent recording) {
         final Point point = point(archive, recording);
         return point == null ? 0 : point.position();
+    }
+
+    /**
+     * Reads the position from the files of an archive that does not run.
+     *
+     * @return position in bytes; {@link Long#MAX_VALUE} if it cannot be read: then no journal reaches it.
+     */
+    static long journalPosition(final Path archiveDir, final RecordingExtent recording) {
+        final Path file = recording.file(archiveDir, recording.startPosition());
+        final UnsafeBuffer frames;
+        try (InputStream in = Files.newInputStream(file)) {
+            frames = new UnsafeBuffer(in.readNBytes(MOST_BEFORE_HEADER));
+        } catch (final IOException ex) {
+            return Long.MAX_VALUE;
+        }
+        final SnapshotHeaderReader reader = new SnapshotHeaderReader();
+        int offset = (int) (recording.startPosition() - recording.segmentBase(recording.startPosition()));
+        while (reader.journalPosition == NONE && offset + HEADER <= frames.capacity()) {
+            final int length = frames.getInt(offset, ByteOrder.LITTLE_ENDIAN);
+            if (length < HEADER || length > frames.capacity() - offset) {
+                break;
+            }
+            reader.onMessage(frames, offset + HEADER, length - HEADER, null);
+            offset += BitUtil.align(length, FrameDescriptor.FRAME_ALIGNMENT);
+        }
+        return reader.journalPosition == NONE ? Long.MAX_VALUE : reader.journalPosition;
     }
 
     /**

@@ -3,6 +3,7 @@ package io.unidatum.exchange.node.archive;
 import io.aeron.archive.Archive;
 import io.aeron.protocol.DataHeaderFlyweight;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
@@ -50,6 +51,31 @@ final class TornWrite {
             }
             channel.force(true);
             return true;
+        }
+    }
+
+    /**
+     * Erases the rest of a file that was written without flushes, whatever it holds. The file may have lost its length.
+     *
+     * @param offset in the file, behind its last whole frame.
+     * @param isHeaderPlausible as {@link RecordedFrames} found it there.
+     * @return false if what followed was damage.
+     */
+    static boolean eraseRest(final Path file, final int offset, final int fileLength, final boolean isHeaderPlausible)
+            throws IOException {
+        try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "rw")) {
+            final ByteBuffer rest = ByteBuffer.allocate(MAX_WRITE).order(ByteOrder.LITTLE_ENDIAN);
+            final ByteBuffer zeros = ByteBuffer.allocate(MAX_WRITE);
+            bytes.getChannel().read(rest, offset);
+            final boolean isBlank = isBlank(rest.clear(), zeros);
+            final boolean isTorn = isHeaderPlausible && hasBlankSector(rest, offset, zeros) && !hidesAnotherFrame(rest);
+            if (isTorn && !isBlank) {
+                LOGGER.warn("erased a torn write: file={} offset={}", file, offset);
+            }
+            bytes.setLength(offset);
+            bytes.setLength(fileLength);
+            bytes.getChannel().force(true);
+            return isBlank || isTorn;
         }
     }
 

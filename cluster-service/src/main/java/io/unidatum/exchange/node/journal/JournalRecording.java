@@ -11,6 +11,8 @@ import io.aeron.archive.client.ArchiveException;
 import io.aeron.archive.codecs.RecordingSignal;
 import io.aeron.archive.codecs.SourceLocation;
 import io.aeron.archive.status.RecordingPos;
+import io.unidatum.exchange.node.archive.RecordingCopy;
+import io.unidatum.exchange.node.archive.RecordingExtent;
 import io.unidatum.exchange.protocol.JournalLayout;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +36,7 @@ public final class JournalRecording implements AutoCloseable {
     private final long timeoutNs;
     private final CountersReader counters;
     private long recordingId = NONE;
+    private RecordingExtent extent;
     private long startPosition;
     private long stopPosition;
     private int counterId = CountersReader.NULL_COUNTER_ID;
@@ -91,6 +94,7 @@ public final class JournalRecording implements AutoCloseable {
                         o,
                         i) -> {
                     recordingId = id;
+                    extent = new RecordingExtent(id, s, c, start, stop, initialTermId, term, segment);
                     startPosition = start;
                     stopPosition = stop;
                     if (term != JournalLayout.TERM_LENGTH
@@ -124,6 +128,11 @@ public final class JournalRecording implements AutoCloseable {
     /** The position just behind what the last run recorded, in bytes. */
     long stopPosition() {
         return stopPosition;
+    }
+
+    /** Says which files hold the journal; its positions are those of when it was found or begun. */
+    RecordingExtent extent() {
+        return extent;
     }
 
     long recordingId() {
@@ -187,6 +196,12 @@ public final class JournalRecording implements AutoCloseable {
             return counterId != CountersReader.NULL_COUNTER_ID && publication.isConnected();
         });
         recordingId = RecordingPos.getRecordingId(counters, counterId);
+        if (extent == null) {
+            extent = RecordingCopy.list(archive).stream()
+                    .filter(recording -> recording.recordingId() == recordingId)
+                    .findFirst()
+                    .orElseThrow();
+        }
         if (publication.position() != stopPosition) {
             throw new JournalException("the journal's publication begins at position " + publication.position()
                     + " instead of " + stopPosition);
@@ -215,7 +230,7 @@ public final class JournalRecording implements AutoCloseable {
         archive.close();
     }
 
-    private void await(final String what, final BooleanSupplier condition) {
+    void await(final String what, final BooleanSupplier condition) {
         final long deadlineNs = System.nanoTime() + timeoutNs;
         complaint = null;
         idleStrategy.reset();

@@ -27,6 +27,7 @@ public final class JournalWriter implements JournalSink, AutoCloseable {
     private static final long STALL_WARNING_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final JournalRecording recording;
+    private final JournalFlush flush;
     private final IdleStrategy idleStrategy;
     private final long awaitTimeoutNs;
     private RecordedTail tail;
@@ -38,8 +39,13 @@ public final class JournalWriter implements JournalSink, AutoCloseable {
     private long nextPollNs;
     private boolean isBusy;
 
-    public JournalWriter(final JournalRecording recording, final IdleStrategy idleStrategy, final long awaitTimeoutNs) {
+    public JournalWriter(
+            final JournalRecording recording,
+            final JournalFlush flush,
+            final IdleStrategy idleStrategy,
+            final long awaitTimeoutNs) {
         this.recording = recording;
+        this.flush = flush;
         this.idleStrategy = idleStrategy;
         this.awaitTimeoutNs = awaitTimeoutNs;
         nextPollNs = System.nanoTime();
@@ -71,6 +77,7 @@ public final class JournalWriter implements JournalSink, AutoCloseable {
                     + "and it copies everything from them; else restore a backup");
         }
         LOGGER.info("journal found: sequence={} position={} recordedTo={}", sequence, position, stop);
+        flush.open(position);
         if (stop > position) {
             tail = recording.tail(position);
         } else {
@@ -102,9 +109,9 @@ public final class JournalWriter implements JournalSink, AutoCloseable {
     }
 
     /**
-     * Waits until everything written so far is recorded.
+     * Waits until everything written so far is recorded and, above sync level 0, flushed.
      *
-     * @throws JournalException if the archive no longer records, or does not get there in time.
+     * @throws JournalException if the archive no longer records, or it or the disk does not get there in time.
      */
     public void awaitRecorded() {
         final long deadlineNs = System.nanoTime() + awaitTimeoutNs;
@@ -117,6 +124,7 @@ public final class JournalWriter implements JournalSink, AutoCloseable {
             }
             idleStrategy.idle();
         }
+        recording.await("the disk to flush the journal", () -> flush.hasReached(recording.extent(), position));
     }
 
     /**
@@ -133,6 +141,7 @@ public final class JournalWriter implements JournalSink, AutoCloseable {
         checkRecording();
         if (publication != null || tail != null) {
             recording.poll();
+            flush.poll(recording.extent(), recordedPosition(), nowNs);
         }
         if (tail != null && position == tail.endPosition()) {
             goLive();
@@ -189,9 +198,12 @@ public final class JournalWriter implements JournalSink, AutoCloseable {
             CloseHelper.close(tail);
             tail = null;
             if (recording.stopPosition() != position) {
+                recording.await("the disk to flush the journal", () -> !flush.isBusy());
                 recording.truncate(position);
+                flush.onCut(position);
             }
             publication = recording.resume();
+            flush.onRecording(recording.recordingId());
             LOGGER.info(
                     "journal recording: recordingId={} from sequence={} position={}",
                     recording.recordingId(),

@@ -69,6 +69,7 @@ public final class ExchangeService implements ClusteredService {
             journal = new JournalWriter(
                     new JournalRecording(
                             cluster.context().archiveContext(), cluster.idleStrategy(), ctx.journalAwaitTimeoutNs()),
+                    ctx.journalFlush(),
                     cluster.idleStrategy(),
                     ctx.journalAwaitTimeoutNs());
             machine = new ExchangeStateMachine(journal, new SecureRandom().nextLong(), new SignatureCheck());

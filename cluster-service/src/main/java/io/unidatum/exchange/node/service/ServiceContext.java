@@ -1,6 +1,7 @@
 package io.unidatum.exchange.node.service;
 
 import io.unidatum.exchange.node.election.LeaderLog;
+import io.unidatum.exchange.node.journal.JournalFlush;
 import java.util.function.Consumer;
 
 /**
@@ -16,4 +17,5 @@ public record ServiceContext(
         SnapshotPause snapshotPause,
         Consumer<ServiceFacts> onFacts,
         Consumer<Throwable> onFailure,
+        JournalFlush journalFlush,
         long journalAwaitTimeoutNs) {}
