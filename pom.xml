@@ -108,6 +108,7 @@
     <xchange.version>5.2.4</xchange.version>
     <awaitility.version>4.3.0</awaitility.version>
     <assertj.version>3.27.7</assertj.version>
+    <byte-buddy.version>1.18.3</byte-buddy.version>
     <selenium.version>4.49.0</selenium.version>
     <axe-core.version>4.6.3</axe-core.version>
 

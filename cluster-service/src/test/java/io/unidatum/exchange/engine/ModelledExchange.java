@@ -9,7 +9,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /** A state machine and the plain model side by side: the same bytes to both, every byte of either compared. */
 final class ModelledExchange {
@@ -97,7 +96,7 @@ final class ModelledExchange {
         final List<ModelEvent> expectedEvents = model.takeEvents();
         final List<ModelEvent> events = engine.tape.take();
         if (!events.equals(expectedEvents)) {
-            throw new AssertionError(describe("events differ" + difference(expectedEvents, events, e -> e.toString())));
+            throw new AssertionError(describe("events differ" + difference(expectedEvents, events)));
         }
         if (!Arrays.equals(expected, answer)) {
             throw new AssertionError(describe(
@@ -128,7 +127,7 @@ final class ModelledExchange {
                 .map(ModelMessage::withoutJournal)
                 .toList();
         if (!state.equals(expected)) {
-            throw new AssertionError(describe("states differ" + difference(expected, state, m -> m.toString())));
+            throw new AssertionError(describe("states differ" + difference(expected, state)));
         }
         if (engine.machine.rememberedRequestCount() != model.rememberedRequests()) {
             throw new AssertionError(describe("remembered requests: model " + model.rememberedRequests() + ", engine "
@@ -147,7 +146,7 @@ final class ModelledExchange {
         }
     }
 
-    private static <T> String difference(final List<T> expected, final List<T> actual, final Function<T, String> text) {
+    static String difference(final List<?> expected, final List<?> actual) {
         int same = 0;
         while (same < expected.size()
                 && same < actual.size()
@@ -156,8 +155,8 @@ final class ModelledExchange {
         }
         final StringBuilder result = new StringBuilder(" from number " + (same + 1) + " on");
         for (int i = same; i < Math.min(same + 3, Math.max(expected.size(), actual.size())); i++) {
-            result.append("\n  model:  ").append(i < expected.size() ? text.apply(expected.get(i)) : "nothing");
-            result.append("\n  engine: ").append(i < actual.size() ? text.apply(actual.get(i)) : "nothing");
+            result.append("\n  model:  ").append(i < expected.size() ? expected.get(i) : "nothing");
+            result.append("\n  engine: ").append(i < actual.size() ? actual.get(i) : "nothing");
         }
         return result.toString();
     }

@@ -250,6 +250,11 @@ final class StepWriter {
         return now + (1 + step.b() % 5) * Exchange.SECOND;
     }
 
+    /** Sets the time, for those whose clock is not the steps'. */
+    void now(final long time) {
+        now = time;
+    }
+
     long now() {
         return now;
     }

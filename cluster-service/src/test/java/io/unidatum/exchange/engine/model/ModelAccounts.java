@@ -125,6 +125,22 @@ final class ModelAccounts {
         exchange.cancels.cancelAll(o -> o.account == account, CancelReason.DEAD_MAN);
     }
 
+    void prolong(final long gap) {
+        for (final ModelAccount account : state.accounts.values()) {
+            if (account.deadManDeadline != 0) {
+                account.deadManDeadline += gap;
+                exchange.adminEvents.deadMan(account);
+            }
+        }
+        for (final ModelAccount account : state.accounts.values()) {
+            for (final ModelConnection connection : account.connections.values()) {
+                if (connection.deadline != 0) {
+                    lose(account, connection, connection.deadline + gap - state.time);
+                }
+            }
+        }
+    }
+
     void onSetConnection(final ModelCommand command) {
         final SetConnectionDecoder d = command.read(new SetConnectionDecoder());
         final ModelAccount account = rules.customer(command.account);

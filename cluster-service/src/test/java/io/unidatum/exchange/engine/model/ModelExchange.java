@@ -82,6 +82,17 @@ public final class ModelExchange {
         accounts.sessionClosed(clusterSessionId);
     }
 
+    /** A leader was elected: the time since the last command does not count against clients. */
+    public void onNewTerm(final long timestamp) {
+        final long gap = timestamp - state.time;
+        if (gap > 0) {
+            state.time = timestamp;
+            requests.prolong(gap);
+            beginByItself();
+            accounts.prolong(gap);
+        }
+    }
+
     /** The cluster time at which {@link #onTimer} has something to do; Long.MAX_VALUE for never. */
     public long nextDeadline() {
         return clock.nextDeadline();

@@ -33,6 +33,10 @@ final class ModelRequests {
         requests.values().removeIf(r -> r.validUntil / TICK < now / TICK);
     }
 
+    void prolong(final long gap) {
+        requests.values().forEach(r -> r.validUntil += gap / TICK * TICK);
+    }
+
     Remembered find(final ModelCommand command) {
         return requests.get(new Id(command.requestIdHigh, command.requestIdLow));
     }

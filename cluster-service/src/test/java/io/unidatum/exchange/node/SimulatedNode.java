@@ -1,0 +1,124 @@
+package io.unidatum.exchange.node;
+
+import io.aeron.cluster.service.Cluster;
+import io.aeron.cluster.service.ClusteredService;
+import io.unidatum.exchange.node.service.ExchangeService;
+import io.unidatum.exchange.simulation.Host;
+import io.unidatum.exchange.simulation.Machine;
+import io.unidatum.exchange.simulation.World;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.agrona.IoUtil;
+
+/** A real node on a simulated machine, with a service manager that starts it again when it has failed. */
+public final class SimulatedNode {
+    private static final long RESTART_NS = TimeUnit.SECONDS.toNanos(1);
+
+    public final Machine machine;
+
+    private final World world;
+    private final Supplier<ExchangeNodeContext> settings;
+    private final ExchangeNodeContext first;
+    private final UnaryOperator<ClusteredService> witness;
+    private final Consumer<Throwable> onFailure;
+    private Host host;
+    private ExchangeNode node;
+
+    /**
+     * Makes a node that does not run yet.
+     *
+     * @param witness wraps the service of each of its processes.
+     * @param onFailure is told why a process has ended by itself.
+     */
+    public SimulatedNode(
+            final World world,
+            final Supplier<ExchangeNodeContext> settings,
+            final UnaryOperator<ClusteredService> witness,
+            final Consumer<Throwable> onFailure) {
+        this.world = world;
+        this.settings = settings;
+        this.witness = witness;
+        this.onFailure = onFailure;
+        first = settings.get();
+        machine = new Machine("node" + first.memberId);
+    }
+
+    /** Starts it after a time, unless it runs by then. */
+    public void start(final long delayNs) {
+        world.scheduler.after(delayNs, () -> {
+            if (host == null || !host.isAlive()) {
+                node = null;
+                host = world.start(machine, this::live);
+            }
+        });
+    }
+
+    public void kill() {
+        host.kill();
+    }
+
+    /** As SIGTERM; it is started again some time after it has ended. */
+    public void stop(final long downNs) {
+        final Host stopped = host;
+        final ExchangeNode running = node;
+        if (isRunning()) {
+            stopped.run(() -> {
+                running.close();
+                stopped.kill();
+                start(downNs);
+            });
+        }
+    }
+
+    public void pause(final long durationNs) {
+        host.pause(durationNs);
+    }
+
+    /** Kills it and deletes its data. */
+    public void wipe() {
+        kill();
+        IoUtil.delete(first.dataDir.toFile(), false);
+    }
+
+    public Path archiveDir() {
+        return first.archiveDir();
+    }
+
+    public boolean isLeader() {
+        return isRunning() && node.facts().role() == Cluster.Role.LEADER;
+    }
+
+    public String electionState() {
+        return isRunning() ? node.electionState() : "DOWN";
+    }
+
+    public Map<String, Object> health() {
+        return isRunning() ? node.health() : Map.of("status", "DOWN");
+    }
+
+    private boolean isRunning() {
+        return node != null && host.isAlive();
+    }
+
+    private void live() {
+        final Host self = host;
+        final ExchangeNodeContext ctx = settings.get();
+        ctx.service = context -> witness.apply(new ExchangeService(context));
+        try (ExchangeNode launched = ExchangeNode.launch(ctx)) {
+            node = launched;
+            final Throwable failure = launched.awaitTermination().orElse(null);
+            if (failure == null) {
+                return;
+            }
+            onFailure.accept(failure);
+        } catch (final NodeStartException | InterruptedException ex) {
+            onFailure.accept(ex);
+        }
+        self.kill();
+        start(RESTART_NS);
+    }
+}

@@ -1,0 +1,209 @@
+package io.unidatum.exchange.node.years;
+
+import io.unidatum.exchange.node.SimulatedNode;
+import io.unidatum.exchange.simulation.Machine;
+import io.unidatum.exchange.simulation.World;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Draws what goes wrong. Each fault heals by itself. */
+final class Faults {
+    private static final Logger LOGGER = LoggerFactory.getLogger(Faults.class);
+    private static final long LOW_BYTES = 40L * 1024 * 1024;
+
+    /** The steps of an election at which one may be broken off. */
+    private static final List<String> STEPS = List.of(
+            "CANDIDATE_BALLOT",
+            "FOLLOWER_BALLOT",
+            "LEADER_LOG_REPLICATION",
+            "LEADER_RE",
+            "LEADER_",
+            "FOLLOWER_LOG_",
+            "FOLLOWER_RE",
+            "FOLLOWER_CATCHUP");
+
+    private static final List<String> LEADERS_STEPS =
+            List.of("LEADER_", "LEADER_REPLAY", "LEADER_INIT", "LEADER_READY");
+
+    private final World world;
+    private final Random random;
+    private final List<SimulatedNode> nodes;
+    private final Machine client;
+    private long healedNs;
+    private long count;
+
+    Faults(final World world, final Random random, final List<SimulatedNode> nodes, final Machine client) {
+        this.world = world;
+        this.random = random;
+        this.nodes = nodes;
+        this.client = client;
+    }
+
+    long count() {
+        return count;
+    }
+
+    /** Has one to three things go wrong in a cluster that is sound, and returns when their causes are gone. */
+    void strike() {
+        if (random.nextInt(20) == 0) {
+            // Alone: a node that has forgotten its votes is all that a cluster can bear.
+            final SimulatedNode node = anyNode();
+            node.wipe();
+            node.start(lasting("loses its data", node, 2_000));
+        } else {
+            for (int more = random.nextInt(3); more >= 0; more--) {
+                one(anyNode());
+                world.scheduler.sleep(upTo(1_000));
+            }
+        }
+        world.scheduler.sleep(Math.max(0, healedNs - world.scheduler.nowNs()));
+    }
+
+    private void one(final SimulatedNode node) {
+        switch (random.nextInt(13)) {
+            case 0 -> kill(node, 5_000);
+            case 1 -> nodes.forEach(each -> kill(each, 2_000));
+            case 2 -> node.stop(lasting("is stopped", node, 3_000));
+            case 3 -> node.pause(lasting("stands still", node, 15_000));
+            case 4 -> isolate(node, 6_000);
+            case 5 -> cutOneLink(node);
+            case 6 -> spoilNetwork();
+            case 7 -> stepClock(node);
+            case 8 -> fillDisks(random.nextBoolean() ? nodes : List.of(node));
+            case 9, 10 -> breakOffElections();
+            default -> passIsolationOn();
+        }
+    }
+
+    private void kill(final SimulatedNode node, final int mostMs) {
+        node.kill();
+        node.start(lasting("is killed", node, mostMs));
+    }
+
+    /** Clients still reach it, so that a leader's log gets a tail that nobody else has. */
+    private void isolate(final SimulatedNode node, final int mostMs) {
+        final int ways = random.nextInt(4);
+        final long durationNs = lasting(ways == 0 ? "is deaf" : ways == 1 ? "is mute" : "is cut off", node, mostMs);
+        for (final SimulatedNode other : nodes) {
+            world.network.cut(node.machine, other.machine, ways == 0 ? 0 : durationNs);
+            world.network.cut(other.machine, node.machine, ways == 1 ? 0 : durationNs);
+        }
+    }
+
+    private void cutOneLink(final SimulatedNode node) {
+        final List<Machine> others = new ArrayList<>(List.of(client));
+        nodes.stream().filter(other -> other != node).forEach(other -> others.add(other.machine));
+        final Machine other = others.get(random.nextInt(others.size()));
+        final long durationNs = lasting("loses its link to " + other.name, node, 12_000);
+        world.network.cut(node.machine, other, durationNs);
+        world.network.cut(other, node.machine, durationNs);
+    }
+
+    private void spoilNetwork() {
+        world.network.loss = random.nextInt(30) / 100.0;
+        world.network.jitterNs = upTo(300);
+        final String what = "loses " + world.network.loss + " and delays by " + world.network.jitterNs + " ns";
+        world.scheduler.after(lasting("the network " + what, 8_000), () -> {
+            world.network.loss = 0;
+            world.network.jitterNs = 0;
+        });
+    }
+
+    private void stepClock(final SimulatedNode node) {
+        final long stepNs = (random.nextBoolean() ? 1 : -1) * upTo(3_600_000);
+        node.machine.clockOffsetNs += stepNs;
+        world.scheduler.after(
+                lasting("has its clock set by " + stepNs + " ns", node, 10_000),
+                () -> node.machine.clockOffsetNs -= stepNs);
+    }
+
+    private void fillDisks(final List<SimulatedNode> victims) {
+        final long freeBytes = random.nextBoolean() ? 0 : LOW_BYTES;
+        for (final SimulatedNode node : victims) {
+            node.machine.freeBytes = freeBytes;
+            world.scheduler.after(
+                    lasting("has " + freeBytes + " bytes free", node, 10_000),
+                    () -> node.machine.freeBytes = Machine.AMPLE_BYTES);
+        }
+    }
+
+    /** Takes the leader away, and then again and again the first node that comes to some step of the election. */
+    private void breakOffElections() {
+        takeAway(leader());
+        for (int more = random.nextInt(6); more >= 0; more--) {
+            final String step = STEPS.get(random.nextInt(STEPS.size()));
+            if (world.scheduler.await(() -> at(step, null) != null, TimeUnit.SECONDS.toNanos(2))) {
+                final SimulatedNode node = at(step, null);
+                world.scheduler.sleep(random.nextBoolean() ? 0 : upTo(30));
+                takeAway(node);
+                world.scheduler.sleep(upTo(200));
+            }
+        }
+    }
+
+    /** One node at a time is cut off: the leader, and then each that is about to take its place. */
+    private void passIsolationOn() {
+        SimulatedNode node = leader();
+        for (int more = 1 + random.nextInt(5); more >= 0 && node != null; more--) {
+            final SimulatedNode away = node;
+            LOGGER.info("FAULT {} alone is cut off at {}", away.machine.name, away.electionState());
+            count++;
+            for (final SimulatedNode other : nodes) {
+                world.network.cut(away.machine, other.machine, Long.MAX_VALUE / 2);
+                world.network.cut(other.machine, away.machine, Long.MAX_VALUE / 2);
+            }
+            final String step = LEADERS_STEPS.get(random.nextInt(LEADERS_STEPS.size()));
+            world.scheduler.await(() -> at(step, away) != null, TimeUnit.SECONDS.toNanos(5));
+            node = at(step, away);
+            world.network.heal();
+        }
+    }
+
+    private void takeAway(final SimulatedNode node) {
+        switch (random.nextInt(4)) {
+            case 0 -> kill(node, 2_000);
+            case 1 -> node.pause(lasting("stands still", node, 3_000));
+            default -> isolate(node, 4_000);
+        }
+    }
+
+    private SimulatedNode at(final String step, final SimulatedNode except) {
+        for (final SimulatedNode node : nodes) {
+            if (node != except && node.electionState().startsWith(step)) {
+                return node;
+            }
+        }
+        return null;
+    }
+
+    private SimulatedNode anyNode() {
+        return random.nextBoolean() ? leader() : nodes.get(random.nextInt(nodes.size()));
+    }
+
+    private SimulatedNode leader() {
+        return nodes.stream().filter(SimulatedNode::isLeader).findFirst().orElse(nodes.get(0));
+    }
+
+    private long lasting(final String what, final SimulatedNode node, final int mostMs) {
+        return lasting(node.machine.name + " " + what + " at " + node.electionState(), mostMs);
+    }
+
+    /** Draws how long a fault lasts. */
+    private long lasting(final String what, final int mostMs) {
+        final long durationNs = TimeUnit.MILLISECONDS.toNanos(10) + upTo(mostMs);
+        healedNs = Math.max(healedNs, world.scheduler.nowNs() + durationNs);
+        count++;
+        LOGGER.info("FAULT {} for {} ms", what, TimeUnit.NANOSECONDS.toMillis(durationNs));
+        return durationNs;
+    }
+
+    /** Short times come more often than long ones. */
+    private long upTo(final int mostMs) {
+        final double share = random.nextDouble();
+        return (long) (share * share * TimeUnit.MILLISECONDS.toNanos(mostMs));
+    }
+}

@@ -1,0 +1,76 @@
+package io.unidatum.exchange.simulation;
+
+import java.nio.MappedByteBuffer;
+import java.nio.channels.Channel;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.IntConsumer;
+import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
+
+/** A simulated process. */
+public final class Host {
+    final Machine machine;
+    final long startWallNs;
+    final long startNs;
+    final List<Channel> files = new ArrayList<>();
+    final List<MappedByteBuffer> mappings = new ArrayList<>();
+
+    /** What it answers over HTTP, by path. */
+    final Map<String, Callable<Object>> pages = new HashMap<>();
+
+    int statusPort;
+    int memberId = -1;
+    IntConsumer onPeerEnded;
+    long pausedUntilNs;
+
+    private final World world;
+    private boolean isAlive = true;
+
+    Host(final World world, final Machine machine) {
+        this.world = world;
+        this.machine = machine;
+        startWallNs = world.wallNs() + machine.clockOffsetNs;
+        startNs = world.scheduler.nowNs();
+    }
+
+    public boolean isAlive() {
+        return isAlive;
+    }
+
+    /** Starts one more thread. */
+    public void run(final Runnable task) {
+        Threads.start(this, new Thread(task), 0);
+    }
+
+    /** As SIGSTOP, and SIGCONT later. */
+    public void pause(final long durationNs) {
+        if (isAlive) {
+            pausedUntilNs = world.scheduler.nowNs() + durationNs;
+        }
+    }
+
+    /** As kill -9: its files stay as they are at this moment. */
+    public void kill() {
+        if (isAlive) {
+            isAlive = false;
+            pausedUntilNs = 0;
+            world.hosts.remove(this);
+            world.network.closeAll(this);
+            world.scheduler.wakeAll(this);
+            Surroundings.tellPeersOfEnd(this);
+        }
+    }
+
+    /** Its last thread has ended. */
+    void release() {
+        kill();
+        CloseHelper.quietCloseAll(files);
+        mappings.forEach(IoUtil::unmap);
+        files.clear();
+        mappings.clear();
+    }
+}

@@ -1,0 +1,19 @@
+package io.unidatum.exchange.simulation;
+
+/** What outlives a process: a machine's clock and disk. */
+public final class Machine {
+    /** Room on a disk that nothing has filled. */
+    public static final long AMPLE_BYTES = 1L << 40;
+
+    public final String name;
+
+    /** By how much its clock is set ahead. */
+    public long clockOffsetNs;
+
+    /** What its disk reports as free. At 0, writes to files fail; those to mapped memory do not. */
+    public long freeBytes = AMPLE_BYTES;
+
+    public Machine(final String name) {
+        this.name = name;
+    }
+}

@@ -1,0 +1,106 @@
+package io.unidatum.exchange.simulation;
+
+import java.net.BindException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+
+/** Carries datagrams between simulated sockets. A port number belongs to one socket in the whole world. */
+public final class Network {
+    private static final int FIRST_FREE_PORT = 30_000;
+    private static final int FREE_PORTS = 30_000;
+    private static final long LATENCY_NS = 100_000;
+
+    /** The share of packets that are lost; as many arrive twice. */
+    public double loss;
+
+    /** The most by which a packet is late, so that others overtake it. */
+    public long jitterNs;
+
+    final Map<Integer, UdpSocket> sockets = new TreeMap<>();
+
+    private final Map<Link, Long> cutUntilNs = new HashMap<>();
+    private final World world;
+    private final SplittableRandom random;
+    private int portsGiven;
+    private long packets;
+
+    Network(final World world, final SplittableRandom random) {
+        this.world = world;
+        this.random = random;
+    }
+
+    /** Loses all that one machine sends to another, for a time. */
+    public void cut(final Machine from, final Machine to, final long durationNs) {
+        cutUntilNs.merge(new Link(from, to), world.scheduler.nowNs() + durationNs, Math::max);
+    }
+
+    /** Ends all cuts. */
+    public void heal() {
+        cutUntilNs.clear();
+    }
+
+    /** The number of packets sent so far. */
+    public long packets() {
+        return packets;
+    }
+
+    boolean reaches(final Machine from, final Machine to) {
+        return from == to || cutUntilNs.getOrDefault(new Link(from, to), 0L) <= world.scheduler.nowNs();
+    }
+
+    int bind(final UdpSocket socket, final int wanted) throws BindException {
+        int port = wanted;
+        while (port == 0 || wanted == 0 && sockets.containsKey(port)) {
+            port = FIRST_FREE_PORT + portsGiven++ % FREE_PORTS;
+        }
+        if (sockets.putIfAbsent(port, socket) != null) {
+            throw new BindException("Address already in use");
+        }
+        return port;
+    }
+
+    void closeAll(final Host host) {
+        sockets.values().removeIf(socket -> socket.host == host);
+    }
+
+    int send(final int fromPort, final int toPort, final ByteBuffer buffer) {
+        final byte[] bytes = new byte[buffer.remaining()];
+        buffer.get(bytes);
+        packets++;
+        world.addToHash(world.scheduler.nowNs());
+        world.addToHash((long) toPort << Integer.SIZE ^ Arrays.hashCode(bytes));
+        final Machine from = World.host().machine;
+        final UdpSocket target = sockets.get(toPort);
+        if (target != null && reaches(from, target.host.machine)) {
+            final boolean isLocal = from == target.host.machine;
+            final double fate = isLocal ? 1 : random.nextDouble();
+            for (int copies = fate < loss ? 0 : fate < 2 * loss ? 2 : 1; copies > 0; copies--) {
+                final long delayNs = isLocal ? 0 : LATENCY_NS + random.nextLong(jitterNs + 1);
+                world.scheduler.after(delayNs, () -> arrive(fromPort, toPort, bytes));
+            }
+        }
+        return bytes.length;
+    }
+
+    /** As Linux lists sockets, with the bytes that wait in each. */
+    List<String> table() {
+        final List<String> lines = new ArrayList<>();
+        sockets.forEach((port, socket) -> lines.add("0: 0:%04X 0:0 07 0:%X".formatted(port, socket.unreadBytes)));
+        return lines;
+    }
+
+    private void arrive(final int fromPort, final int toPort, final byte[] bytes) {
+        final UdpSocket target = sockets.get(toPort);
+        if (target != null) {
+            target.arrive(fromPort, bytes);
+        }
+    }
+
+    private record Link(Machine from, Machine to) {}
+}

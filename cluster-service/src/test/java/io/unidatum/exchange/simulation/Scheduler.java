@@ -1,0 +1,273 @@
+package io.unidatum.exchange.simulation;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.SplittableRandom;
+import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The simulated time, and the threads of all simulated processes, of which one runs at a time. Time passes only between
+ * their steps, straight to the moment when the next is due.
+ *
+ * <p>One real thread runs the duty cycles of all of them in turn. A step that waits in its midst needs its stack kept,
+ * which Java 17 can do only in a thread: so that real thread stays with it, and another takes over.
+ */
+public final class Scheduler {
+    static final long FOREVER = Long.MAX_VALUE / 4;
+
+    private static final int LEAST_STEP_NS = 5_000;
+    private static final int MOST_STEP_NS = 200_000;
+
+    /** An idle thread that nobody wakes oversleeps, as it may in life: that spares most of the cycles without work. */
+    private static final int MOST_SLACK_NS = 20_000_000;
+
+    private static final int LONG_WAIT_NS = 1_000_000;
+
+    private final SplittableRandom random;
+    private final List<Fiber> fibers = new ArrayList<>();
+    private final PriorityQueue<Event> events =
+            new PriorityQueue<>(Comparator.comparingLong(Event::atNs).thenComparingLong(Event::number));
+    private final Deque<Carrier> spare = new ArrayDeque<>();
+    private final Semaphore ended = new Semaphore(0);
+
+    private Fiber current;
+    private long nowNs;
+    private long eventCount;
+
+    Scheduler(final SplittableRandom random) {
+        this.random = random;
+    }
+
+    /** Nanoseconds since the simulation began, without those that were skipped. */
+    public long nowNs() {
+        return nowNs;
+    }
+
+    /** Has something happen later, outside all processes. It must not wait. */
+    public void after(final long delayNs, final Runnable action) {
+        events.add(new Event(nowNs + delayNs, eventCount++, action));
+    }
+
+    /** Holds the calling simulated thread until a condition is true or the time is up; returns the condition. */
+    public boolean await(final BooleanSupplier condition, final long timeoutNs) {
+        final Fiber self = current();
+        final long deadlineNs = nowNs + Math.min(timeoutNs, FOREVER);
+        while (!condition.getAsBoolean() && nowNs < deadlineNs) {
+            self.condition = condition;
+            self.wakeNs = deadlineNs;
+            block();
+            self.condition = null;
+        }
+        return condition.getAsBoolean();
+    }
+
+    /** Holds the calling simulated thread. */
+    public void sleep(final long durationNs) {
+        final Fiber self = current();
+        self.wakeNs = nowNs + durationNs + stepNs();
+        if (!self.isCycleOver) {
+            block();
+        } else if (durationNs >= LONG_WAIT_NS) {
+            self.wakeNs += random.nextInt(MOST_SLACK_NS);
+        }
+    }
+
+    /** Runs until no thread is left. */
+    void run() {
+        current = next();
+        new Carrier().takeTurn();
+        ended.acquireUninterruptibly();
+    }
+
+    Fiber current() {
+        if (current.carrier != Thread.currentThread()) {
+            throw new IllegalStateException("a thread outside the simulation runs simulated code");
+        }
+        return current;
+    }
+
+    /** Adds a thread that takes steps for as long as they return true. */
+    Fiber spawn(final Host host, final Thread thread, final long delayNs, final BooleanSupplier step) {
+        final Fiber fiber = new Fiber(host, thread, step);
+        fiber.wakeNs = nowNs + delayNs + stepNs();
+        fibers.add(fiber);
+        return fiber;
+    }
+
+    /** The fiber that runs a thread now; null if that has ended. */
+    Fiber fiberOf(final Thread thread) {
+        for (int i = fibers.size() - 1; i >= 0; i--) {
+            if (fibers.get(i).thread == thread) {
+                return fibers.get(i);
+            }
+        }
+        return null;
+    }
+
+    void park(final long timeoutNs) {
+        final Fiber self = current();
+        self.isParked = !self.hasPermit;
+        self.hasPermit = false;
+        sleep(self.isParked ? Math.min(timeoutNs, FOREVER) : 0);
+    }
+
+    void unpark(final Fiber fiber) {
+        if (fiber.isParked) {
+            fiber.wakeNs = Math.min(fiber.wakeNs, nowNs + stepNs());
+        } else {
+            fiber.hasPermit = true;
+        }
+    }
+
+    /** Ends the threads of a dead process at their next turn, which is now. */
+    void wakeAll(final Host host) {
+        fibers.stream().filter(fiber -> fiber.host == host).forEach(fiber -> fiber.wakeNs = nowNs);
+    }
+
+    private long stepNs() {
+        return random.nextInt(LEAST_STEP_NS, MOST_STEP_NS);
+    }
+
+    private void block() {
+        final Fiber self = current;
+        if (self.host.isAlive()) {
+            current = next();
+            if (current != self) {
+                final Carrier own = self.carrier;
+                (current.carrier != null ? current.carrier : spare.isEmpty() ? new Carrier() : spare.pop()).takeTurn();
+                own.turn.acquireUninterruptibly();
+            }
+        }
+        if (!self.host.isAlive()) {
+            throw new Killed();
+        }
+    }
+
+    private Fiber next() {
+        while (true) {
+            Fiber first = null;
+            long firstNs = Long.MAX_VALUE;
+            for (final Fiber fiber : fibers) {
+                if (fiber.condition != null && fiber.wakeNs > nowNs && fiber.condition.getAsBoolean()) {
+                    fiber.wakeNs = nowNs;
+                }
+                final long dueNs = Math.max(fiber.wakeNs, fiber.host.pausedUntilNs);
+                if (dueNs < firstNs) {
+                    first = fiber;
+                    firstNs = dueNs;
+                }
+            }
+            if (events.isEmpty() || events.peek().atNs() > firstNs) {
+                nowNs = Math.max(nowNs, firstNs);
+                first.isParked = false;
+                return first;
+            }
+            nowNs = Math.max(nowNs, events.peek().atNs());
+            events.poll().action().run();
+        }
+    }
+
+    private void step(final Fiber fiber) {
+        boolean goesOn = false;
+        try {
+            fiber.isCycleOver = false;
+            fiber.wakeNs = nowNs;
+            goesOn = fiber.host.isAlive() && fiber.step.getAsBoolean();
+        } catch (final Killed ex) {
+            goesOn = false;
+        } catch (final RuntimeException | Error ex) {
+            fiber.isCycleOver = false;
+            fiber.failure = ex;
+        }
+        if (fiber.wakeNs <= nowNs) {
+            fiber.wakeNs = nowNs + stepNs();
+        }
+        if (!goesOn) {
+            fiber.hasEnded = true;
+            fibers.remove(fiber);
+            if (fiber.caller != null) {
+                unpark(fiber.caller);
+            }
+            if (fibers.stream().noneMatch(other -> other.host == fiber.host)) {
+                fiber.host.release();
+            }
+        }
+    }
+
+    /** A simulated thread. */
+    static final class Fiber {
+        final Host host;
+        final Thread thread;
+        final BooleanSupplier step;
+
+        /** Nothing but the wait is left of this step: it can return first, and needs no stack meanwhile. */
+        boolean isCycleOver;
+
+        /** Waits for this one's end. */
+        Fiber caller;
+
+        boolean hasEnded;
+        Throwable failure;
+        private Carrier carrier;
+        private BooleanSupplier condition;
+        private long wakeNs;
+        private boolean isParked;
+        private boolean hasPermit;
+
+        private Fiber(final Host host, final Thread thread, final BooleanSupplier step) {
+            this.host = host;
+            this.thread = thread;
+            this.step = step;
+        }
+    }
+
+    /** Unwinds the stack of a thread whose process is dead. */
+    public static final class Killed extends Error {
+        private static final long serialVersionUID = 1L;
+    }
+
+    private record Event(long atNs, long number, Runnable action) {}
+
+    /** A real thread. */
+    private final class Carrier extends Thread {
+        private final Semaphore turn = new Semaphore(0);
+
+        Carrier() {
+            super("simulation");
+            setDaemon(true);
+            start();
+        }
+
+        void takeTurn() {
+            turn.release();
+        }
+
+        @Override
+        public void run() {
+            turn.acquireUninterruptibly();
+            while (!fibers.isEmpty()) {
+                final Fiber fiber = current;
+                if (fiber.carrier != null) {
+                    spare.push(this);
+                    fiber.carrier.takeTurn();
+                    turn.acquireUninterruptibly();
+                    continue;
+                }
+                fiber.carrier = this;
+                step(fiber);
+                fiber.carrier = null;
+                if (fibers.isEmpty()) {
+                    spare.forEach(Carrier::takeTurn);
+                    ended.release();
+                } else {
+                    current = next();
+                }
+            }
+        }
+    }
+}

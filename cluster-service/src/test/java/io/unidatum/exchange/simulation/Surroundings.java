@@ -1,0 +1,147 @@
+package io.unidatum.exchange.simulation;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.aeron.archive.Archive;
+import io.aeron.driver.Configuration;
+import io.unidatum.exchange.engine.PrincipalKey;
+import io.unidatum.exchange.node.election.PeerWatch;
+import io.unidatum.exchange.protocol.CommandProof;
+import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.Ed25519Key;
+import io.unidatum.exchange.runtime.JsonEndpoint;
+import io.unidatum.exchange.runtime.Metrics;
+import io.unidatum.exchange.runtime.StatusServer;
+import java.io.PrintStream;
+import java.lang.reflect.Proxy;
+import java.net.ConnectException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The parts of a node that do not run in the simulation: what speaks TCP, signatures, metrics and the process log. */
+public final class Surroundings {
+    /** The key of all nodes. */
+    public static final PrincipalKey NODE_KEY = new PrincipalKey(14, 0, 0, 14);
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final long ROUND_TRIP_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final int SHORTEST_SEGMENT = 64 * 1024;
+
+    private Surroundings() {}
+
+    @Replaces(StatusServer.class)
+    public static StatusServer launch(
+            final String address,
+            final int port,
+            final String component,
+            final Supplier<Map<String, Object>> health,
+            final Metrics metrics) {
+        World.host().statusPort = port;
+        World.host().pages.put("/health", health::get);
+        return null;
+    }
+
+    @Replaces(StatusServer.class)
+    public static StatusServer serve(final StatusServer server, final String path, final JsonEndpoint endpoint) {
+        World.host().pages.put(path, () -> endpoint.answer(null).body());
+        return null;
+    }
+
+    @Replaces(hidden = "io/unidatum/exchange/node/NodeMetrics")
+    public static Metrics of(final Supplier<Map<String, Object>> health) {
+        return null;
+    }
+
+    @Replaces(HttpClient.Builder.class)
+    public static HttpClient build(final HttpClient.Builder builder) {
+        return null;
+    }
+
+    @Replaces(HttpClient.class)
+    public static HttpResponse<?> send(
+            final HttpClient client, final HttpRequest request, final HttpResponse.BodyHandler<?> handler)
+            throws Exception {
+        final World world = World.get();
+        world.scheduler.sleep(ROUND_TRIP_NS);
+        final Host server = world.hosts.stream()
+                .filter(host -> host.statusPort == request.uri().getPort())
+                .findFirst()
+                .orElseThrow(ConnectException::new);
+        if (!areConnected(World.host(), server) || server.pausedUntilNs > world.scheduler.nowNs()) {
+            world.scheduler.sleep(request.timeout().orElseThrow().toNanos());
+            throw new HttpTimeoutException("request timed out");
+        }
+        final String body = JSON.writeValueAsString(
+                server.pages.get(request.uri().getPath()).call());
+        return (HttpResponse<?>) Proxy.newProxyInstance(
+                Surroundings.class.getClassLoader(),
+                new Class<?>[] {HttpResponse.class},
+                (proxy, method, arguments) -> method.getName().equals("body") ? body : 200);
+    }
+
+    @Replaces(PeerWatch.class)
+    public static PeerWatch launch(
+            final MemberEndpoints own, final List<MemberEndpoints> members, final IntConsumer onProcessEnded) {
+        World.host().memberId = own.memberId();
+        World.host().onPeerEnded = onProcessEnded;
+        return null;
+    }
+
+    @Replaces(Ed25519Key.class)
+    public static byte[] publicKey(final Ed25519Key key) {
+        return NODE_KEY.toBytes();
+    }
+
+    @Replaces(Ed25519Key.class)
+    public static byte[] sign(final Ed25519Key key, final byte[] message) {
+        return new byte[CommandProof.LENGTH];
+    }
+
+    @Replaces(Ed25519Key.class)
+    public static boolean verify(final byte[] publicKey, final byte[] message, final byte[] signature) {
+        return true;
+    }
+
+    /** A segment is then as long as a term of its recording, so that a short log is trimmed, too. */
+    @Replaces(Archive.Context.class)
+    public static Archive.Context segmentFileLength(final Archive.Context context, final int length) {
+        return context.segmentFileLength(SHORTEST_SEGMENT);
+    }
+
+    /** Whatever the JVM was started with: a seed must mean the same everywhere. */
+    @Replaces(Configuration.class)
+    public static boolean asyncExecutorEnabled() {
+        return false;
+    }
+
+    @Replaces(LoggerFactory.class)
+    public static Logger getLogger(final Class<?> owner) {
+        return new ProcessLog();
+    }
+
+    @Replaces(PrintStream.class)
+    public static void println(final PrintStream console, final String line) {
+        World.get().log(line);
+    }
+
+    static void tellPeersOfEnd(final Host ended) {
+        for (final Host peer : World.get().hosts) {
+            if (ended.onPeerEnded != null && peer.onPeerEnded != null && areConnected(ended, peer)) {
+                Threads.start(peer, new Thread(() -> peer.onPeerEnded.accept(ended.memberId)), ROUND_TRIP_NS);
+            }
+        }
+    }
+
+    private static boolean areConnected(final Host one, final Host other) {
+        final Network network = World.get().network;
+        return network.reaches(one.machine, other.machine) && network.reaches(other.machine, one.machine);
+    }
+}

@@ -1,0 +1,93 @@
+package io.unidatum.exchange.simulation;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+
+/** One simulated run: its time, chance, network and processes. A {@link Rewriter}'s classes run one at a time. */
+public final class World {
+    private static World running;
+
+    public final Scheduler scheduler;
+    public final Network network;
+
+    final SplittableRandom random;
+    final List<Host> hosts = new ArrayList<>();
+
+    private final long startWallNs;
+    private final BiConsumer<Machine, String> log;
+    private long skippedNs;
+    private long hash;
+
+    /** Its log takes all that the processes log. */
+    public World(final long seed, final Instant start, final BiConsumer<Machine, String> log) {
+        this.log = log;
+        random = new SplittableRandom(seed);
+        scheduler = new Scheduler(random.split());
+        network = new Network(this, random.split());
+        startWallNs = TimeUnit.SECONDS.toNanos(start.getEpochSecond());
+    }
+
+    static World get() {
+        return running;
+    }
+
+    /** The process of the calling thread. */
+    static Host host() {
+        return running.scheduler.current().host;
+    }
+
+    /** Runs a script in a process of its own, and then kills all processes. */
+    public void run(final Runnable script) {
+        running = this;
+        start(new Machine("drill"), () -> {
+            try {
+                script.run();
+            } finally {
+                List.copyOf(hosts).forEach(Host::kill);
+            }
+        });
+        scheduler.run();
+    }
+
+    /** Starts a process. */
+    public Host start(final Machine machine, final Runnable main) {
+        final Host host = new Host(this, machine);
+        hosts.add(host);
+        host.run(main);
+        return host;
+    }
+
+    /** The true time, in ns since 1970. */
+    public long wallNs() {
+        return startWallNs + scheduler.nowNs() + skippedNs;
+    }
+
+    /**
+     * Moves the calendar and the cluster's time on. The nodes find that they have not heard of each other for that
+     * long, and elect; time-outs within a process go by the time that was lived.
+     */
+    public void skip(final long durationNs) {
+        skippedNs += durationNs;
+    }
+
+    public long skippedNs() {
+        return skippedNs;
+    }
+
+    /** A hash over every packet so far, and when it was sent. */
+    public long hash() {
+        return hash;
+    }
+
+    void addToHash(final long value) {
+        hash = (Long.rotateLeft(hash, 29) ^ value) * 0x9E3779B97F4A7C15L;
+    }
+
+    void log(final String line) {
+        log.accept(host().machine, line);
+    }
+}
