@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway;
 
-import io.unidatum.exchange.gateway.auth.ApiSecrets;
 import io.unidatum.exchange.gateway.fix.session.FixPurpose;
+import io.unidatum.exchange.runtime.Hmac;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -101,8 +101,7 @@ final class BackOffice extends ApplicationAdapter implements AutoCloseable {
 
     private static String signature(final long apiKey, final String signed) {
         return Base64.getEncoder()
-                .encodeToString(
-                        ApiSecrets.hmac(RestClient.secretOf(apiKey, 1), signed.getBytes(StandardCharsets.US_ASCII)));
+                .encodeToString(Hmac.of(RestClient.secretOf(apiKey, 1), signed.getBytes(StandardCharsets.US_ASCII)));
     }
 
     @Override

@@ -2,8 +2,8 @@ package io.unidatum.exchange.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.gateway.auth.ApiSecrets;
 import io.unidatum.exchange.gateway.fix.session.FixPurpose;
+import io.unidatum.exchange.runtime.Hmac;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -190,8 +190,8 @@ final class FixTrader extends ApplicationAdapter implements AutoCloseable {
                     header.getString(34),
                     header.getString(52));
             final String signature = Base64.getEncoder()
-                    .encodeToString(ApiSecrets.hmac(
-                            RestClient.secretOf(apiKeyId, 1), signed.getBytes(StandardCharsets.US_ASCII)));
+                    .encodeToString(
+                            Hmac.of(RestClient.secretOf(apiKeyId, 1), signed.getBytes(StandardCharsets.US_ASCII)));
             message.setInt(RawDataLength.FIELD, signature.length());
             message.setString(RawData.FIELD, signature);
         } catch (final FieldNotFound ex) {

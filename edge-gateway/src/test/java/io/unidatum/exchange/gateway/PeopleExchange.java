@@ -5,13 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.accounts.AccountsContext;
 import io.unidatum.exchange.accounts.AccountsService;
-import io.unidatum.exchange.gateway.auth.ApiSecrets;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.node.TestSession;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.runtime.Ed25519Key;
+import io.unidatum.exchange.runtime.Hmac;
 import io.unidatum.exchange.runtime.settings.Secret;
 import io.unidatum.exchange.sbe.common.Role;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
@@ -133,7 +133,7 @@ abstract class PeopleExchange {
             return new RestClient(PORT)
                     .with("X-API-Key", key)
                     .with("X-Timestamp", timestamp)
-                    .with("X-Signature", HexFormat.of().formatHex(ApiSecrets.hmac(secret, text)))
+                    .with("X-Signature", HexFormat.of().formatHex(Hmac.of(secret, text)))
                     .get(path);
         }
     }

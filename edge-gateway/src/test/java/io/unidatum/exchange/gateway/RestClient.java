@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.gateway.auth.ApiSecrets;
+import io.unidatum.exchange.runtime.Hmac;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -121,7 +122,7 @@ final class RestClient {
         final byte[] secret = secretOf(apiKeyId, generation);
         final String text = timestamp + "\n" + method + "\n" + path + "\n"
                 + (idempotencyKey == null ? "" : idempotencyKey + "\n") + (body == null ? "" : body);
-        return HexFormat.of().formatHex(ApiSecrets.hmac(secret, text.getBytes(StandardCharsets.UTF_8)));
+        return HexFormat.of().formatHex(Hmac.of(secret, text.getBytes(StandardCharsets.UTF_8)));
     }
 
     static byte[] secretOf(final long apiKeyId, final int generation) {

@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway;
 
 import io.unidatum.exchange.gateway.RestClient.Answer;
 import io.unidatum.exchange.gateway.auth.ApiSecrets;
+import io.unidatum.exchange.runtime.Hmac;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
@@ -58,7 +59,7 @@ final class SpotApiClient {
 
     static String signature(final long apiKeyId, final String text) {
         return HexFormat.of()
-                .formatHex(ApiSecrets.hmac(
+                .formatHex(Hmac.of(
                         secret(apiKeyId).getBytes(StandardCharsets.US_ASCII), text.getBytes(StandardCharsets.UTF_8)));
     }
 

@@ -81,17 +81,16 @@ public final class Amounts {
 
     /** The same for sums that may exceed 64 bits; the quantity must not be 0. */
     public static String average(final BigInteger notional, final BigInteger quantity) {
-        final BigDecimal average =
-                new BigDecimal(notional).divide(new BigDecimal(quantity), Decimal8.DECIMALS, RoundingMode.HALF_UP);
-        return average.signum() == 0 ? "0" : average.stripTrailingZeros().toPlainString();
+        return text(new BigDecimal(notional)
+                .divide(new BigDecimal(quantity), Decimal8.DECIMALS, RoundingMode.HALF_UP)
+                .unscaledValue());
     }
 
     /** Value of a quantity at a price, both in units of 10<sup>-8</sup>, rounded down to 8 decimals. */
     public static String value(final long quantity, final long price) {
-        final BigInteger product = BigInteger.valueOf(quantity).multiply(BigInteger.valueOf(price));
-        final BigDecimal value =
-                new BigDecimal(product, 2 * Decimal8.DECIMALS).setScale(Decimal8.DECIMALS, RoundingMode.DOWN);
-        return value.signum() == 0 ? "0" : value.stripTrailingZeros().toPlainString();
+        return text(BigInteger.valueOf(quantity)
+                .multiply(BigInteger.valueOf(price))
+                .divide(BigInteger.valueOf(Decimal8.ONE)));
     }
 
     /** Reads digits with one point at most, as nearly all amounts are written; returns -1 for anything else. */

@@ -1,18 +1,15 @@
 package io.unidatum.exchange.gateway.auth;
 
+import io.unidatum.exchange.runtime.Hmac;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 import java.util.List;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Secrets of API keys, derived from the gateways' master secret so that none is stored, and the signatures they make.
  * Thread safe.
  */
 public final class ApiSecrets {
-    private static final String ALGORITHM = "HmacSHA256";
 
     private final byte[] masterSecret;
     private final byte[] oldMasterSecret;
@@ -59,21 +56,7 @@ public final class ApiSecrets {
 
     private static byte[] secretOf(final byte[] masterSecret, final long apiKeyId, final int generation) {
         final String name = "api-key:" + Long.toUnsignedString(apiKeyId) + ":" + Integer.toUnsignedString(generation);
-        return hmac(masterSecret, name.getBytes(StandardCharsets.US_ASCII));
-    }
-
-    /** HMAC-SHA256, 32 bytes, of the parts joined without anything between. */
-    public static byte[] hmac(final byte[] secret, final byte[]... parts) {
-        try {
-            final Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(new SecretKeySpec(secret, ALGORITHM));
-            for (final byte[] part : parts) {
-                mac.update(part);
-            }
-            return mac.doFinal();
-        } catch (final GeneralSecurityException ex) {
-            throw new IllegalStateException("this JDK has no " + ALGORITHM, ex);
-        }
+        return Hmac.of(masterSecret, name.getBytes(StandardCharsets.US_ASCII));
     }
 
     /** A secret as the text that its owner was given, which some programs sign with. */

@@ -3,6 +3,8 @@ package io.unidatum.exchange.gateway.auth;
 import io.unidatum.exchange.client.view.ApiKeyView;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Digits;
+import io.unidatum.exchange.runtime.Hmac;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.function.LongSupplier;
@@ -99,8 +101,7 @@ public final class Authenticator {
         final byte[] head = ascii(credentials.timestamp() + "\n" + method + "\n" + path + "\n");
         final byte[] id = idempotencyKey == null ? NOTHING : ascii(idempotencyKey + "\n");
         if (signature == null
-                || !keys.isSigned(
-                        key, secret -> MessageDigest.isEqual(ApiSecrets.hmac(secret, head, id, body), signature))) {
+                || !keys.isSigned(key, secret -> MessageDigest.isEqual(Hmac.of(secret, head, id, body), signature))) {
             throw refusedKey(
                     "INVALID_SIGNATURE",
                     "X-Signature is not the HMAC-SHA256 of timestamp, method, path and body under this key's secret:"
@@ -122,7 +123,7 @@ public final class Authenticator {
     }
 
     private static long number(final String text, final String header) {
-        if (text.isEmpty() || text.length() > MAX_DIGITS || !text.chars().allMatch(c -> c >= '0' && c <= '9')) {
+        if (!Digits.areOnly(text, MAX_DIGITS)) {
             throw refused("INVALID_CREDENTIALS", header + " is not a number");
         }
         try {

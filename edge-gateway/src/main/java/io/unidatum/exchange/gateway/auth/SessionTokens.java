@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway.auth;
 import io.unidatum.exchange.client.view.ApiKeyView;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.runtime.Hmac;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
@@ -90,6 +91,6 @@ public final class SessionTokens {
     }
 
     private static String check(final byte[] secret) {
-        return HexFormat.of().formatHex(ApiSecrets.hmac(secret, PURPOSE));
+        return HexFormat.of().formatHex(Hmac.of(secret, PURPOSE));
     }
 }

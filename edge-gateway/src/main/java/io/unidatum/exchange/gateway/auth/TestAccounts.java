@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.auth;
 
 import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Digits;
 
 /**
  * The accounts that anybody may act for in development mode. Immutable.
@@ -26,7 +27,7 @@ public record TestAccounts(boolean enabled, long first, int count) {
         if (named == null) {
             return Caller.ofTestAccount(first);
         }
-        final long account = named.matches("[0-9]{1,18}") ? Long.parseLong(named) : -1;
+        final long account = Digits.parse(named, 18);
         if (account < first || account >= first + count) {
             throw new ApiException(
                     403,

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.Digits;
 import io.unidatum.exchange.gateway.api.Times;
 import java.math.BigDecimal;
 
@@ -116,10 +117,11 @@ public final class Fields {
         }
         final JsonNode node = json.get(field);
         final String text = node.isTextual() || node.isIntegralNumber() ? node.asText() : "";
-        if (!text.matches("[0-9]{1,18}") || Long.parseLong(text) == 0) {
+        final long id = Digits.parse(text, 18);
+        if (id <= 0) {
             throw ApiError.badRequest("INVALID_ORDER_ID", field + " must be a whole number above 0");
         }
-        return Long.parseLong(text);
+        return id;
     }
 
     /** A time, in ISO 8601 or milliseconds since 1970, as cluster time in ns; 0 if it is not there. */

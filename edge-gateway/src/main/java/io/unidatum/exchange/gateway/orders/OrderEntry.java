@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Takes requests to the cluster and answers them when they are committed: the outcome from egress, the order's terms
@@ -225,14 +226,14 @@ public final class OrderEntry {
     }
 
     private CompletableFuture<PlacedOrder> placed(final NewOrderRequest order, final CommandResult result) {
-        return result.accepted() ? committed(AcceptedOrders.ofRequest(order, result), result) : rejected(result);
+        return result.accepted() ? committed(() -> AcceptedOrders.ofRequest(order, result), result) : rejected(result);
     }
 
     private CompletableFuture<List<PlacedOrder>> placed(final OcoRequest oco, final CommandResult result) {
         if (!result.accepted()) {
             return rejected(result);
         }
-        return committed(AcceptedOrders.ofRequest(oco.limitLeg(result.orderId() + 1), result), result)
+        return committed(() -> AcceptedOrders.ofRequest(oco.limitLeg(result.orderId() + 1), result), result)
                 .thenCombine(stopLeg(AcceptedOrders.stopLegOf(oco, result), result), List::of);
     }
 
@@ -243,10 +244,11 @@ public final class OrderEntry {
                         throw unknown(closed);
                     });
         }
-        return result.accepted() ? committed(AcceptedOrders.ofChange(result), result) : rejected(result);
+        return result.accepted() ? committed(() -> AcceptedOrders.ofChange(result), result) : rejected(result);
     }
 
-    private CompletableFuture<PlacedOrder> committed(final OrderRecord known, final CommandResult result) {
+    /** What is known without the read model is needed only if that is late. */
+    private CompletableFuture<PlacedOrder> committed(final Supplier<OrderRecord> known, final CommandResult result) {
         return readModel
                 .order(result.account(), result.orderId(), result.lastSequence(), VIEW_WAIT)
                 .handle((found, failure) -> {
@@ -254,7 +256,7 @@ public final class OrderEntry {
                         // Committed all the same. This account's reads wait until the read model has caught up.
                         readModel.expect(result.account(), result.lastSequence());
                     }
-                    final OrderRecord order = found == null ? known : AcceptedOrders.asOf(found, result);
+                    final OrderRecord order = found == null ? known.get() : AcceptedOrders.asOf(found, result);
                     return new PlacedOrder(order, result.replayed(), found != null);
                 });
     }

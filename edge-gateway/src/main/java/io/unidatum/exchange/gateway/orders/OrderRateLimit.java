@@ -52,9 +52,9 @@ public final class OrderRateLimit {
                     .exception();
         }
         if (perAccountPerSecond > 0) {
-            take(own(account), orders, "your account may send " + perAccountPerSecond + " orders a second: slow down");
+            take(own(account), orders, perAccountPerSecond, "your account may send %s orders a second: slow down");
         }
-        take(all, orders, "the exchange accepts " + perSecond + " orders a second here: send it again in a moment");
+        take(all, orders, perSecond, "the exchange accepts %s orders a second here: send it again in a moment");
     }
 
     /** As {@link #admit}, but returns false for too many: they count nowhere then, or with the account alone. */
@@ -109,12 +109,12 @@ public final class OrderRateLimit {
         return accounts.computeIfAbsent(account, id -> bucket(perAccountPerSecond));
     }
 
-    private static void take(final Bucket bucket, final int orders, final String message) {
+    private static void take(final Bucket bucket, final int orders, final int limit, final String message) {
         final ConsumptionProbe probe = bucket.tryConsumeAndReturnRemaining(orders);
         if (!probe.isConsumed()) {
             final long waitMs = TimeUnit.NANOSECONDS.toMillis(probe.getNanosToWaitForRefill());
             final int seconds = (int) Math.max(1, (waitMs + 999) / 1000);
-            throw new ApiError(429, "RATE_LIMITED", message, seconds, null).exception();
+            throw new ApiError(429, "RATE_LIMITED", message.formatted(limit), seconds, null).exception();
         }
     }
 

@@ -27,7 +27,9 @@ public record RequestId(long high, long low) {
 
     /** A new id that no other request has. */
     public static RequestId random() {
-        return new RequestId(RANDOM.nextLong(), RANDOM.nextLong());
+        final byte[] bytes = new byte[2 * Long.BYTES];
+        RANDOM.nextBytes(bytes);
+        return ofBytes(bytes);
     }
 
     /**

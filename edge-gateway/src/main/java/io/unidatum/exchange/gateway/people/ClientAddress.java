@@ -20,7 +20,8 @@ public final class ClientAddress {
      * @return the address as text. Whatever a client says of itself stands before what the proxy adds.
      */
     public static String of(final HttpServerRequest request, final boolean isBehindProxy) {
-        return of(request.headers(), request.remoteAddress(), isBehindProxy);
+        // The same as the request's, for which Vert.x would first work out its whole URL.
+        return of(request.headers(), request.connection().remoteAddress(), isBehindProxy);
     }
 
     /**

@@ -5,10 +5,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Json;
-import io.unidatum.exchange.gateway.auth.ApiSecrets;
 import io.unidatum.exchange.gateway.auth.Authenticator;
 import io.unidatum.exchange.gateway.auth.SessionTokens;
 import io.unidatum.exchange.gateway.web.OwnOrigin;
+import io.unidatum.exchange.runtime.Hmac;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -117,7 +117,7 @@ public final class PeopleRoutes {
             throw ApiError.badRequest("INVALID_CONNECTION_ID", "connection_id must be the welcome message's");
         }
         final long timestamp = System.currentTimeMillis();
-        final byte[] signature = ApiSecrets.hmac(
+        final byte[] signature = Hmac.of(
                 sessions.secretOf(session.key().apiKeyId(), session.key().generation()),
                 (timestamp + "\nAUTH\n" + connection + "\n").getBytes(StandardCharsets.US_ASCII));
         return Json.object()

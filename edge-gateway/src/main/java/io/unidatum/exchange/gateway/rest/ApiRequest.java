@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway.rest;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.Digits;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.Times;
 import io.unidatum.exchange.gateway.auth.Access;
@@ -16,10 +17,10 @@ import io.unidatum.exchange.gateway.people.ClientAddress;
 import io.unidatum.exchange.gateway.people.SessionCookie;
 import io.unidatum.exchange.gateway.view.Instrument;
 import io.unidatum.exchange.gateway.view.InstrumentDirectory;
+import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
@@ -30,6 +31,7 @@ final class ApiRequest {
 
     private static final int MAX_DIGITS = 19;
     private static final int MAX_EMPTY_BODY = 16;
+    private static final MultiMap NO_QUERY = MultiMap.caseInsensitiveMultiMap();
     /** Seconds that are taken for milliseconds give times before this one. */
     private static final long EARLIEST_NS = TimeUnit.DAYS.toNanos(10 * 365);
 
@@ -46,11 +48,12 @@ final class ApiRequest {
         this.ctx = ctx;
         this.authenticator = authenticator;
         this.body = body;
-        this.query = new QueryParameters(ctx.queryParams(), route.parameters());
+        this.query =
+                new QueryParameters(ctx.request().query() == null ? NO_QUERY : ctx.queryParams(), route.parameters());
         this.idempotencyKey = RequestId.checkKey(header("Idempotency-Key"));
         if (route.fields() == null && hasBody()) {
             if (ctx.request().getHeader("X-Signature") != null) {
-                // A body that was not signed came from somebody else: that is the greater news.
+                // An unsigned body may be a third party's: report the signature first.
                 caller();
             }
             throw ApiError.badRequest(
@@ -138,7 +141,7 @@ final class ApiRequest {
         if (text == null) {
             return absent;
         }
-        final long value = wholeNumber(text);
+        final long value = Digits.parse(text, MAX_DIGITS);
         if (value < least || value > most) {
             throw ApiError.badRequest(
                     "INVALID_PARAMETER",
@@ -180,11 +183,12 @@ final class ApiRequest {
 
     /** A header that says what is to be done; null if it is not there. */
     private String header(final String name) {
-        final List<String> values = ctx.request().headers().getAll(name);
-        if (values.stream().distinct().count() > 1) {
+        final MultiMap headers = ctx.request().headers();
+        final String first = headers.get(name);
+        if (first != null && !headers.getAll(name).stream().allMatch(first::equals)) {
             throw ApiError.badRequest("INVALID_HEADER", name + " is given more than once: give it once");
         }
-        return values.isEmpty() ? null : values.get(0);
+        return first;
     }
 
     /** Who sent it, whatever that one may do. */
@@ -199,22 +203,10 @@ final class ApiRequest {
     }
 
     private static long id(final String text, final String code, final String kind) {
-        final long id = wholeNumber(text);
+        final long id = Digits.parse(text, MAX_DIGITS);
         if (id <= 0) {
             throw ApiError.badRequest(code, kind + " must be a whole number above 0");
         }
         return id;
-    }
-
-    /** Digits as a number; -1 for anything else. */
-    private static long wholeNumber(final String text) {
-        if (text == null || text.isEmpty() || text.length() > MAX_DIGITS) {
-            return -1;
-        }
-        try {
-            return text.chars().allMatch(c -> c >= '0' && c <= '9') ? Long.parseLong(text) : -1;
-        } catch (final NumberFormatException ex) {
-            return -1;
-        }
     }
 }

@@ -1,7 +1,6 @@
 package io.unidatum.exchange.gateway.rest;
 
 import io.unidatum.exchange.gateway.api.ApiError;
-import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.function.Consumer;
@@ -11,30 +10,31 @@ import java.util.function.Consumer;
  * handler takes a body that curl sends without a content type for a form.)
  */
 final class BodyCollector {
-    private static final long DEADLINE_MS = 10_000;
+    static final long DEADLINE_MS = 10_000;
 
-    private final Vertx vertx;
+    private final Timeouts timeouts;
     private final int maxBytes;
     private final Consumer<byte[]> onBody;
     private final Consumer<ApiError> onFailure;
     private final Buffer buffer = Buffer.buffer();
-    private long timer;
+    private Timeouts.Timeout timeout;
     private boolean done;
 
-    /** Calls one of the two, once. */
+    /** Calls one of the two, once. The timeouts are of {@link #DEADLINE_MS}. */
     BodyCollector(
-            final Vertx vertx, final int maxBytes, final Consumer<byte[]> onBody, final Consumer<ApiError> onFailure) {
-        this.vertx = vertx;
+            final Timeouts timeouts,
+            final int maxBytes,
+            final Consumer<byte[]> onBody,
+            final Consumer<ApiError> onFailure) {
+        this.timeouts = timeouts;
         this.maxBytes = maxBytes;
         this.onBody = onBody;
         this.onFailure = onFailure;
     }
 
     void collect(final HttpServerRequest request) {
-        timer = vertx.setTimer(
-                DEADLINE_MS,
-                id -> fail(new ApiError(
-                        408, "REQUEST_TIMEOUT", "the body did not arrive in 10 s: send the request again")));
+        timeout = timeouts.begin(() ->
+                fail(new ApiError(408, "REQUEST_TIMEOUT", "the body did not arrive in 10 s: send the request again")));
         request.exceptionHandler(ex -> fail(new ApiError(400, "REQUEST_BROKEN", "the request was cut off")));
         request.handler(this::add);
         request.endHandler(ended -> end());
@@ -51,7 +51,7 @@ final class BodyCollector {
     private void end() {
         if (!done) {
             done = true;
-            vertx.cancelTimer(timer);
+            timeout.cancel();
             onBody.accept(buffer.getBytes());
         }
     }
@@ -59,7 +59,7 @@ final class BodyCollector {
     private void fail(final ApiError error) {
         if (!done) {
             done = true;
-            vertx.cancelTimer(timer);
+            timeout.cancel();
             onFailure.accept(error);
         }
     }

@@ -25,6 +25,8 @@ public final class Endpoints {
             final HealthEndpoint health,
             final MountedApi translation) {
         this.translation = translation;
+        // Routes are tried in this order.
+        addOrders(new OrderEndpoints(core));
         get("/health", health::health);
         get("/api/v1/time", TimeEndpoint::time);
         get("/api/v1/ping", TimeEndpoint::ping);
@@ -32,7 +34,7 @@ public final class Endpoints {
         final HistoryEndpoints history = new HistoryEndpoints(core);
         final FundEndpoints funds = new FundEndpoints(core, ledger, networks);
         get("/api/v1/candles", history::candles, "symbol", "interval", "from", "to", "limit");
-        addOrders(new OrderEndpoints(core));
+
         addQuotes(risk);
         addAccount(new AccountEndpoints(core), risk, history);
         addFiles(new CsvEndpoints(core, networks));

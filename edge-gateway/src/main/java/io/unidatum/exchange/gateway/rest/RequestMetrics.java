@@ -10,27 +10,29 @@ import java.util.concurrent.TimeUnit;
 /** Counts answers by method and status, and how long they took. Thread safe. */
 public final class RequestMetrics {
     private final Metrics metrics;
-    private final Map<String, Counter> counters = new ConcurrentHashMap<>();
-    private final Map<String, Timer> timers = new ConcurrentHashMap<>();
+    private final Map<String, Meters> byMethod = new ConcurrentHashMap<>();
     private final Map<String, Counter> rejects = new ConcurrentHashMap<>();
 
     public RequestMetrics(final Metrics metrics) {
         this.metrics = metrics;
     }
 
+    private record Meters(String method, Timer latency, Map<Integer, Counter> byStatus) {}
+
     void onAnswer(final String method, final int status, final long durationNs) {
-        final String name = known(method);
-        counters.computeIfAbsent(
-                        name + status,
+        final Meters meters = byMethod.computeIfAbsent(known(method), this::meters);
+        meters.latency().record(durationNs, TimeUnit.NANOSECONDS);
+        meters.byStatus()
+                .computeIfAbsent(
+                        status,
                         key -> metrics.counter(
                                 "exchange_gateway_requests_total",
                                 "REST requests answered, by method and HTTP status",
                                 "method",
-                                name,
+                                meters.method(),
                                 "status",
-                                Integer.toString(status)))
+                                key.toString()))
                 .increment();
-        timers.computeIfAbsent(name, this::timer).record(durationNs, TimeUnit.NANOSECONDS);
     }
 
     /** An error was answered; its codes are the gateway's own, so there are few. */
@@ -45,8 +47,11 @@ public final class RequestMetrics {
         return metrics.scrape();
     }
 
-    private Timer timer(final String method) {
-        return metrics.latency("exchange_gateway_request_seconds", "Latency of a REST request", "method", method);
+    private Meters meters(final String method) {
+        return new Meters(
+                method,
+                metrics.latency("exchange_gateway_request_seconds", "Latency of a REST request", "method", method),
+                new ConcurrentHashMap<>());
     }
 
     /** Anybody can send any word as the method: it must not become a metric of its own. */

@@ -24,12 +24,12 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.HttpException;
 import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -42,7 +42,6 @@ import org.slf4j.LoggerFactory;
 public final class RestVerticle extends VerticleBase {
     private static final Logger LOGGER = LoggerFactory.getLogger(RestVerticle.class);
     private static final Pattern REQUEST_ID = Pattern.compile("[A-Za-z0-9._:-]{1,64}");
-    private static final SecureRandom RANDOM = new SecureRandom();
     private static final int IDLE_SECONDS = 75;
     private static final long MARGIN_MS = 4_000;
     private static final int MAX_STREAMS = 100;
@@ -63,6 +62,8 @@ public final class RestVerticle extends VerticleBase {
     private final RequestMetrics metrics;
     private final RequestTrace trace;
     private final Consumer<Router> pages;
+    private Timeouts bodyTimeouts;
+    private Timeouts answerTimeouts;
     private HttpServer server;
     private volatile int port;
 
@@ -94,6 +95,8 @@ public final class RestVerticle extends VerticleBase {
 
     @Override
     public Future<?> start() {
+        bodyTimeouts = new Timeouts(vertx, BodyCollector.DEADLINE_MS);
+        answerTimeouts = new Timeouts(vertx, deadlineMs);
         server = vertx.createHttpServer(settings.serverOptions()
                 .setMaxInitialLineLength(16_384)
                 // An id of a client's may have one.
@@ -181,20 +184,17 @@ public final class RestVerticle extends VerticleBase {
     /** Request id, security headers, origin. */
     private void prepare(final RoutingContext ctx) {
         final String given = ctx.request().getHeader("X-Request-Id");
-        ctx.put("request_id", given != null && REQUEST_ID.matcher(given).matches() ? given : newRequestId());
+        final String requestId = given != null && REQUEST_ID.matcher(given).matches()
+                ? given
+                : HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
+        ctx.put("request_id", requestId);
         final long startNs = System.nanoTime();
         final HttpServerResponse response = ctx.response();
         response.endHandler(done -> {
             metrics.onAnswer(ctx.request().method().name(), response.getStatusCode(), System.nanoTime() - startNs);
             trace.onAnswer(ctx, startNs);
         });
-        response.putHeader("X-Request-Id", ctx.<String>get("request_id"))
-                .putHeader("Content-Type", "application/json")
-                .putHeader("Cache-Control", "no-store")
-                .putHeader("X-Content-Type-Options", "nosniff")
-                .putHeader("X-Frame-Options", "DENY")
-                .putHeader("Referrer-Policy", "no-referrer")
-                .putHeader("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'");
+        ResponseHeaders.begin(response, requestId);
         if (load.onRequest() && ctx.request().version() != HttpVersion.HTTP_2) {
             response.putHeader("Connection", "close");
         }
@@ -227,7 +227,7 @@ public final class RestVerticle extends VerticleBase {
 
     private void serve(final RoutingContext ctx, final Function<byte[], CompletableFuture<Reply>> endpoint) {
         final BodyCollector collector = new BodyCollector(
-                vertx,
+                bodyTimeouts,
                 settings.limits().maxBodyBytes,
                 body -> {
                     if (load.inFlight.incrementAndGet() > settings.limits().maxRequestsInFlight) {
@@ -258,8 +258,13 @@ public final class RestVerticle extends VerticleBase {
             finish(ctx, future);
             return;
         }
-        final CompletableFuture<Reply> pending = future.orTimeout(deadlineMs, TimeUnit.MILLISECONDS);
-        pending.whenComplete((reply, failure) -> context.runOnContext(done -> finish(ctx, pending)));
+        final CompletableFuture<Reply> pending = future;
+        final Timeouts.Timeout timeout =
+                answerTimeouts.begin(() -> pending.completeExceptionally(new TimeoutException()));
+        pending.whenComplete((reply, failure) -> context.runOnContext(done -> {
+            timeout.cancel();
+            finish(ctx, pending);
+        }));
     }
 
     private void finish(final RoutingContext ctx, final CompletableFuture<Reply> future) {
@@ -374,22 +379,20 @@ public final class RestVerticle extends VerticleBase {
         putRateLimit(ctx);
         response.setStatusCode(status);
         write(ctx, body);
-        LOGGER.debug(
-                "event=request method={} path={} status={} request_id={}",
-                ctx.request().method(),
-                ctx.request().path(),
-                status,
-                ctx.<String>get("request_id"));
+        if (LOGGER.isDebugEnabled()) {
+            LOGGER.debug(
+                    "event=request method={} path={} status={} request_id={}",
+                    ctx.request().method(),
+                    ctx.request().path(),
+                    status,
+                    ctx.<String>get("request_id"));
+        }
     }
 
     /** What is left of the orders a second: of the caller's, if it is known. */
     private void putRateLimit(final RoutingContext ctx) {
         final Long account = ctx.get(ApiRequest.ACCOUNT);
-        final OrderRateLimit.Left left = rateLimit.left(account == null ? 0 : account);
-        ctx.response()
-                .putHeader("RateLimit-Limit", Integer.toString(left.limit()))
-                .putHeader("RateLimit-Remaining", Long.toString(left.remaining()))
-                .putHeader("RateLimit-Reset", "1");
+        ResponseHeaders.putRateLimit(ctx.response(), rateLimit.left(account == null ? 0 : account));
     }
 
     /** Over HTTP/2 Vert.x would send the body of an answer to HEAD, too. */
@@ -401,11 +404,5 @@ public final class RestVerticle extends VerticleBase {
         } else {
             ctx.response().end(body);
         }
-    }
-
-    private static String newRequestId() {
-        final byte[] id = new byte[8];
-        RANDOM.nextBytes(id);
-        return HexFormat.of().formatHex(id);
     }
 }

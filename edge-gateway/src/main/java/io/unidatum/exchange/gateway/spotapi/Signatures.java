@@ -2,11 +2,13 @@ package io.unidatum.exchange.gateway.spotapi;
 
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Digits;
 import io.unidatum.exchange.gateway.auth.ApiSecrets;
 import io.unidatum.exchange.gateway.auth.Authenticator;
 import io.unidatum.exchange.gateway.auth.Caller;
 import io.unidatum.exchange.gateway.auth.KeyCheck;
 import io.unidatum.exchange.gateway.auth.TestAccounts;
+import io.unidatum.exchange.runtime.Hmac;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -54,7 +56,7 @@ public final class Signatures {
         if (apiKey == null && signature == null) {
             return new Signed(testAccounts.caller(null), System.currentTimeMillis());
         }
-        if (apiKey == null || !apiKey.matches("[0-9]{1,20}")) {
+        if (!Digits.areOnly(apiKey, 20)) {
             throw new ApiException(401, "INVALID_CREDENTIALS", "the API key must be one of this exchange's: a number");
         }
         if (signature == null || timestamp == null) {
@@ -96,12 +98,12 @@ public final class Signatures {
     private static boolean isSigned(final byte[] given, final List<String> texts, final byte[] bytes) {
         final byte[] secret = ApiSecrets.asText(bytes);
         return texts.stream()
-                .map(text -> ApiSecrets.hmac(secret, text.getBytes(StandardCharsets.UTF_8)))
+                .map(text -> Hmac.of(secret, text.getBytes(StandardCharsets.UTF_8)))
                 .anyMatch(expected -> MessageDigest.isEqual(expected, given));
     }
 
     private static long timeMs(final String text) {
-        if (!text.matches("[0-9]{1,16}")) {
+        if (!Digits.areOnly(text, 16)) {
             throw ApiError.badRequest("INVALID_PARAMETER", "timestamp must be milliseconds since 1970");
         }
         return Parameters.inMilliseconds(Long.parseLong(text));

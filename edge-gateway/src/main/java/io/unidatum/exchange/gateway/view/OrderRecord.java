@@ -15,6 +15,8 @@ import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 
@@ -85,6 +87,9 @@ public record OrderRecord(
 
     /** Each event of an order makes a record of it, and nearly nobody looks at the fills: they are translated then. */
     private static List<Fill> fills(final OrderView order) {
+        if (order.fills().isEmpty()) {
+            return List.of();
+        }
         final List<FillView> present = List.copyOf(order.fills());
         return new AbstractList<>() {
             @Override
@@ -110,6 +115,8 @@ public record OrderRecord(
     }
 
     private OrderRecord with(final List<Fill> known, final OrderState state) {
+        final List<Fill> earlier = new ArrayList<>(known);
+        earlier.removeIf(fill -> fill.sequence() > state.sequence());
         return new OrderRecord(
                 orderId,
                 account,
@@ -128,9 +135,7 @@ public record OrderRecord(
                 state.fee(),
                 state.status(),
                 state.cancelReason(),
-                known.stream()
-                        .filter(fill -> fill.sequence() <= state.sequence())
-                        .toList(),
+                Collections.unmodifiableList(earlier),
                 state.sequence(),
                 createdNs,
                 state.timeNs());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.client.view.ApiKeyView;
 import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.runtime.Hmac;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
@@ -59,8 +60,8 @@ class AuthenticatorTest {
         final byte[] next = bytes("fedcba9876543210");
         for (final byte[] master : List.of(next, MASTER)) {
             final String signature = HexFormat.of()
-                    .formatHex(ApiSecrets.hmac(
-                            new ApiSecrets(master).secretOf(42, 3), bytes("1700000000000\nPOST\n/\n"), BODY));
+                    .formatHex(
+                            Hmac.of(new ApiSecrets(master).secretOf(42, 3), bytes("1700000000000\nPOST\n/\n"), BODY));
             final Credentials signed = new Credentials("42", "1700000000000", signature, null);
             assertThat(authenticator(new ApiSecrets(next, MASTER))
                             .authenticate(signed, "POST", "/", null, BODY)

@@ -7,6 +7,7 @@ import io.unidatum.exchange.gateway.auth.KeyCheck;
 import io.unidatum.exchange.gateway.auth.TestAccounts;
 import io.unidatum.exchange.gateway.fix.message.Tags;
 import io.unidatum.exchange.gateway.fix.message.Words;
+import io.unidatum.exchange.runtime.Hmac;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Instant;
@@ -171,8 +172,8 @@ final class LogonCheck {
 
     /** Owners have the secret as text. Some programs take it as it stands, others turn it into its 32 bytes. */
     private static boolean isSigned(final byte[] signature, final byte[] signed, final byte[] secret) {
-        return MessageDigest.isEqual(ApiSecrets.hmac(secret, signed), signature)
-                | MessageDigest.isEqual(ApiSecrets.hmac(ApiSecrets.asText(secret), signed), signature);
+        return MessageDigest.isEqual(Hmac.of(secret, signed), signature)
+                | MessageDigest.isEqual(Hmac.of(ApiSecrets.asText(secret), signed), signature);
     }
 
     private static byte[] signed(final Message logon) throws FieldNotFound {
