@@ -20,6 +20,7 @@ import io.unidatum.exchange.sbe.order.NewOcoDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.RaiseIdsDecoder;
 import io.unidatum.exchange.sbe.order.RecordStateHashDecoder;
+import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.ReportJournalSpaceDecoder;
 import io.unidatum.exchange.sbe.order.RequestWithdrawalDecoder;
 import io.unidatum.exchange.sbe.order.SetAccountDecoder;
@@ -35,6 +36,7 @@ import io.unidatum.exchange.sbe.order.SetInstrumentStatusDecoder;
 import io.unidatum.exchange.sbe.order.SetPrincipalDecoder;
 import io.unidatum.exchange.sbe.order.SetRetentionDecoder;
 import io.unidatum.exchange.sbe.order.SetWithdrawalRulesDecoder;
+import org.agrona.sbe.MessageDecoderFlyweight;
 
 /** Which handler carries out which command, how long its block is at least, and which roles may send it. */
 final class CommandRouter {
@@ -51,116 +53,85 @@ final class CommandRouter {
     private final ExchangeState state;
     private final Route[] routes = new Route[MAX_TEMPLATE_ID + 1];
     private final GenesisHandler genesis;
-    private final AccountCommands accountCommands;
+    private final ConnectionWatch connectionWatch;
+    private final SetDeadManTimerHandler deadManTimer;
     private final DueWork dueWork;
 
     CommandRouter(
             final ExchangeState state,
+            final JournalFramer framer,
+            final OriginWriter origin,
             final OrderEvents orderEvents,
             final SpecialOrderEvents specialEvents,
             final OrderExecution execution,
-            final AccountEvents accountEvents,
-            final ProtectionEvents protectionEvents,
-            final AdminEvents adminEvents,
-            final WithdrawalEvents withdrawalEvents,
-            final MarketEvents marketEvents,
-            final RetentionCommands retention,
             final TradeSettlement settlement,
             final SnapshotWriter snapshotWriter) {
         this.state = state;
+        final AccountEvents accounts = new AccountEvents(framer, origin);
+        final AdminEvents admin = new AdminEvents(framer, origin);
+        final ProtectionEvents protection = new ProtectionEvents(framer, origin);
+        final MarketEvents markets = new MarketEvents(framer, origin);
+        final WithdrawalEvents withdrawals = new WithdrawalEvents(framer, origin);
+        final RetentionEvents retention = new RetentionEvents(framer, origin);
         final OrderFactory orders = new OrderFactory(state);
         final OrderAcceptance acceptance = new OrderAcceptance(state, orderEvents, specialEvents);
-        final NewOrderHandler newOrder = new NewOrderHandler(state, orders, acceptance, execution);
-        final AmendOrderHandler amendOrder = new AmendOrderHandler(state, orderEvents, execution);
-        final CreateInstrumentHandler createInstrument = new CreateInstrumentHandler(state, adminEvents, settlement);
+        final MassCancellation cancellation = new MassCancellation(state, execution);
+        final RecordStateHashHandler stateHash = new RecordStateHashHandler(snapshotWriter, admin);
         final MarketStatus market =
-                new MarketStatus(state, marketEvents, new CallAuction(marketEvents, settlement, state), execution);
+                new MarketStatus(state, markets, new CallAuction(markets, settlement, state), execution);
         execution.market(market);
-        final SetInstrumentStatusHandler status = new SetInstrumentStatusHandler(state, market);
-        final SetInstrumentRulesHandler rules = new SetInstrumentRulesHandler(state, marketEvents);
-        final RecordStateHashHandler stateHash = new RecordStateHashHandler(snapshotWriter, adminEvents);
-        final SetEncodingVersionHandler version = new SetEncodingVersionHandler(state, adminEvents);
-        accountCommands =
-                new AccountCommands(state, orders, acceptance, orderEvents, execution, accountEvents, protectionEvents);
+        genesis = new GenesisHandler(state, admin, accounts);
+        connectionWatch = new ConnectionWatch(state, protection, cancellation);
+        deadManTimer = new SetDeadManTimerHandler(state, protection, cancellation);
         dueWork = new DueWork(
                 state.deadlines,
                 (order, now) -> execution.cancel(order, CancelReason.EXPIRED, null),
-                accountCommands.deadManTimer(),
-                accountCommands.connectionWatch()::onDue,
+                deadManTimer::onDue,
+                connectionWatch::onDue,
                 (instrument, now) -> market.onDue(instrument));
-        genesis = new GenesisHandler(state, adminEvents, accountEvents);
+
+        add(new NewOrderDecoder(), 1, GATEWAY, new NewOrderHandler(state, orders, acceptance, execution));
+        add(new AmendOrderDecoder(), 1, GATEWAY, new AmendOrderHandler(state, orderEvents, execution));
+        add(new CancelOrderDecoder(), 1, GATEWAY, new CancelOrderHandler(state, execution));
+        add(new NewOcoDecoder(), 2, GATEWAY, new NewOcoHandler(state, orders, acceptance, execution));
+        add(
+                new MassQuoteDecoder(),
+                2,
+                GATEWAY,
+                new MassQuoteHandler(state, orders, acceptance, orderEvents, execution));
+        add(new MassCancelDecoder(), 2, GATEWAY | OPERATOR, new MassCancelHandler(state, cancellation));
+        add(new KillSwitchDecoder(), 2, GATEWAY | OPERATOR, new KillSwitchHandler(state, accounts, cancellation));
+        add(new SetConnectionDecoder(), 2, GATEWAY, new SetConnectionHandler(state, connectionWatch));
+        add(new SetDeadManTimerDecoder(), 2, GATEWAY, deadManTimer);
+
+        add(new CreateAccountDecoder(), 1, OPERATOR | ACCOUNTS, new CreateAccountHandler(state, accounts));
+        add(new SetApiKeyDecoder(), 1, OPERATOR | ACCOUNTS, new SetApiKeyHandler(state, accounts));
+        add(new SetAccountDecoder(), 1, OPERATOR, new SetAccountHandler(state, accounts));
+        add(new SetAccountLimitsDecoder(), 2, OPERATOR, new SetAccountLimitsHandler(state, protection));
+
+        add(new DepositDecoder(), 1, OPERATOR | ADAPTER, new DepositHandler(state, accounts));
+        add(new AdjustBalanceDecoder(), 1, OPERATOR, new AdjustBalanceHandler(state, accounts));
+        add(new RequestWithdrawalDecoder(), 3, GATEWAY, new RequestWithdrawalHandler(state, withdrawals));
+        add(new EndWithdrawalDecoder(), 3, OPERATOR | ADAPTER, new EndWithdrawalHandler(state, withdrawals));
+        add(new SetWithdrawalRulesDecoder(), 3, OPERATOR, new SetWithdrawalRulesHandler(state, withdrawals));
+
+        add(new CreateAssetDecoder(), 1, OPERATOR, new CreateAssetHandler(state, admin));
+        add(new CreateInstrumentDecoder(), 1, OPERATOR, new CreateInstrumentHandler(state, admin, settlement));
+        add(new SetInstrumentStatusDecoder(), 1, OPERATOR, new SetInstrumentStatusHandler(state, market));
+        add(new SetInstrumentRulesDecoder(), 1, OPERATOR, new SetInstrumentRulesHandler(state, markets));
+        add(new SetFeeTierDecoder(), 1, OPERATOR, new SetFeeTierHandler(state, admin));
 
         // Whether a key may send Genesis is for AccessPolicy to say: roles do not exist before it.
-        add(GenesisDecoder.TEMPLATE_ID, genesis, GenesisDecoder.BLOCK_LENGTH, OPERATOR);
+        add(new GenesisDecoder(), 1, OPERATOR, genesis);
+        add(new SetPrincipalDecoder(), 1, OPERATOR, new SetPrincipalHandler(state, admin));
+        add(new RecordStateHashDecoder(), 1, OPERATOR, stateHash);
+        add(new SetEncodingVersionDecoder(), 1, OPERATOR, new SetEncodingVersionHandler(state, admin));
+        add(new RaiseIdsDecoder(), 4, OPERATOR, new RaiseIdsHandler(state, stateHash));
 
-        add(NewOrderDecoder.TEMPLATE_ID, newOrder, NewOrderDecoder.trailingOffsetEncodingOffset(), GATEWAY);
-        addVersion2(
-                state,
-                NewOcoDecoder.TEMPLATE_ID,
-                new NewOcoHandler(state, orders, acceptance, execution),
-                NewOcoDecoder.BLOCK_LENGTH,
-                GATEWAY);
-        add(AmendOrderDecoder.TEMPLATE_ID, amendOrder, AmendOrderDecoder.newStopPriceEncodingOffset(), GATEWAY);
-        add(
-                CancelOrderDecoder.TEMPLATE_ID,
-                new CancelOrderHandler(state, execution),
-                CancelOrderDecoder.BLOCK_LENGTH,
-                GATEWAY);
-
-        add(
-                CreateAssetDecoder.TEMPLATE_ID,
-                new CreateAssetHandler(state, adminEvents),
-                CreateAssetDecoder.BLOCK_LENGTH,
-                OPERATOR);
-        add(CreateInstrumentDecoder.TEMPLATE_ID, createInstrument, CreateInstrumentDecoder.BLOCK_LENGTH, OPERATOR);
-        add(
-                SetInstrumentStatusDecoder.TEMPLATE_ID,
-                status,
-                SetInstrumentStatusDecoder.durationNsEncodingOffset(),
-                OPERATOR);
-        add(SetInstrumentRulesDecoder.TEMPLATE_ID, rules, SetInstrumentRulesDecoder.BLOCK_LENGTH, OPERATOR);
-        add(
-                CreateAccountDecoder.TEMPLATE_ID,
-                new CreateAccountHandler(state, accountEvents),
-                CreateAccountDecoder.BLOCK_LENGTH,
-                OPERATOR | ACCOUNTS);
-        add(
-                SetAccountDecoder.TEMPLATE_ID,
-                new SetAccountHandler(state, accountEvents),
-                SetAccountDecoder.BLOCK_LENGTH,
-                OPERATOR);
-        add(
-                SetFeeTierDecoder.TEMPLATE_ID,
-                new SetFeeTierHandler(state, adminEvents),
-                SetFeeTierDecoder.BLOCK_LENGTH,
-                OPERATOR);
-        add(
-                SetApiKeyDecoder.TEMPLATE_ID,
-                new SetApiKeyHandler(state, accountEvents),
-                SetApiKeyDecoder.expireTimeEncodingOffset(),
-                OPERATOR | ACCOUNTS);
-        add(
-                SetPrincipalDecoder.TEMPLATE_ID,
-                new SetPrincipalHandler(state, adminEvents),
-                SetPrincipalDecoder.BLOCK_LENGTH,
-                OPERATOR);
-        add(
-                DepositDecoder.TEMPLATE_ID,
-                new DepositHandler(state, accountEvents),
-                DepositDecoder.BLOCK_LENGTH,
-                OPERATOR | ADAPTER);
-        add(
-                AdjustBalanceDecoder.TEMPLATE_ID,
-                new AdjustBalanceHandler(state, accountEvents),
-                AdjustBalanceDecoder.BLOCK_LENGTH,
-                OPERATOR);
-        addAccountCommands(state);
-        addWithdrawals(state, withdrawalEvents);
-        addRetentionCommands(retention);
-        add(RecordStateHashDecoder.TEMPLATE_ID, stateHash, RecordStateHashDecoder.BLOCK_LENGTH, OPERATOR);
-        add(SetEncodingVersionDecoder.TEMPLATE_ID, version, SetEncodingVersionDecoder.BLOCK_LENGTH, OPERATOR);
-        routes[RaiseIdsDecoder.TEMPLATE_ID] =
-                new Route(new RaiseIdsHandler(state, stateHash), RaiseIdsDecoder.BLOCK_LENGTH, OPERATOR, 4);
+        add(new ReportJournalSpaceDecoder(), 3, NODE, new ReportJournalSpaceHandler(state, retention));
+        add(new AcknowledgeJournalDecoder(), 3, ADAPTER, new AcknowledgeJournalHandler(state, framer, retention));
+        add(new SetConsumerDecoder(), 3, OPERATOR, new SetConsumerHandler(state, retention));
+        add(new SetRetentionDecoder(), 3, OPERATOR, new SetRetentionHandler(state, retention));
     }
 
     /** Whether there is such a command, its block is long enough, and what stands behind that is as it must be. */
@@ -204,12 +175,13 @@ final class CommandRouter {
 
     /** What is done when connections are lost. */
     ConnectionWatch connectionWatch() {
-        return accountCommands.connectionWatch();
+        return connectionWatch;
     }
 
     /** Nobody led the cluster for a while: what waits for a client's sign of life waits longer. */
     void prolong(final long gapNs) {
-        accountCommands.prolong(gapNs);
+        deadManTimer.prolong(gapNs);
+        connectionWatch.prolong(gapNs);
     }
 
     /** What is done when a time has come. */
@@ -217,96 +189,28 @@ final class CommandRouter {
         return dueWork;
     }
 
-    private void addAccountCommands(final ExchangeState state) {
-        addVersion2(
-                state,
-                MassCancelDecoder.TEMPLATE_ID,
-                accountCommands.massCancel(),
-                MassCancelDecoder.BLOCK_LENGTH,
-                GATEWAY | OPERATOR);
-        addVersion2(
-                state,
-                KillSwitchDecoder.TEMPLATE_ID,
-                accountCommands.killSwitch(),
-                KillSwitchDecoder.BLOCK_LENGTH,
-                GATEWAY | OPERATOR);
-        addVersion2(
-                state,
-                MassQuoteDecoder.TEMPLATE_ID,
-                accountCommands.massQuote(),
-                MassQuoteDecoder.BLOCK_LENGTH,
-                GATEWAY);
-        addVersion2(
-                state,
-                SetConnectionDecoder.TEMPLATE_ID,
-                accountCommands.setConnection(),
-                SetConnectionDecoder.BLOCK_LENGTH,
-                GATEWAY);
-        addVersion2(
-                state,
-                SetDeadManTimerDecoder.TEMPLATE_ID,
-                accountCommands.setDeadManTimer(),
-                SetDeadManTimerDecoder.BLOCK_LENGTH,
-                GATEWAY);
-        addVersion2(
-                state,
-                SetAccountLimitsDecoder.TEMPLATE_ID,
-                accountCommands.setAccountLimits(),
-                SetAccountLimitsDecoder.BLOCK_LENGTH,
-                OPERATOR);
-    }
-
-    private void addWithdrawals(final ExchangeState state, final WithdrawalEvents events) {
-        addVersion3(
-                RequestWithdrawalDecoder.TEMPLATE_ID,
-                new RequestWithdrawalHandler(state, events),
-                RequestWithdrawalDecoder.BLOCK_LENGTH,
-                GATEWAY);
-        addVersion3(
-                SetWithdrawalRulesDecoder.TEMPLATE_ID,
-                new SetWithdrawalRulesHandler(state, events),
-                SetWithdrawalRulesDecoder.BLOCK_LENGTH,
-                OPERATOR);
-        addVersion3(
-                EndWithdrawalDecoder.TEMPLATE_ID,
-                new EndWithdrawalHandler(state, events),
-                EndWithdrawalDecoder.BLOCK_LENGTH,
-                OPERATOR | ADAPTER);
-    }
-
-    private void addRetentionCommands(final RetentionCommands retention) {
-        addVersion3(
-                ReportJournalSpaceDecoder.TEMPLATE_ID,
-                retention.reportJournalSpace(),
-                ReportJournalSpaceDecoder.BLOCK_LENGTH,
-                NODE);
-        addVersion3(SetConsumerDecoder.TEMPLATE_ID, retention.setConsumer(), SetConsumerDecoder.BLOCK_LENGTH, OPERATOR);
-        addVersion3(
-                AcknowledgeJournalDecoder.TEMPLATE_ID,
-                retention.acknowledgeJournal(),
-                AcknowledgeJournalDecoder.BLOCK_LENGTH,
-                ADAPTER);
-        addVersion3(
-                SetRetentionDecoder.TEMPLATE_ID, retention.setRetention(), SetRetentionDecoder.BLOCK_LENGTH, OPERATOR);
-    }
-
-    private void addVersion2(
-            final ExchangeState state,
-            final int templateId,
-            final CommandHandler handler,
-            final int minimumBlockLength,
-            final int roles) {
-        add(templateId, new Version2Handler(state, handler), minimumBlockLength, roles);
-    }
-
-    /** A command of schema version 2: see {@link #isDormant}. */
-    private void addVersion3(
-            final int templateId, final CommandHandler handler, final int minimumBlockLength, final int roles) {
-        routes[templateId] = new Route(handler, minimumBlockLength, roles, 3);
-    }
-
+    /** Adds a command that exists from an encoding version on: see {@link #isDormant}. */
     private void add(
-            final int templateId, final CommandHandler handler, final int minimumBlockLength, final int roles) {
-        routes[templateId] = new Route(handler, minimumBlockLength, roles, JournalFramer.FIRST_ENCODING_VERSION);
+            final MessageDecoderFlyweight kind, final int version, final int roles, final CommandHandler handler) {
+        final int length = minimumBlockLength(kind);
+        routes[kind.sbeTemplateId()] = version == 2
+                ? new Route(fromVersion2(handler), length, roles, JournalFramer.FIRST_ENCODING_VERSION)
+                : new Route(handler, length, roles, version);
+    }
+
+    private CommandHandler fromVersion2(final CommandHandler handler) {
+        return (command, outcome) ->
+                state.knowsVersion2() ? handler.onCommand(command, outcome) : RejectReason.UNSUPPORTED;
+    }
+
+    /** Fields that were added later need not be there. */
+    private static int minimumBlockLength(final MessageDecoderFlyweight kind) {
+        return switch (kind.sbeTemplateId()) {
+            case NewOrderDecoder.TEMPLATE_ID -> NewOrderDecoder.trailingOffsetEncodingOffset();
+            case AmendOrderDecoder.TEMPLATE_ID -> AmendOrderDecoder.newStopPriceEncodingOffset();
+            case SetInstrumentStatusDecoder.TEMPLATE_ID -> SetInstrumentStatusDecoder.durationNsEncodingOffset();
+            case SetApiKeyDecoder.TEMPLATE_ID -> SetApiKeyDecoder.expireTimeEncodingOffset();
+            default -> kind.sbeBlockLength();
+        };
     }
 }

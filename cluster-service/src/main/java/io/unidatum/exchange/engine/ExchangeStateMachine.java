@@ -72,18 +72,7 @@ public final class ExchangeStateMachine {
         snapshotWriter = new SnapshotWriter(state, framer);
         snapshotReader = new SnapshotReader(state, framer, settlement);
         router = new CommandRouter(
-                state,
-                orderEvents,
-                specialEvents,
-                execution,
-                new AccountEvents(framer, origin),
-                new ProtectionEvents(framer, origin),
-                new AdminEvents(framer, origin),
-                new WithdrawalEvents(framer, origin),
-                new MarketEvents(framer, origin),
-                new RetentionCommands(state, framer, origin),
-                settlement,
-                snapshotWriter);
+                state, framer, origin, orderEvents, specialEvents, execution, settlement, snapshotWriter);
         access = new AccessPolicy(state, router, senders);
         lookahead = new Lookahead(state);
         dueWork = router.dueWork();
@@ -378,15 +367,6 @@ public final class ExchangeStateMachine {
     }
 
     /**
-     * Whether a key is an enabled operator's.
-     *
-     * @return true if so.
-     */
-    public boolean isOperator(final PrincipalKey key) {
-        return state.principals.roleOf(key) == Role.OPERATOR;
-    }
-
-    /**
      * Names the keys of all enabled operators.
      *
      * @param consumer takes each key once, in ascending order.
@@ -397,15 +377,6 @@ public final class ExchangeStateMachine {
                 consumer.accept(grant.key());
             }
         }
-    }
-
-    /**
-     * Whether a key is enabled in any role. Before the genesis no key is.
-     *
-     * @return true if so.
-     */
-    public boolean isKnown(final PrincipalKey key) {
-        return state.principals.roleOf(key) != null;
     }
 
     /** For tests, which ask who may send what. */

@@ -68,11 +68,6 @@ final class HashIndex {
         size--;
     }
 
-    /** Gives another number to what is here under this hash. */
-    void replace(final long hash, final int number, final int by) {
-        words[place(hash, number)] = word(hash, by);
-    }
-
     private int search(final int start, final long hash) {
         final long[] table = words;
         int place = start;

@@ -86,7 +86,7 @@ class AuthorityTest {
                 .isEqualTo(RejectReason.NOT_AUTHORISED);
         assertThat(exchange.machine.isInitialised()).isFalse();
         accept(exchange.operate(c -> c.genesis(OPERATOR, "x", 1, 1)));
-        assertThat(exchange.machine.isOperator(OPERATOR)).isTrue();
+        assertThat(roleOf(exchange, OPERATOR)).isEqualTo(Role.OPERATOR);
         assertThat(exchange.operate(c -> c.genesis(OPERATOR, "y", 1, 1)).reason())
                 .isEqualTo(RejectReason.ALREADY_INITIALISED);
         assertThat(exchange.send(STRANGER, 0, c -> c.genesis(STRANGER, "y", 1, 1))
@@ -123,9 +123,9 @@ class AuthorityTest {
     @Test
     void shouldTakeARoleAway() {
         final Exchange exchange = Exchange.opened();
-        assertThat(exchange.machine.isKnown(GATEWAY)).isTrue();
+        assertThat(roleOf(exchange, GATEWAY)).isNotNull();
         accept(exchange.operate(c -> c.setPrincipal(GATEWAY, Role.GATEWAY, false)));
-        assertThat(exchange.machine.isKnown(GATEWAY)).isFalse();
+        assertThat(roleOf(exchange, GATEWAY)).isNull();
         assertThat(exchange.cancel(1001, 1).reason()).isEqualTo(RejectReason.NOT_AUTHORISED);
     }
 
@@ -140,8 +140,8 @@ class AuthorityTest {
                 .isEqualTo(RejectReason.LAST_OPERATOR);
         accept(exchange.operate(c -> c.setPrincipal(STRANGER, Role.OPERATOR, true)));
         accept(exchange.operate(c -> c.setPrincipal(OPERATOR, Role.OPERATOR, false)));
-        assertThat(exchange.machine.isOperator(OPERATOR)).isFalse();
-        assertThat(exchange.machine.isOperator(STRANGER)).isTrue();
+        assertThat(roleOf(exchange, OPERATOR)).isNotEqualTo(Role.OPERATOR);
+        assertThat(roleOf(exchange, STRANGER)).isEqualTo(Role.OPERATOR);
     }
 
     private static boolean mayBeSentBy(final SampleCommands sample, final PrincipalKey key) {
@@ -178,5 +178,9 @@ class AuthorityTest {
             return key == GATEWAY;
         }
         return key == OPERATOR || key == ADAPTER && chain.contains(sample);
+    }
+
+    private static Role roleOf(final Exchange exchange, final PrincipalKey key) {
+        return exchange.machine.state().principals.roleOf(key);
     }
 }

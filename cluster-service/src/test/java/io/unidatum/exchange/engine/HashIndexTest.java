@@ -27,9 +27,6 @@ class HashIndexTest {
             if (step % 5 < 2 && !there.isEmpty()) {
                 index.remove(hash, there.remove(step % there.size()));
                 size--;
-            } else if (step % 5 == 2 && !there.isEmpty()) {
-                index.replace(hash, there.get(0), 10_000 + number);
-                there.set(0, 10_000 + number);
             } else {
                 index.add(hash, number);
                 there.add(number);
