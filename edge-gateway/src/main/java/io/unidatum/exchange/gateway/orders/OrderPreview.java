@@ -18,7 +18,6 @@ import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.protocol.SpecialTerms;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
-import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -38,6 +37,8 @@ final class OrderPreview {
     private final long bestPrice;
     private final FeeTierView fees;
     private final boolean isConditional;
+    private final boolean isMarket;
+    private final boolean isTrailing;
     private final long trigger;
     private final boolean waits;
     private final boolean atOnce;
@@ -65,9 +66,9 @@ final class OrderPreview {
         this.bestPrice = instrument.resting().bestPrice(order.side() == Side.BUY ? Side.SELL : Side.BUY);
         this.fees = view.feeTier(account.feeTier());
         this.isConditional = OrderTypes.isConditional(order.type());
-        this.trigger = order.type() == OrderType.TRAILING_STOP
-                ? trailingTrigger()
-                : order.terms().stopPrice();
+        this.isMarket = !isConditional && !OrderTypes.hasLimitPrice(order.type());
+        this.isTrailing = OrderTerms.Term.TRAILING_DISTANCE.isOf(order.type());
+        this.trigger = isTrailing ? trailingTrigger() : order.terms().stopPrice();
         this.waits = isConditional && !isTriggered();
         this.atOnce = OrderTerms.isAtOnce(order.timeInForce());
         this.isByAmount = order.terms().quoteAmount() != 0;
@@ -175,7 +176,7 @@ final class OrderPreview {
         refuse(reason != RejectReason.NONE, reason);
         final BigInteger worth = isByAmount
                 ? BigInteger.valueOf(terms.quoteAmount())
-                : PreviewFill.value(order.type() == OrderType.MARKET ? bestPrice : order.price(), order.quantity());
+                : PreviewFill.value(isMarket ? bestPrice : order.price(), order.quantity());
         refuse(
                 worth.signum() != 0 && worth.compareTo(BigInteger.valueOf(ProtocolLimits.MIN_NOTIONAL)) < 0,
                 RejectReason.ORDER_TOO_SMALL);
@@ -209,8 +210,7 @@ final class OrderPreview {
         if (order.price() != 0) {
             return order.price();
         }
-        final boolean isMarket = order.type() == OrderType.MARKET;
-        final boolean isTrailing = order.type() == OrderType.TRAILING_STOP;
+
         refuse(isMarket && bestPrice == 0, RejectReason.NO_LIQUIDITY);
         refuse(isTrailing && instrument.lastPrice() == 0, RejectReason.NO_LAST_PRICE);
         refuse(isTrailing && trigger < instrument.tickSize(), RejectReason.INVALID_TRAILING_OFFSET);
