@@ -2,10 +2,9 @@ package io.unidatum.exchange.vault;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.network.Payment;
+import io.unidatum.exchange.runtime.DurableFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -177,11 +176,7 @@ final class SignedFile implements AutoCloseable {
     }
 
     private static void write(final FileChannel to, final Object line) throws IOException {
-        final ByteBuffer bytes =
-                ByteBuffer.wrap((MAPPER.writeValueAsString(line) + "\n").getBytes(StandardCharsets.UTF_8));
-        while (bytes.hasRemaining()) {
-            to.write(bytes);
-        }
+        DurableFiles.write(to, MAPPER.writeValueAsString(line) + "\n");
     }
 
     private void writeAnew(final Beginning first, final List<Payment> kept) throws IOException {
@@ -208,8 +203,6 @@ final class SignedFile implements AutoCloseable {
         spent.clear();
         kept.forEach(this::put);
         // Otherwise a power cut could bring back the old file, without what is added from now on.
-        try (FileChannel folder = FileChannel.open(file.getParent())) {
-            folder.force(true);
-        }
+        DurableFiles.flushFolders(file.getParent());
     }
 }

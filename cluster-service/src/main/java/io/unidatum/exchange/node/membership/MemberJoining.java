@@ -4,9 +4,9 @@ import io.aeron.cluster.NodeStateFile;
 import io.aeron.exceptions.AeronException;
 import io.unidatum.exchange.node.archive.RecordingCopy;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CancellationException;
@@ -107,22 +107,14 @@ final class MemberJoining {
 
     private void mark() throws IOException {
         Files.writeString(marker(), "a copy of another member's data is being made\n");
-        flush(self.dataDir());
+        DurableFiles.flushFolders(self.dataDir());
     }
 
     /** A power cut must neither leave half a folder without the marker, nor bring the marker back. */
     private void unmark() throws IOException {
-        flush(self.archiveDir(), self.clusterDir(), self.dataDir());
+        DurableFiles.flushFolders(self.archiveDir(), self.clusterDir(), self.dataDir());
         Files.delete(marker());
-        flush(self.dataDir());
-    }
-
-    private static void flush(final Path... folders) throws IOException {
-        for (final Path folder : folders) {
-            try (FileChannel channel = FileChannel.open(folder)) {
-                channel.force(true);
-            }
-        }
+        DurableFiles.flushFolders(self.dataDir());
     }
 
     /** Whether this node has never been a member, as far as it knows. */

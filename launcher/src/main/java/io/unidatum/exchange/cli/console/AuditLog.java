@@ -2,11 +2,10 @@ package io.unidatum.exchange.cli.console;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.runtime.DurableFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -141,11 +140,7 @@ final class AuditLog implements AutoCloseable {
 
     private void write(final Entry entry) {
         try {
-            final ByteBuffer line =
-                    ByteBuffer.wrap((MAPPER.writeValueAsString(entry) + "\n").getBytes(StandardCharsets.UTF_8));
-            while (line.hasRemaining()) {
-                channel.write(line);
-            }
+            DurableFiles.write(channel, MAPPER.writeValueAsString(entry) + "\n");
             channel.force(false);
         } catch (final IOException ex) {
             throw new UserError("nothing was done, because the audit log cannot be written: " + ex.getMessage());

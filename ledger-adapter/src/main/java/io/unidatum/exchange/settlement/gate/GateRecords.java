@@ -1,7 +1,7 @@
 package io.unidatum.exchange.settlement.gate;
 
+import io.unidatum.exchange.runtime.DurableFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
@@ -170,7 +170,7 @@ final class GateRecords implements AutoCloseable {
         }
         final long before = channel.position();
         try {
-            write(channel, line + "\n");
+            DurableFiles.write(channel, line + "\n");
         } catch (final IOException ex) {
             undo(before, ex);
             throw ex;
@@ -299,7 +299,7 @@ final class GateRecords implements AutoCloseable {
             }
         });
         try {
-            write(fresh, text.toString());
+            DurableFiles.write(fresh, text.toString());
             fresh.force(true);
         } catch (final IOException ex) {
             // A full disk: the old file has all of it, too.
@@ -308,20 +308,11 @@ final class GateRecords implements AutoCloseable {
             throw ex;
         }
         Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        try (FileChannel folder = FileChannel.open(file.getParent(), StandardOpenOption.READ)) {
-            folder.force(true);
-        }
+        DurableFiles.flushFolders(file.getParent());
         if (channel != null) {
             channel.close();
         }
         channel = fresh;
         lines = ids.size();
-    }
-
-    private static void write(final FileChannel to, final String text) throws IOException {
-        final ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII));
-        while (bytes.hasRemaining()) {
-            to.write(bytes);
-        }
     }
 }

@@ -3,14 +3,13 @@ package io.unidatum.exchange.devnet;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.runtime.DurableFiles;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -59,7 +58,7 @@ final class ChainLog implements AutoCloseable {
     void append(final Transaction transaction) throws IOException {
         final ObjectNode line = MAPPER.createObjectNode();
         line.set("transaction", transaction.body());
-        write(line);
+        DurableFiles.write(channel, line + "\n");
     }
 
     /** Blocks of the first version have no reward, and their lines do not speak of one. */
@@ -71,7 +70,7 @@ final class ChainLog implements AutoCloseable {
                 .put("hash", block.hash())
                 .put("reward", true)
                 .put("peer", isOfPeer);
-        write(line);
+        DurableFiles.write(channel, line + "\n");
         channel.force(false);
     }
 
@@ -133,13 +132,6 @@ final class ChainLog implements AutoCloseable {
         } catch (final IOException | RuntimeException | RefusedException ex) {
             throw new IOException(
                     file + " line " + number + " is not this chain's: move the file away to start from genesis", ex);
-        }
-    }
-
-    private void write(final ObjectNode line) throws IOException {
-        final ByteBuffer bytes = ByteBuffer.wrap((line + "\n").getBytes(StandardCharsets.UTF_8));
-        while (bytes.hasRemaining()) {
-            channel.write(bytes);
         }
     }
 }

@@ -1,8 +1,7 @@
 package io.unidatum.exchange.devnet;
 
+import io.unidatum.exchange.runtime.Sha256;
 import java.math.BigInteger;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import org.bouncycastle.asn1.x9.X9ECParameters;
@@ -26,7 +25,7 @@ final class Secp256k1 {
     /** The address, {@code DEC} and 40 hex digits, of a public key of 64 bytes, x and y. */
     static String address(final byte[] publicKey) {
         final RIPEMD160Digest ripemd = new RIPEMD160Digest();
-        final byte[] sha = sha256(publicKey);
+        final byte[] sha = Sha256.of(publicKey);
         ripemd.update(sha, 0, sha.length);
         final byte[] hash = new byte[ripemd.getDigestSize()];
         ripemd.doFinal(hash, 0);
@@ -51,7 +50,7 @@ final class Secp256k1 {
             final ECDSASigner signer = new ECDSASigner();
             signer.init(false, new ECPublicKeyParameters(CURVE.getCurve().decodePoint(point), DOMAIN));
             return signer.verifySignature(
-                    sha256(message),
+                    Sha256.of(message),
                     new BigInteger(1, Arrays.copyOfRange(signature, 0, HALF)),
                     new BigInteger(1, Arrays.copyOfRange(signature, HALF, KEY_LENGTH)));
         } catch (final IllegalArgumentException ex) {
@@ -59,15 +58,7 @@ final class Secp256k1 {
         }
     }
 
-    static byte[] sha256(final byte[] bytes) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(bytes);
-        } catch (final NoSuchAlgorithmException ex) {
-            throw new IllegalStateException("this JDK has no SHA-256", ex);
-        }
-    }
-
     static String sha256Hex(final byte[] bytes) {
-        return HexFormat.of().formatHex(sha256(bytes));
+        return HexFormat.of().formatHex(Sha256.of(bytes));
     }
 }

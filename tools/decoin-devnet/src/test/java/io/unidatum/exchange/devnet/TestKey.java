@@ -2,6 +2,7 @@ package io.unidatum.exchange.devnet;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.runtime.Sha256;
 import java.math.BigInteger;
 import java.util.HexFormat;
 import org.bouncycastle.asn1.x9.X9ECParameters;
@@ -39,7 +40,7 @@ record TestKey(BigInteger secret, String publicKey, String address) {
                 new ECDomainParameters(CURVE.getCurve(), CURVE.getG(), CURVE.getN(), CURVE.getH());
         final ECDSASigner signer = new ECDSASigner(new HMacDSAKCalculator(new SHA256Digest()));
         signer.init(true, new ECPrivateKeyParameters(secret, domain));
-        final BigInteger[] rs = signer.generateSignature(Secp256k1.sha256(message));
+        final BigInteger[] rs = signer.generateSignature(Sha256.of(message));
         return String.format("%064x%064x", rs[0], rs[1]);
     }
 

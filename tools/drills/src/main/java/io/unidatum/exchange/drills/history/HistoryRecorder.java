@@ -39,11 +39,6 @@ public final class HistoryRecorder implements AutoCloseable {
         return pending;
     }
 
-    /** The number of requests that were sent. */
-    public long sent() {
-        return lastId.get();
-    }
-
     /** The number of requests whose fate is not known yet. */
     public long inFlight() {
         return open.get();

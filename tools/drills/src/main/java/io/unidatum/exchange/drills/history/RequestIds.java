@@ -1,8 +1,7 @@
 package io.unidatum.exchange.drills.history;
 
+import io.unidatum.exchange.runtime.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** The 128 bits by which the exchange recognises a request, as 32 hex digits: origins of events in the journal. */
@@ -19,12 +18,7 @@ public final class RequestIds {
      */
     public static String ofIdempotencyKey(final long account, final String idempotencyKey) {
         final String text = Long.toUnsignedString(account) + ":" + idempotencyKey;
-        try {
-            final byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.US_ASCII));
-            return HexFormat.of().formatHex(hash, 0, BYTES);
-        } catch (final NoSuchAlgorithmException ex) {
-            throw new IllegalStateException("this JDK has no SHA-256", ex);
-        }
+        return HexFormat.of().formatHex(Sha256.of(text.getBytes(StandardCharsets.US_ASCII)), 0, BYTES);
     }
 
     /**
