@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
+import io.unidatum.exchange.anvil.FaultyNode;
 import io.unidatum.exchange.network.Arrival;
-import io.unidatum.exchange.network.LyingNode;
 import io.unidatum.exchange.network.TestNetwork;
 import io.unidatum.exchange.network.address.Addresses;
 import io.unidatum.exchange.network.file.NetworkFile;
@@ -191,7 +191,7 @@ class NetworkDepositTest extends EthereumHarness {
     /** Most nodes cannot trace a block that is an hour old. */
     @Test
     void shouldCreditWhatANodeCanStillTellOf() throws Exception {
-        try (LyingNode node = new LyingNode(anvil)) {
+        try (FaultyNode node = new FaultyNode(anvil)) {
             restart("", node.url());
             anvil.pay(address(ALICE), FINNEY);
             anvil.send(null, FINNEY, "5f5f5f5f" + "47" + "73" + address(ALICE).substring(2) + "5af1");
@@ -208,7 +208,7 @@ class NetworkDepositTest extends EthereumHarness {
 
     @Test
     void shouldReadABlockWhoseTraceIsTooMuchForANode() throws Exception {
-        try (LyingNode node = new LyingNode(anvil)) {
+        try (FaultyNode node = new FaultyNode(anvil)) {
             restart("", node.url());
             node.lie(
                     "debug_.*",
@@ -226,7 +226,7 @@ class NetworkDepositTest extends EthereumHarness {
     /** No node here has validators. */
     @Test
     void shouldCreditWhatAValidatorWithdraws() throws Exception {
-        try (LyingNode node = new LyingNode(anvil)) {
+        try (FaultyNode node = new FaultyNode(anvil)) {
             restart("", node.url());
             node.lie(
                     "eth_getBlockByNumber",
@@ -240,7 +240,7 @@ class NetworkDepositTest extends EthereumHarness {
 
     @Test
     void shouldTellOfAGapInTheBlocksAndOfAnotherChain() throws Exception {
-        try (LyingNode node = new LyingNode(anvil)) {
+        try (FaultyNode node = new FaultyNode(anvil)) {
             restart("", node.url());
             node.lie("eth_getBlockByNumber", ".*\"number\":\"0x1\".*", "{\"result\":null}");
             anvil.mine(3);
@@ -262,7 +262,7 @@ class NetworkDepositTest extends EthereumHarness {
     @ParameterizedTest
     @CsvSource({"'(\"value\":\"0x\\w+)', $10", "'\"value\":\"0x\\w+', \"value\":\"0x0"})
     void shouldWaitWhileANodeInventsOrHidesADeposit(final String truth, final String lie) throws Exception {
-        try (LyingNode liar = new LyingNode(anvil)) {
+        try (FaultyNode liar = new FaultyNode(anvil)) {
             liar.lie("debug_traceBlockByHash", truth, lie);
             restart("", liar.url(), anvil.url());
             anvil.pay(address(ALICE), ETHER);
@@ -276,7 +276,7 @@ class NetworkDepositTest extends EthereumHarness {
 
     @Test
     void shouldCreditNothingByANodeThatStandsStillOrIsStillReading() throws Exception {
-        try (LyingNode liar = new LyingNode(anvil)) {
+        try (FaultyNode liar = new FaultyNode(anvil)) {
             anvil.pay(address(ALICE), ETHER);
             anvil.mine(3);
             settings = NetworkFile.parse(TestNetwork.text(List.of(anvil.url(), liar.url()), usual())

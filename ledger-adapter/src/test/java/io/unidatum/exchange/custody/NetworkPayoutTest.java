@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.anvil.EthereumDevnet;
+import io.unidatum.exchange.anvil.FaultyNode;
 import io.unidatum.exchange.client.CommandFailedException;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.ledger.cluster.RequestId;
-import io.unidatum.exchange.network.LyingNode;
 import io.unidatum.exchange.vault.TestVault;
 import java.math.BigInteger;
 import java.util.List;
@@ -123,7 +123,7 @@ class NetworkPayoutTest extends PayingHarness {
 
     @Test
     void shouldNotGiveBackWhatOneNodeCallsFailed() throws Exception {
-        try (LyingNode liar = new LyingNode(anvil)) {
+        try (FaultyNode liar = new FaultyNode(anvil)) {
             restart("", liar.url(), anvil.url());
             withdraw(USD, ONE, OUTSIDE);
             runUntil("SELECT count(*) FROM network_flows WHERE paid > 0", "1");
@@ -194,7 +194,7 @@ class NetworkPayoutTest extends PayingHarness {
 
     @Test
     void shouldFillNoncesThatANodeHasMadeItSkip() throws Exception {
-        try (LyingNode liar = new LyingNode(anvil)) {
+        try (FaultyNode liar = new FaultyNode(anvil)) {
             restart("", liar.url());
             liar.lie("eth_getTransactionCount", "0x0", "0x3");
             withdraw(ETH, ONE, OUTSIDE);

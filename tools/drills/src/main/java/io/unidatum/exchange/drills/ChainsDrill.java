@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.anvil.EthereumDevnet;
+import io.unidatum.exchange.anvil.FaultyNode;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.Database;
-import io.unidatum.exchange.drills.exchange.FaultyNode;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.Fault;
 import io.unidatum.exchange.drills.judge.ChainJudge;
@@ -150,7 +150,9 @@ final class ChainsDrill implements AutoCloseable {
         final JsonNode networks = mapper.readTree(exchange.networksFile().toFile());
         final ObjectNode network = (ObjectNode) networks.get(0);
         network.put("confirmations", CONFIRMATIONS).put("replace_after_s", REPLACE_AFTER_S);
-        network.putArray("nodes").add(nodes.get(0).url()).add(nodes.get(1).url());
+        network.putArray("nodes")
+                .add(nodes.get(0).url().toString())
+                .add(nodes.get(1).url().toString());
         mapper.writeValue(exchange.networksFile().toFile(), networks);
         node.mine(CONFIRMATIONS);
         node.call("evm_setAutomine", false);

@@ -1,2 +1,2 @@
-/** A development Ethereum node: anvil, which is not part of the exchange, and a test token on it. */
+/** A development Ethereum node: anvil, which is not part of the exchange, a test token, and a proxy with faults. */
 package io.unidatum.exchange.anvil;

@@ -1,19 +1,20 @@
-package io.unidatum.exchange.drills.exchange;
+package io.unidatum.exchange.anvil;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.unidatum.exchange.anvil.EthereumDevnet;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BinaryOperator;
 
 /** Stands before an Ethereum node, and behaves as one of several nodes may. */
 public final class FaultyNode implements AutoCloseable {
@@ -25,6 +26,7 @@ public final class FaultyNode implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private volatile Fault fault;
     private volatile String lastBlock;
+    private volatile BinaryOperator<String> lie = (method, answer) -> answer;
 
     /** What it does wrong. */
     public enum Fault {
@@ -46,8 +48,17 @@ public final class FaultyNode implements AutoCloseable {
         server.start();
     }
 
-    public String url() {
-        return "http://127.0.0.1:" + server.getAddress().getPort();
+    public URI url() {
+        return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+    }
+
+    /** From now on replaces a pattern in the answers of the methods that match. */
+    public void lie(final String about, final String pattern, final String replacement) {
+        lie = (method, answer) -> method.matches(about) ? answer.replaceAll(pattern, replacement) : answer;
+    }
+
+    public void beHonest() {
+        lie = (method, answer) -> answer;
     }
 
     /** Begins a fault; null ends it. */
@@ -70,7 +81,8 @@ public final class FaultyNode implements AutoCloseable {
                 LockSupport.parkNanos(POLL_NS);
             }
             if (fault != Fault.VANISHES) {
-                final byte[] answer = answer(request).getBytes(StandardCharsets.UTF_8);
+                final byte[] answer = lie.apply(request.path("method").asText(), answer(request))
+                        .getBytes(StandardCharsets.UTF_8);
                 // Head and body would otherwise wait for each other's acknowledgement.
                 exchange.getResponseHeaders().set("Connection", "close");
                 exchange.sendResponseHeaders(200, answer.length);
