@@ -62,14 +62,13 @@ final class ExternalFlows {
 
     /** Records transfers of others into a wallet, with the balance that follows. */
     void record(final Wallet wallet, final List<Inflow> inflows, final long confirmed) throws SQLException {
-        database.transact(connection -> {
+        database.change(connection -> {
             for (final Inflow inflow : inflows) {
                 insert(connection, wallet, inflow);
             }
             if (Sql.change(connection, BALANCE, confirmed, wallet.id(), wallet.confirmed()) != 1) {
                 throw new SQLException("the recorded balance of " + wallet.name() + " wallet has changed");
             }
-            return null;
         });
     }
 

@@ -75,12 +75,6 @@ final class LedgerReader {
         return new Amounts(byWallet, clearing == null ? 0 : clearing);
     }
 
-    /** Adds all newer trades with DEC to a tree; returns the id of the last one, or the given one if there is none. */
-    static long trades(final Connection connection, final long afterTradeId, final TradeMerkleTree tree)
-            throws SQLException {
-        return trades(connection, afterTradeId, Long.MAX_VALUE, (id, text, timeMs) -> tree.add(text));
-    }
-
     /**
      * Hands on trades with DEC in the order of their ids. A trade's text is its id, instrument, price, quantity,
      * taker's side, maker's and taker's account and journal sequence, decimal, with {@code |} between.

@@ -77,7 +77,7 @@ public final class MerkleProof {
         return node(rootOf(leaves.subList(0, split)), rootOf(leaves.subList(split, leaves.size())));
     }
 
-    private static byte[] node(final byte[] left, final byte[] right) {
+    static byte[] node(final byte[] left, final byte[] right) {
         final MessageDigest digest = Sha256.digest();
         digest.update(NODE);
         digest.update(left);

@@ -53,10 +53,7 @@ final class RecordWriter {
         if (findings.isEmpty()) {
             return 0;
         }
-        database.transact(connection -> {
-            write(connection, nowMs);
-            return null;
-        });
+        database.change(connection -> write(connection, nowMs));
         apply();
         return 1;
     }

@@ -62,13 +62,12 @@ final class Resumption {
         final List<OpenTransfer> again = new ArrayList<>();
         final List<OpenTransfer> lost = new ArrayList<>();
         sort(again, lost);
-        database.transact(connection -> {
+        database.change(connection -> {
             for (final OpenTransfer transfer : again) {
                 TransferRecords.prepared(connection, transfer);
             }
             fail(connection, lost, "lost by the node, which has later ones of its sender");
             Control.resumed(connection, control.chain(), height);
-            return null;
         });
         return null;
     }
@@ -102,11 +101,10 @@ final class Resumption {
                         + ", so this is the chain of the records. Resume with CONTINUE";
             }
         }
-        database.transact(connection -> {
+        database.change(connection -> {
             fail(connection, new ArrayList<>(book.open()), "its chain was abandoned");
             WalletRecords.empty(connection);
             Control.resumed(connection, control.chain() + 1, height);
-            return null;
         });
         return null;
     }

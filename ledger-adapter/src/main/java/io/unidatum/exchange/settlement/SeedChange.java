@@ -85,10 +85,7 @@ final class SeedChange {
             nextMs = nowMs + context.retryMs;
         } else if (wallet.version() == version && answer.join() <= wallet.onChain()) {
             final String address = keys.address(wallet.path());
-            database.transact(connection -> {
-                WalletRecords.move(connection, wallet, address);
-                return null;
-            });
+            database.change(connection -> WalletRecords.move(connection, wallet, address));
             LOGGER.info("wallet={} has moved from {} to {}", wallet.name(), wallet.address(), address);
             book.moved(wallet, address);
             nextMs = nowMs;

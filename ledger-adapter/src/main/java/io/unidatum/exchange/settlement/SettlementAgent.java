@@ -54,15 +54,6 @@ public final class SettlementAgent implements Agent {
      * Constructs the duty cycle; nothing is connected yet.
      *
      * @param dataSource of the migrated database; one connection is kept, others are borrowed for a transaction each.
-     */
-    public SettlementAgent(final SettlementContext context, final DataSource dataSource) {
-        this(context, dataSource, Terms.always());
-    }
-
-    /**
-     * Constructs the duty cycle of one of several adapters; nothing is connected yet.
-     *
-     * @param dataSource of the migrated database; one connection is kept, others are borrowed for a transaction each.
      * @param terms of this adapter: without one nothing is written or posted.
      */
     public SettlementAgent(final SettlementContext context, final DataSource dataSource, final Terms terms) {
@@ -262,10 +253,7 @@ public final class SettlementAgent implements Agent {
     private void stop(final String reason) throws SQLException {
         stopped = true;
         LOGGER.error("settlement has stopped, trading continues: {}. See docs/settlement.md", reason);
-        database.transact(connection -> {
-            Control.stop(connection, reason);
-            return null;
-        });
+        database.change(connection -> Control.stop(connection, reason));
     }
 
     private void fail(final long nowMs, final String message) {

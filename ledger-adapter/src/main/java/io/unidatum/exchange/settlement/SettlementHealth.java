@@ -37,7 +37,8 @@ final class SettlementHealth {
         } else if (!guard.isTrusted()) {
             put(facts, DOWN, "WAITING", "settlement waits, trading continues: " + guard.suspicion());
         } else {
-            judge(facts, context, session);
+            final String trouble = trouble(context, session);
+            put(facts, trouble == null ? UP : DEGRADED, "RUNNING", trouble == null ? activity(session) : trouble);
         }
         facts.put("node", String.valueOf(context.nodeUrl));
         facts.put("height", guard.nodeHeight());
@@ -65,59 +66,42 @@ final class SettlementHealth {
         return facts;
     }
 
-    private static void judge(
-            final Map<String, Object> facts, final SettlementContext context, final SettlementSession session) {
-        final WalletBook book = session.book();
-        final int stuck = book.open(OpenTransfer.State.STUCK).size();
+    /** The gravest thing that is wrong while settlement goes on; null if nothing is. */
+    private static String trouble(final SettlementContext context, final SettlementSession session) {
+        final int stuck = session.book().open(OpenTransfer.State.STUCK).size();
         final long shortage = shortage(session);
         if (stuck > 0) {
-            put(
-                    facts,
-                    DEGRADED,
-                    "RUNNING",
-                    stuck + " transfers are pending for more than " + context.stuckAfterMs
-                            + " ms: check that the node still makes blocks; settlement continues");
-        } else if (session.doubt() != null) {
-            put(
-                    facts,
-                    DEGRADED,
-                    "RUNNING",
-                    "the node did not answer a post, which is looked up before it is repeated: " + session.doubt());
-        } else if (session.writer().failuresInARow() > 0) {
-            put(
-                    facts,
-                    DEGRADED,
-                    "RUNNING",
-                    "the node refuses transfers (" + session.writer().lastFailure()
-                            + "): settlement tries again with new ones");
-        } else if (shortage > 0 && !context.developmentFunding) {
-            put(
-                    facts,
-                    DEGRADED,
-                    "RUNNING",
-                    "the wallets hold " + Decimal8.format(shortage) + " DEC less than the ledger: send this amount to "
-                            + clearingAddress(book));
-        } else if (session.survey().advice() != null) {
-            put(facts, DEGRADED, "RUNNING", session.survey().advice());
-        } else if (session.survey().isDone() && session.space().carries() <= SettlementContext.STOCK_BLOCK_CAP) {
-            put(
-                    facts,
-                    DEGRADED,
-                    "RUNNING",
-                    "a block of the node carries only "
-                            + Decimal8.format(session.space().carries())
-                            + " DEC: start its validator with a larger stake, and do not set DECOIN_BLOCK_CAP");
-        } else if (!session.isReady()) {
-            put(facts, UP, "RUNNING", "comparing the wallets with the chain");
-        } else if (book.oldWallets() > 0) {
-            put(
-                    facts,
-                    UP,
-                    "RUNNING",
-                    "settling, and moving DEC to the new custody seed: " + book.oldWallets() + " wallets are left");
-        } else {
-            put(facts, UP, "RUNNING", "settling");
+            return stuck + " transfers are pending for more than " + context.stuckAfterMs
+                    + " ms: check that the node still makes blocks; settlement continues";
         }
+        if (session.doubt() != null) {
+            return "the node did not answer a post, which is looked up before it is repeated: " + session.doubt();
+        }
+        if (session.writer().failuresInARow() > 0) {
+            return "the node refuses transfers (" + session.writer().lastFailure()
+                    + "): settlement tries again with new ones";
+        }
+        if (shortage > 0 && !context.developmentFunding) {
+            return "the wallets hold " + Decimal8.format(shortage) + " DEC less than the ledger: send this amount to "
+                    + clearingAddress(session.book());
+        }
+        if (session.survey().advice() != null) {
+            return session.survey().advice();
+        }
+        if (session.survey().isDone() && session.space().carries() <= SettlementContext.STOCK_BLOCK_CAP) {
+            return "a block of the node carries only "
+                    + Decimal8.format(session.space().carries())
+                    + " DEC: start its validator with a larger stake, and do not set DECOIN_BLOCK_CAP";
+        }
+        return null;
+    }
+
+    private static String activity(final SettlementSession session) {
+        if (!session.isReady()) {
+            return "comparing the wallets with the chain";
+        }
+        final long old = session.book().oldWallets();
+        return old > 0 ? "settling, and moving DEC to the new custody seed: " + old + " wallets are left" : "settling";
     }
 
     /** Known only once a window has read the ledger. */

@@ -1,8 +1,5 @@
 package io.unidatum.exchange.settlement;
 
-import io.unidatum.exchange.runtime.Sha256;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,19 +8,15 @@ import java.util.List;
  * zero byte and the trade's text, a node SHA-256 of a one byte and its two children.
  */
 final class TradeMerkleTree {
-    private static final byte LEAF = 0;
-    private static final byte NODE = 1;
 
-    private final MessageDigest digest = Sha256.digest();
     private final List<byte[]> peaks = new ArrayList<>();
     private long leaves;
 
     /** Adds a trade by its text: see {@link LedgerReader}. */
     void add(final String trade) {
-        digest.update(LEAF);
-        byte[] hash = digest.digest(trade.getBytes(StandardCharsets.US_ASCII));
+        byte[] hash = MerkleProof.leafHash(trade);
         for (long rest = leaves; (rest & 1) == 1; rest >>= 1) {
-            hash = node(peaks.remove(peaks.size() - 1), hash);
+            hash = MerkleProof.node(peaks.remove(peaks.size() - 1), hash);
         }
         peaks.add(hash);
         leaves++;
@@ -37,14 +30,8 @@ final class TradeMerkleTree {
     byte[] root() {
         byte[] root = null;
         for (int i = peaks.size() - 1; i >= 0; i--) {
-            root = root == null ? peaks.get(i) : node(peaks.get(i), root);
+            root = root == null ? peaks.get(i) : MerkleProof.node(peaks.get(i), root);
         }
         return root;
-    }
-
-    private byte[] node(final byte[] left, final byte[] right) {
-        digest.update(NODE);
-        digest.update(left);
-        return digest.digest(right);
     }
 }

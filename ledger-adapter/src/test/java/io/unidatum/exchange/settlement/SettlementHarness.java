@@ -37,7 +37,7 @@ final class SettlementHarness extends ChainHarness {
         settings.nodeUrl = URI.create(node().url());
         settings.conclude();
         context = settings;
-        agent = new SettlementAgent(context, connections);
+        agent = new SettlementAgent(context, connections, Terms.always());
     }
 
     void startAgent(final SettlementContext settings, final Terms terms) {

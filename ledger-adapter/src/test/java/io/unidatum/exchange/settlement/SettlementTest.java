@@ -65,7 +65,7 @@ class SettlementTest {
             }
             harness.advance(connection);
             connection.commit();
-            LedgerReader.trades(connection, 0, tree);
+            LedgerReader.trades(connection, 0, Long.MAX_VALUE, (id, text, timeMs) -> tree.add(text));
         }
         harness.runUntilSettled();
         harness.assertChainEqualsLedger();

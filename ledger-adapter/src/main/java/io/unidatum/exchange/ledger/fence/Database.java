@@ -33,6 +33,14 @@ public final class Database {
         return transact(SNAPSHOT, work);
     }
 
+    /** As {@link #transact}, without a result. */
+    public void change(final Change change) throws SQLException {
+        transact(connection -> {
+            change.run(connection);
+            return null;
+        });
+    }
+
     /**
      * Asks what finds its rows by an index: also if a plan is made while the tables are small, and kept.
      *
@@ -75,5 +83,11 @@ public final class Database {
          * @throws SQLException to roll back.
          */
         T run(Connection connection) throws SQLException;
+    }
+
+    /** Work without a result. */
+    public interface Change {
+        /** Throws to roll back. */
+        void run(Connection connection) throws SQLException;
     }
 }

@@ -62,18 +62,14 @@ public final class Reconciler {
         final Report report = new Report(completeHistory);
         try {
             balances(completeHistory, remember, report);
-            database.transact(connection -> {
+            database.change(connection -> {
                 final long after = completeHistory ? 0 : checkpoint(connection);
                 BookCheck.run(connection, after, completeHistory, report);
-                return null;
             });
             chain(completeHistory, report);
             new NetworkCheck(networks, database, completeHistory).run(report);
             if (remember && report.differenceCount() == 0) {
-                database.transact(connection -> {
-                    BookCheck.remember(connection, report.sequence());
-                    return null;
-                });
+                database.change(connection -> BookCheck.remember(connection, report.sequence()));
             }
             return report.end("");
         } catch (final SQLException ex) {
@@ -113,10 +109,7 @@ public final class Reconciler {
             page.entries().forEach(entry -> seen.add(new Key(entry.account(), entry.assetId())));
         } while (cursor != 0);
         final long since = first;
-        database.transact(connection -> {
-            strangers(connection, seen, since, report);
-            return null;
-        });
+        database.change(connection -> strangers(connection, seen, since, report));
     }
 
     private void compare(
@@ -125,7 +118,7 @@ public final class Reconciler {
         if (page.entries().isEmpty()) {
             return;
         }
-        database.transact(connection -> {
+        database.change(connection -> {
             final List<BalancesPage.Entry> right = new ArrayList<>();
             BookSums.page(connection, page, completeHistory, (entry, books) -> {
                 if (isRight(entry, books, page.sequence(), report)) {
@@ -135,7 +128,6 @@ public final class Reconciler {
             if (remember && !right.isEmpty()) {
                 BookSums.checkpoint(connection, right, page.sequence());
             }
-            return null;
         });
         report.compared(
                 page.entries().stream()
@@ -214,12 +206,11 @@ public final class Reconciler {
             report.note("settlement has not started: there is nothing on the chain to compare");
             return;
         }
-        database.transact(connection -> {
+        database.change(connection -> {
             CustodyRecords.totals(connection, chain, report);
             if (completeHistory) {
                 CustodyRecords.moved(connection, chain, report);
             }
-            return null;
         });
         if (node == null) {
             report.note("DECOIN_NODE_URL is not set: the wallets were compared with the records only");

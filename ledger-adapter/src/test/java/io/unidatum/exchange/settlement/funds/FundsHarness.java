@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.network.keys.MasterSeed;
 import io.unidatum.exchange.settlement.ChainHarness;
 import io.unidatum.exchange.settlement.SettlementAgent;
@@ -123,7 +124,7 @@ final class FundsHarness extends ChainHarness {
         settlementContext.nodeUrl = URI.create(node().url());
         settlementContext.funds = funds;
         settlementContext.conclude();
-        agent = new SettlementAgent(settlementContext, dataSource());
+        agent = new SettlementAgent(settlementContext, dataSource(), Terms.always());
     }
 
     @Override
