@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * key is: from that, the journal tells whom to erase again after PostgreSQL was restored. Thread safe.
  */
 final class Closing {
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final Logger LOGGER = LoggerFactory.getLogger(Closing.class);
     private static final String KEYS = """
@@ -36,7 +36,7 @@ final class Closing {
 
     /** Until the ledger has caught up, an account with money may look empty. */
     private void awaitLedger(final long sequence) {
-        final long endNs = System.nanoTime() + PATIENCE_NS;
+        final long endNs = System.nanoTime() + TIMEOUT_NS;
         while (!database.run(connection -> Sql.find(
                 connection,
                 "SELECT EXISTS (SELECT FROM public.journal_position WHERE consumer = 'ledger' AND sequence >= ?)",

@@ -15,7 +15,7 @@ final class Database implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(Database.class);
     private static final String SCHEMA = "people";
     private static final int CONNECTIONS = 8;
-    private static final long PATIENCE_MS = 2_000;
+    private static final long TIMEOUT_MS = 2_000;
     private static final long VALIDATION_MS = 1_000;
     private static final long LOOK_MS = TimeUnit.SECONDS.toMillis(1);
 
@@ -41,7 +41,7 @@ final class Database implements AutoCloseable {
         config.setAutoCommit(false);
         config.setMaximumPoolSize(CONNECTIONS);
         config.setMinimumIdle(0);
-        config.setConnectionTimeout(PATIENCE_MS);
+        config.setConnectionTimeout(TIMEOUT_MS);
         config.setValidationTimeout(VALIDATION_MS);
         config.setInitializationFailTimeout(-1);
         pool = new HikariDataSource(config);

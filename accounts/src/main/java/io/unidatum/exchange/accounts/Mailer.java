@@ -18,19 +18,19 @@ import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 /** Sends messages over SMTP. Thread safe. */
 final class Mailer {
     /** What RFC 5321 has clients wait for the answer to a whole message, which servers filter before they answer. */
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private final AccountsContext context;
-    private final String patienceMs;
+    private final String timeoutMs;
 
     Mailer(final AccountsContext context) {
-        this(context, PATIENCE);
+        this(context, TIMEOUT);
     }
 
     /** With how long the server may take for each step. */
-    Mailer(final AccountsContext context, final Duration patience) {
+    Mailer(final AccountsContext context, final Duration timeout) {
         this.context = context;
-        patienceMs = Long.toString(patience.toMillis());
+        timeoutMs = Long.toString(timeout.toMillis());
     }
 
     /** Returns once the server has taken the message over. */
@@ -50,9 +50,9 @@ final class Mailer {
         // Whoever sits in between could take the offer of TLS away, and read the password.
         properties.setProperty(prefix + "starttls.required", Boolean.toString(login.length == 2));
         properties.setProperty(prefix + "ssl.checkserveridentity", "true");
-        properties.setProperty(prefix + "connectiontimeout", patienceMs);
-        properties.setProperty(prefix + "timeout", patienceMs);
-        properties.setProperty(prefix + "writetimeout", patienceMs);
+        properties.setProperty(prefix + "connectiontimeout", timeoutMs);
+        properties.setProperty(prefix + "timeout", timeoutMs);
+        properties.setProperty(prefix + "writetimeout", timeoutMs);
         // By then the server has the message.
         properties.setProperty(prefix + "quitwait", "false");
         final Session session = Session.getInstance(properties);

@@ -79,10 +79,10 @@ final class ConnectionWatch {
      * open those that live, also if they have no grace period or a short one.
      */
     void onSessionClosed(final long clusterSessionId, final long now) {
-        final long patienceNs = state.knowsVersion4() ? EngineLimits.GATEWAY_GRACE_PERIOD_NS : 0;
+        final long graceNs = state.knowsVersion4() ? EngineLimits.GATEWAY_GRACE_PERIOD_NS : 0;
         for (final Connection connection : state.connections.ofSession(clusterSessionId)) {
             if (!connection.isLost()) {
-                lose(connection, Math.max(connection.gracePeriodNs, patienceNs), now);
+                lose(connection, Math.max(connection.gracePeriodNs, graceNs), now);
             }
         }
     }

@@ -51,7 +51,7 @@ final class ExchangeState {
         return encodingVersion >= 3;
     }
 
-    /** Whether what encoding version 4 brought is switched on: proofs, and patience with gateways. */
+    /** Whether what encoding version 4 brought is switched on: proofs, and a grace period for gateways. */
     boolean knowsVersion4() {
         return encodingVersion >= 4;
     }

@@ -46,7 +46,7 @@ final class ChainGuard {
     }
 
     /** Something went wrong: the node is asked before anything else is sent to it. */
-    void suspect(final String what) {
+    void recheck(final String what) {
         trusted = false;
         suspicion = what;
         suspectedMeanwhile = true;
@@ -54,7 +54,7 @@ final class ChainGuard {
     }
 
     /** The chain is not the one of the records, or not sound: settlement must stop. */
-    void condemn(final String why) {
+    void stop(final String why) {
         trusted = false;
         verdict = verdict == null ? why : verdict;
     }
@@ -139,14 +139,14 @@ final class ChainGuard {
         try {
             if (heightAnswer != null && heightAnswer.join() < seenWhenAsked) {
                 nodeHeight = heightAnswer.join();
-                condemn("the node's height went back from " + seenWhenAsked + " to " + nodeHeight);
+                stop("the node's height went back from " + seenWhenAsked + " to " + nodeHeight);
                 return;
             }
             if (blockAnswer != null && !askedFor.isIn(blockAnswer.join())) {
                 if (heightAnswer == null) {
-                    suspect("the node no longer has block " + askedFor.height() + " as it was");
+                    recheck("the node no longer has block " + askedFor.height() + " as it was");
                 } else {
-                    condemn("the node no longer has " + askedFor + ": it is another chain");
+                    stop("the node no longer has " + askedFor + ": it is another chain");
                 }
                 return;
             }
@@ -160,7 +160,7 @@ final class ChainGuard {
             verifiedAtMs = askedAtMs;
             trusted = !suspectedMeanwhile;
         } catch (final CompletionException ex) {
-            suspect(client.url() + " does not answer: " + ex.getCause());
+            recheck(client.url() + " does not answer: " + ex.getCause());
             nextCheckMs = nowMs + context.retryMs;
         }
     }

@@ -147,7 +147,7 @@ final class NettingWindow {
         return moves.subList(0, Math.min(moves.size(), Math.max(0, context.maxPending - book.openCount())));
     }
 
-    /** A custody wallet that has what it should have is nobody's business. */
+    /** Skips custody wallets that already hold their target. */
     private static void addPosition(
             final List<Position> positions,
             final Wallet wallet,

@@ -185,7 +185,7 @@ final class SenderQueue {
         unheardSinceMs = nowMs;
         doubt = "transfer " + queue.peek().id() + ": " + detail;
         unknownSinceMs = NOT_FOUND_YET;
-        guard.suspect(detail);
+        guard.recheck(detail);
         notBeforeMs = nowMs + context.pollMs;
     }
 
@@ -198,7 +198,7 @@ final class SenderQueue {
         } catch (final CompletionException ex) {
             unknownSinceMs = NOT_FOUND_YET;
             unheardSinceMs = nowMs;
-            guard.suspect(String.valueOf(ex.getCause()));
+            guard.recheck(String.valueOf(ex.getCause()));
             notBeforeMs = nowMs + context.retryMs;
             return 1;
         }
@@ -242,14 +242,14 @@ final class SenderQueue {
                 onUncovered(nowMs, "has " + credit + " base units on chain, its transfers need " + waiting);
             }
         } catch (final CompletionException ex) {
-            guard.suspect(String.valueOf(ex.getCause()));
+            guard.recheck(String.valueOf(ex.getCause()));
             notBeforeMs = nowMs + context.retryMs;
         }
         return 1;
     }
 
     private void onUncovered(final long nowMs, final String what) {
-        guard.suspect(sender.name() + " wallet " + what);
+        guard.recheck(sender.name() + " wallet " + what);
         forgetCredit();
         notBeforeMs = nowMs + context.retryMs;
         uncovered++;
@@ -259,7 +259,7 @@ final class SenderQueue {
             inDoubt = true;
             refusal = "its wallet " + what;
         } else if (uncovered >= MAX_UNCOVERED) {
-            guard.condemn(sender.name() + " wallet " + sender.address() + " " + what
+            guard.stop(sender.name() + " wallet " + sender.address() + " " + what
                     + ": the records and the chain disagree, or somebody else has its key");
         }
     }

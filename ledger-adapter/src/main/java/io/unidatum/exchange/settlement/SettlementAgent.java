@@ -225,7 +225,7 @@ public final class SettlementAgent implements Agent {
         final Control control = database.transact(Control::load);
         if (!stopped && control.stopReason() != null) {
             LOGGER.warn("settlement was stopped by an operator: {}", control.stopReason());
-            session.guard().condemn(control.stopReason());
+            session.guard().stop(control.stopReason());
             stopped = true;
         }
         if (!stopped || session.inFlight() || control.resume() == null) {

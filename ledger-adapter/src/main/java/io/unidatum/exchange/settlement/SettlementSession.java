@@ -66,7 +66,7 @@ final class SettlementSession {
         // Where an operator resumed the first version, the records have the number of blocks.
         guard = new ChainGuard(context, client, Math.max(0, control.nodeHeight() - 1), anchor);
         if (control.stopReason() != null) {
-            guard.condemn(control.stopReason());
+            guard.stop(control.stopReason());
         }
         survey = new NodeSurvey(client, book, context.retryMs);
         space = new BlockSpace(context, client, book, survey);

@@ -92,13 +92,13 @@ final class SettlementTransfers implements TransferService {
     }
 
     @Override
-    public void condemn(final String why) {
-        guard.condemn(why);
+    public void stop(final String why) {
+        guard.stop(why);
     }
 
     @Override
-    public void suspect(final String what) {
-        guard.suspect(what);
+    public void recheck(final String what) {
+        guard.recheck(what);
     }
 
     @Override

@@ -121,13 +121,13 @@ final class Tracker {
                 onLookedUp(found.join(), nowMs);
             }
         } catch (final CompletionException ex) {
-            guard.suspect(String.valueOf(ex.getCause()));
+            guard.recheck(String.valueOf(ex.getCause()));
         }
     }
 
     private void follow(final NodeBlock block) {
         if (lastHash != null && !lastHash.equals(block.previousHash())) {
-            guard.condemn("block " + block.height() + " of the node does not follow the one that was read before:"
+            guard.stop("block " + block.height() + " of the node does not follow the one that was read before:"
                     + " it is another chain");
             return;
         }
@@ -157,7 +157,7 @@ final class Tracker {
 
     private void onLookedUp(final Optional<NodeTransaction> found, final long nowMs) {
         if (found.isEmpty()) {
-            guard.condemn("the node does not know transfer " + late.id() + " (" + late.txId()
+            guard.stop("the node does not know transfer " + late.id() + " (" + late.txId()
                     + ") any more: it has lost what it had accepted");
         } else if (found.get().confirmed()) {
             findings.confirmed(late, found.get().height());

@@ -29,10 +29,10 @@ public interface TransferService {
     Database database();
 
     /** The node's chain is not the one of the records: settlement stops until an operator says how to go on. */
-    void condemn(String why);
+    void stop(String why);
 
     /** Something does not fit: the node is asked whether it still has the chain before anything else is asked. */
-    void suspect(String what);
+    void recheck(String what);
 
     /** Whether an address is one of the custody and clearing wallets, which settlement balances. */
     boolean isWallet(String address);

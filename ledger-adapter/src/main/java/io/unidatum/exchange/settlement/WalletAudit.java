@@ -38,7 +38,7 @@ final class WalletAudit {
     private static final int AT_A_TIME = 32;
 
     /** A transfer of an earlier process that the node has is found by its id meanwhile. */
-    private static final int PATIENCE = 3;
+    private static final int MAX_MISMATCHES = 3;
 
     private final SettlementContext context;
     private final DecoinNodeClient client;
@@ -139,7 +139,7 @@ final class WalletAudit {
                         : expected.explain(wallet, balance)) {
                     suspects.remove(wallet);
                     unexplained.remove(wallet);
-                } else if (!wallet.isQuiet() && unexplained.merge(wallet, 1, Integer::sum) < PATIENCE) {
+                } else if (!wallet.isQuiet() && unexplained.merge(wallet, 1, Integer::sum) < MAX_MISMATCHES) {
                     isRoundGood = false;
                 } else {
                     differing.put(wallet, balance);
@@ -157,7 +157,7 @@ final class WalletAudit {
 
     /** A balance that is answered with 500 is how the node shows that an address went negative. */
     private void onNoAnswer(final Wallet wallet, final Throwable cause) {
-        guard.suspect(wallet.name() + " wallet " + wallet.address() + ": " + cause);
+        guard.recheck(wallet.name() + " wallet " + wallet.address() + ": " + cause);
         if (cause instanceof NodeException) {
             LOGGER.warn("wallet={} address={} no balance: {}", wallet.name(), wallet.address(), cause.getMessage());
         }
@@ -171,7 +171,7 @@ final class WalletAudit {
                     explain(wallet, entry.getValue().answer().join(), nowMs);
                 } catch (final CompletionException ex) {
                     isRoundGood = false;
-                    guard.suspect(String.valueOf(ex.getCause()));
+                    guard.recheck(String.valueOf(ex.getCause()));
                 }
             } else {
                 isRoundGood &= completed;
@@ -287,11 +287,11 @@ final class WalletAudit {
     private void accuse(final Wallet wallet, final long nowMs, final String of) {
         final String what = wallet.name() + " wallet " + wallet.address() + of;
         if (suspects.add(wallet)) {
-            guard.suspect(what);
+            guard.recheck(what);
             isAccused = true;
             isRoundGood = false;
         } else {
-            guard.condemn(what);
+            guard.stop(what);
         }
     }
 

@@ -17,7 +17,7 @@ class ChainGuardTest {
     private static final long FAR_AHEAD = 1_000_000;
 
     @Test
-    void shouldCondemnANodeForAHeightThatItHadBeforeItWasAskedAndForNoLaterOne() throws Exception {
+    void shouldStopForAHeightThatItHadBeforeItWasAskedAndForNoLaterOne() throws Exception {
         try (DecoinDevnet node = DecoinDevnet.launch(SettlementHarness.fastNode());
                 DecoinNodeClient client = new DecoinNodeClient(URI.create(node.url()), Duration.ofSeconds(10))) {
             final ChainGuard guard = new ChainGuard(SettlementHarness.fastContext(), client, 0, Optional.empty());
@@ -27,7 +27,7 @@ class ChainGuardTest {
             await().until(() -> guard.doWork(0) == 1);
             assertThat(guard.verdict()).isNull();
 
-            guard.suspect("it is asked again");
+            guard.recheck("it is asked again");
             guard.doWork(0);
             await().until(() -> guard.doWork(0) == 1);
             assertThat(guard.verdict()).contains("height went back from " + FAR_AHEAD);

@@ -29,7 +29,7 @@ final class VaultEndpoint implements HttpHandler {
     private static final ObjectMapper MAPPER =
             new ObjectMapper().setDefaultSetterInfo(JsonSetter.Value.forValueNulls(Nulls.SKIP, Nulls.FAIL));
     private static final int MAX_BODY = 256 * 1024;
-    private static final long JOURNAL_PATIENCE_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long JOURNAL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long FORGET_MS = TimeUnit.HOURS.toMillis(1);
 
@@ -92,7 +92,7 @@ final class VaultEndpoint implements HttpHandler {
 
     private boolean awaitJournal(final long sequence) {
         final long beganNs = System.nanoTime();
-        while (!isReady.test(sequence) && System.nanoTime() - beganNs < JOURNAL_PATIENCE_NS) {
+        while (!isReady.test(sequence) && System.nanoTime() - beganNs < JOURNAL_TIMEOUT_NS) {
             LockSupport.parkNanos(POLL_NS);
         }
         return isReady.test(sequence);

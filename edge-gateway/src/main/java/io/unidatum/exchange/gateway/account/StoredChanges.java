@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 /** Reads from PostgreSQL what happened to accounts, page by page, oldest first. Thread safe. */
 final class StoredChanges {
     private static final int STEPS_OF_EACH_KIND = 1_000;
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     /** An index finds each row, and ids grow with the sequence, so halving finds where a sequence begins. */
     private static final String PROBE = "SELECT $id, $sequence FROM $table WHERE $id >= ? ORDER BY $id LIMIT 1";
@@ -49,8 +49,8 @@ final class StoredChanges {
      * @return some of it, and whatever else there is up to where the next page begins.
      */
     CompletableFuture<Page> read(final Set<Long> accounts, final Cursor cursor, final long until) {
-        return history.untilAnswered(() -> history.ask(
-                new History.Need(until, PATIENCE), connection -> read(connection, accounts, cursor, until)));
+        return history.untilAnswered(() ->
+                history.ask(new History.Need(until, TIMEOUT), connection -> read(connection, accounts, cursor, until)));
     }
 
     private Page read(final Connection connection, final Set<Long> accounts, final Cursor cursor, final long until)

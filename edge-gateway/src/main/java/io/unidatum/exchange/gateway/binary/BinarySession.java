@@ -184,7 +184,7 @@ final class BinarySession {
         sendEncoded(server.messages().reject(code, templateId, requestIdHigh, requestIdLow, text));
     }
 
-    /** Says good-bye and closes. */
+    /** Sends Logout and closes. */
     void end(final LogoutReason reason, final String text) {
         if (state == State.ENDED) {
             return;

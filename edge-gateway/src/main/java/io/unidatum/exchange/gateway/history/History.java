@@ -72,9 +72,9 @@ public final class History implements AutoCloseable {
      * What the tables must have before they are asked.
      *
      * @param sequence of an event; it and all before it are written.
-     * @param patience how long that may take.
+     * @param timeout how long that may take.
      */
-    public record Need(long sequence, Duration patience) {}
+    public record Need(long sequence, Duration timeout) {}
 
     /** Whether the database answers. Fails if it cannot be asked. */
     public CompletableFuture<Boolean> probe() {
@@ -204,7 +204,7 @@ public final class History implements AutoCloseable {
             return early == null ? found : new Found<>(early);
         };
         final CompletableFuture<T> answer = new CompletableFuture<>();
-        final long deadlineNs = System.nanoTime() + need.patience().toNanos();
+        final long deadlineNs = System.nanoTime() + need.timeout().toNanos();
         attempt(atOnce, onceWritten, deadlineNs, MIN_POLL_MS, answer);
         return answer;
     }

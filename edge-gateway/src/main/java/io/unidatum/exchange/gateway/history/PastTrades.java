@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  * Thread safe.
  */
 final class PastTrades {
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final MarketHub hub;
@@ -41,7 +41,7 @@ final class PastTrades {
             // A database that is away must not make each of these requests slow.
             return CompletableFuture.completedFuture(false);
         }
-        final History.Need need = new History.Need(hub.status().journalSequence(), PATIENCE);
+        final History.Need need = new History.Need(hub.status().journalSequence(), TIMEOUT);
         return history.trades(instrument.instrumentId(), lastSequence, MarketHub.MAX_TRADES, need)
                 .thenApplyAsync(
                         trades -> {

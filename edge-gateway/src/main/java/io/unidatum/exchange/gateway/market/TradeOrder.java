@@ -15,7 +15,7 @@ import org.agrona.collections.Int2ObjectHashMap;
  */
 final class TradeOrder {
     /** Publishers send again after 0.1 s and after 1 s. */
-    static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
+    static final long TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
     private static final int MAX_WAITING = 2 * MarketHub.MAX_TRADES;
     private static final long NOTHING = -1;
@@ -64,7 +64,7 @@ final class TradeOrder {
             return;
         }
         if (waiting.isEmpty()) {
-            deadlineNs = nowNs + PATIENCE_NS;
+            deadlineNs = nowNs + TIMEOUT_NS;
         }
         waiting.put(sequence, trade);
         if (waiting.size() > MAX_WAITING) {

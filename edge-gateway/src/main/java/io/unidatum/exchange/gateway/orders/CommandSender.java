@@ -29,7 +29,7 @@ public final class CommandSender {
     private final ClusterClient client;
     private final Admission admission;
     private final long timeoutNs;
-    private final long patienceNs;
+    private final long leaderPatienceNs;
     private final RoundTrips roundTrips;
     private final MinNotionalRule smallest;
 
@@ -51,7 +51,7 @@ public final class CommandSender {
         this.admission = admission;
         this.smallest = smallest;
         this.roundTrips = roundTrips;
-        this.patienceNs = leaderPatience.toNanos();
+        this.leaderPatienceNs = leaderPatience.toNanos();
         this.timeoutNs = timeout.toNanos();
     }
 
@@ -165,7 +165,7 @@ public final class CommandSender {
 
     private boolean isWithoutLeader() {
         final ClusterClientStatus status = client.status();
-        return !status.connected() && status.lastAnswerAgeNs() > patienceNs;
+        return !status.connected() && status.lastAnswerAgeNs() > leaderPatienceNs;
     }
 
     private static final class Outcome implements CommandListener {

@@ -1,11 +1,11 @@
 package io.unidatum.exchange.gateway.account;
 
-import static io.unidatum.exchange.gateway.orders.TrialMarket.FIRST_ACCOUNT;
-import static io.unidatum.exchange.gateway.orders.TrialMarket.ONE;
+import static io.unidatum.exchange.gateway.orders.PreviewMarket.FIRST_ACCOUNT;
+import static io.unidatum.exchange.gateway.orders.PreviewMarket.ONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.gateway.orders.NewOrderRequest;
-import io.unidatum.exchange.gateway.orders.TrialMarket;
+import io.unidatum.exchange.gateway.orders.PreviewMarket;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.protocol.SpecialTerms;
 import io.unidatum.exchange.sbe.common.OrderType;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Who follows an account hears of all that happens to it, whole and in order, and of no other. */
 class AccountFeedTest {
-    private final TrialMarket market = new TrialMarket(2);
+    private final PreviewMarket market = new PreviewMarket(2);
     private final AccountFeed feed = new AccountFeed();
 
     @BeforeEach
@@ -59,7 +59,7 @@ class AccountFeedTest {
 
     private static NewOrderRequest limit(final Side side, final long quantity, final long shown) {
         return new NewOrderRequest(
-                TrialMarket.INSTRUMENT,
+                PreviewMarket.INSTRUMENT,
                 side,
                 OrderType.LIMIT,
                 TimeInForce.GTC,

@@ -1,14 +1,14 @@
 package io.unidatum.exchange.gateway.binary;
 
-import static io.unidatum.exchange.gateway.orders.TrialMarket.FIRST_ACCOUNT;
-import static io.unidatum.exchange.gateway.orders.TrialMarket.ONE;
+import static io.unidatum.exchange.gateway.orders.PreviewMarket.FIRST_ACCOUNT;
+import static io.unidatum.exchange.gateway.orders.PreviewMarket.ONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.gateway.account.AccountFeed;
 import io.unidatum.exchange.gateway.orders.NewOrderRequest;
-import io.unidatum.exchange.gateway.orders.TrialMarket;
+import io.unidatum.exchange.gateway.orders.PreviewMarket;
 import io.unidatum.exchange.protocol.SpecialTerms;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
@@ -22,7 +22,7 @@ class PrivateEventsTest {
     private static final int EVENTS = 10_000;
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    private final TrialMarket market = new TrialMarket(1);
+    private final PreviewMarket market = new PreviewMarket(1);
     private final AccountFeed feed = new AccountFeed();
 
     @Test
@@ -51,7 +51,7 @@ class PrivateEventsTest {
 
     private static NewOrderRequest order() {
         return new NewOrderRequest(
-                TrialMarket.INSTRUMENT,
+                PreviewMarket.INSTRUMENT,
                 Side.BUY,
                 OrderType.LIMIT,
                 TimeInForce.GTC,

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.orders;
 
-import static io.unidatum.exchange.gateway.orders.TrialMarket.FIRST_ACCOUNT;
-import static io.unidatum.exchange.gateway.orders.TrialMarket.ONE;
+import static io.unidatum.exchange.gateway.orders.PreviewMarket.FIRST_ACCOUNT;
+import static io.unidatum.exchange.gateway.orders.PreviewMarket.ONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -48,7 +48,7 @@ class OrderPreviewTest {
         final Set<String> outcomes = new HashSet<>();
         for (int seed = 0; seed < 3; seed++) {
             final Random random = new Random(seed);
-            final TrialMarket market = new TrialMarket(ACCOUNTS);
+            final PreviewMarket market = new PreviewMarket(ACCOUNTS);
             market.limit(FIRST_ACCOUNT + 1, 8 * ONE, 600 * ONE, 0);
             market.limit(FIRST_ACCOUNT + 2, 0, 0, 15 * ONE);
             for (int i = 0; i < ORDERS; i++) {
@@ -72,14 +72,14 @@ class OrderPreviewTest {
 
     @Test
     void shouldNotTellWhatOthersHide() {
-        final TrialMarket market = new TrialMarket(2);
+        final PreviewMarket market = new PreviewMarket(2);
         market.submit(FIRST_ACCOUNT, limit(Side.SELL, new SpecialTerms(0, ONE, 0, 0, 0, 0, 0)));
 
         assertThat(trial(market, FIRST_ACCOUNT + 1, limit(Side.BUY, SpecialTerms.NONE)))
                 .startsWith("partially_filled", "1");
     }
 
-    private static List<String> trial(final TrialMarket market, final long account, final NewOrderRequest order) {
+    private static List<String> trial(final PreviewMarket market, final long account, final NewOrderRequest order) {
         try {
             final JsonNode json = new OrderPreview(order, market.view, account, market.now(), null).outcome();
             return Stream.of("status", "filled_quantity", "average_price", "fee")
@@ -133,7 +133,7 @@ class OrderPreviewTest {
         final TimeInForce timeInForce =
                 isMarket ? TimeInForce.IOC : lasts.get(random.nextInt(hasLimitPrice ? lasts.size() : 1));
         return new NewOrderRequest(
-                TrialMarket.INSTRUMENT,
+                PreviewMarket.INSTRUMENT,
                 side,
                 type,
                 timeInForce,
@@ -169,7 +169,7 @@ class OrderPreviewTest {
 
     private static NewOrderRequest limit(final Side side, final SpecialTerms terms) {
         return new NewOrderRequest(
-                TrialMarket.INSTRUMENT,
+                PreviewMarket.INSTRUMENT,
                 side,
                 OrderType.LIMIT,
                 TimeInForce.GTC,

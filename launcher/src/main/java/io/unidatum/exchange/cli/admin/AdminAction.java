@@ -38,7 +38,7 @@ abstract class AdminAction implements Callable<Integer> {
     private CommandSpec spec;
 
     /** Of a process that carries out many actions; null: the state is read anew. */
-    private LiveView kept;
+    private LiveView liveView;
 
     /** Whoever acts; on a command line, whoever typed it. */
     private String by = System.getenv().getOrDefault("SUDO_USER", System.getProperty("user.name"));
@@ -70,7 +70,7 @@ abstract class AdminAction implements Callable<Integer> {
 
     /** Has the action read a state that is kept up to date. */
     final AdminAction lookAt(final LiveView view) {
-        kept = view;
+        liveView = view;
         return this;
     }
 
@@ -144,7 +144,7 @@ abstract class AdminAction implements Callable<Integer> {
     }
 
     final ExchangeView view() {
-        return kept == null ? ViewLoader.load(cluster.members(), network.ownHost()) : kept.hold();
+        return liveView == null ? ViewLoader.load(cluster.members(), network.ownHost()) : liveView.hold();
     }
 
     final RetentionView retention() {

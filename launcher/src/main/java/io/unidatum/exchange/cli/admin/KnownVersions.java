@@ -9,7 +9,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Holds an operator back from switching on what a node does not know: that node would stop. */
 final class KnownVersions {
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private KnownVersions() {}
@@ -37,7 +37,7 @@ final class KnownVersions {
 
     /** A busy node may take its time. */
     private static Health.Answer ask(final MemberEndpoints member) {
-        final long deadlineNs = System.nanoTime() + PATIENCE_NS;
+        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         Health.Answer health = Health.of(member.status());
         while (health.code() == 0 && System.nanoTime() - deadlineNs < 0) {
             LockSupport.parkNanos(PARK_NS);

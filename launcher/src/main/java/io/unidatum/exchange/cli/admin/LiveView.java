@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LiveView implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LiveView.class);
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final List<MemberEndpoints> members;
@@ -32,7 +32,7 @@ final class LiveView implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock(true);
 
     private final Condition progress = lock.newCondition();
-    private final Thread thread = new Thread(this::run, "kept-view");
+    private final Thread thread = new Thread(this::run, "live-view");
     private ExchangeView view;
     private volatile String problem = "it is being read for the first time";
     private volatile boolean isClosed;
@@ -63,7 +63,7 @@ final class LiveView implements AutoCloseable {
      */
     ExchangeView hold() {
         lock.lock();
-        long leftNs = PATIENCE_NS;
+        long leftNs = TIMEOUT_NS;
         final long least = lastSequence.getAsLong();
         try {
             while (view == null || view.sequence() < least || !view.isBetweenCommands()) {
@@ -137,7 +137,7 @@ final class LiveView implements AutoCloseable {
         isClosed = true;
         LockSupport.unpark(thread);
         try {
-            thread.join(TimeUnit.NANOSECONDS.toMillis(PATIENCE_NS));
+            thread.join(TimeUnit.NANOSECONDS.toMillis(TIMEOUT_NS));
         } catch (final InterruptedException ex) {
             Thread.currentThread().interrupt();
         }

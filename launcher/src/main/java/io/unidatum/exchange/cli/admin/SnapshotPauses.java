@@ -11,7 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 /** Waits for a snapshot on all nodes and says how long commands stood still on each. */
 final class SnapshotPauses {
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(60);
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final List<MemberEndpoints> members;
@@ -40,9 +40,9 @@ final class SnapshotPauses {
         final long deadlineNs = System.nanoTime() + DEADLINE_NS;
         for (int i = 0; i < before.length; i++) {
             Health.Answer health = Health.of(members.get(i).status());
-            final long patienceNs = System.nanoTime() + PATIENCE_NS;
+            final long silentUntilNs = System.nanoTime() + SILENCE_NS;
             while (count(health) <= before[i]
-                    && System.nanoTime() - (health.code() == 0 ? patienceNs : deadlineNs) < 0) {
+                    && System.nanoTime() - (health.code() == 0 ? silentUntilNs : deadlineNs) < 0) {
                 LockSupport.parkNanos(PARK_NS);
                 health = Health.of(members.get(i).status());
             }

@@ -16,13 +16,13 @@ final class ApprovalService {
     private static final int JOURNAL_LENGTH = 64;
 
     private final Object money = new Object();
-    private final DeskActions actions;
+    private final ConsoleActions actions;
     private final AuditLog audit;
     private final FourEyesRule fourEyes;
     private final WaitingRequests waiting;
 
     ApprovalService(
-            final DeskActions actions,
+            final ConsoleActions actions,
             final AuditLog audit,
             final FourEyesRule fourEyes,
             final WaitingRequests waiting) {

@@ -104,12 +104,12 @@ public final class DeskCommand implements Callable<Integer>, LooksAtRunning {
                     + "SSH (ssh -L), or set TLS_CERT_FILE and TLS_KEY_FILE, or TLS_BY_PROXY=true");
         }
         return Serving.until("desk", data, serving -> {
-            final Desk running = new Desk(
+            final OperatorConsole running = new OperatorConsole(
                     data.dataDir().resolve("desk"),
-                    new Desk.Address(desk.host, desk.port, files),
-                    new Desk.Exchange(
+                    new OperatorConsole.Address(desk.host, desk.port, files),
+                    new OperatorConsole.Exchange(
                             source, key, cluster.members(), network.ownHost(), processes(), desk.prometheus()),
-                    new Desk.Rules(desk.limits(), gateway.ctx.testAccounts));
+                    new OperatorConsole.Rules(desk.limits(), gateway.ctx.testAccounts));
             if (gateway.ctx.testAccounts) {
                 // Where anybody can trade with play money, a link on the terminal gives no more away.
                 tell("The operators' page, link valid for an hour: " + link(key, "developer", Role.parse(ALL_ROLES)));

@@ -7,13 +7,13 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Set;
 
-/** What nobody may do alone. Thread safe. */
+/** Actions that need a second person's approval. Thread safe. */
 final class FourEyesRule {
     static final Duration SPAN = Duration.ofDays(1);
 
     /** Whoever has such a key could do the rest without anybody. */
     private static final Set<String> ACCESS =
-            Set.of("principal", "api-key", "people reset-second-factor", "people change-email", DeskActions.INVITE);
+            Set.of("principal", "api-key", "people reset-second-factor", "people change-email", ConsoleActions.INVITE);
 
     private final Map<String, Long> limits;
     private final AuditLog audit;

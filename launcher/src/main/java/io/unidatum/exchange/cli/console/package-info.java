@@ -1,7 +1,7 @@
 /**
  * The operators' page: a process of its own that holds an operator's key, knows its people by a file, and sends the
  * commands of {@code exchange admin} for them. Start with {@link io.unidatum.exchange.cli.console.DeskCommand}; {@link
- * io.unidatum.exchange.cli.console.DeskRoutes} has what the page can ask.
+ * io.unidatum.exchange.cli.console.ConsoleRoutes} has what the page can ask.
  *
  * <p>It needs neither PostgreSQL nor Redis, because operators need it when those are away.
  */

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 
 /** Which stretch of which member's journal. Read by picocli; each frame's sequence and chained hash are checked. */
 final class MemberJournal {
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(15);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
 
     @Mixin
     private NetworkSettings network;
@@ -93,7 +93,7 @@ final class MemberJournal {
                 if (last.sequence() != reached) {
                     reached = last.sequence();
                     reachedNs = System.nanoTime();
-                } else if (reader.status().fault() != null || System.nanoTime() - reachedNs > PATIENCE_NS) {
+                } else if (reader.status().fault() != null || System.nanoTime() - reachedNs > TIMEOUT_NS) {
                     throw new UserError("the journal of member " + memberId + " cannot be read beyond sequence "
                             + Math.max(from, reached) + ": " + reader.status().problem());
                 }

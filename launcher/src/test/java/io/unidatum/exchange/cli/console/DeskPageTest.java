@@ -45,7 +45,7 @@ class DeskPageTest {
     private static Browser browser;
     private static String database;
     private static ExchangeTestCluster cluster;
-    private static Desk desk;
+    private static OperatorConsole desk;
 
     @BeforeAll
     static void start() {
@@ -85,17 +85,17 @@ class DeskPageTest {
                 "postgres",
                 "DATA_DIR",
                 folder.toString()));
-        desk = new Desk(
+        desk = new OperatorConsole(
                 folder,
-                new Desk.Address("127.0.0.1", 0, TlsFiles.NONE),
-                new Desk.Exchange(
+                new OperatorConsole.Address("127.0.0.1", 0, TlsFiles.NONE),
+                new OperatorConsole.Exchange(
                         settings,
                         cluster.operatorKey(),
                         cluster.members(),
                         "127.0.0.1",
                         MonitoredProcess.nodes(cluster.members()),
                         null),
-                new Desk.Rules(Map.of("USD", 100 * ONE), false));
+                new OperatorConsole.Rules(Map.of("USD", 100 * ONE), false));
     }
 
     @AfterAll

@@ -80,7 +80,7 @@ final class ChainScanner {
                     break;
                 }
                 if (!follows(block.get(), end)) {
-                    transfers.condemn("block " + block.get().height() + " of the node does not follow the block "
+                    transfers.stop("block " + block.get().height() + " of the node does not follow the block "
                             + (end.nextHeight() - 1) + " that was read before: it is another chain");
                     asked.clear();
                     return 1;
@@ -89,7 +89,7 @@ final class ChainScanner {
                 end = new ScanRecords.Position(end.nextHeight() + 1, block.get().hash());
             }
         } catch (final CompletionException ex) {
-            transfers.suspect("no block " + end.nextHeight() + ": " + ex.getCause());
+            transfers.recheck("no block " + end.nextHeight() + ": " + ex.getCause());
             nextMs = nowMs + context.retryMs;
         }
         asked.clear();

@@ -49,14 +49,14 @@ final class PayoutHistory {
                     .toList();
             final long known = ids.isEmpty() ? 0 : transfers.database().transact(connection -> known(connection, ids));
             if (known != ids.size()) {
-                transfers.condemn("a wallet has sent something to " + address
+                transfers.stop("a wallet has sent something to " + address
                         + " that is not in the records, or has failed there: "
                         + "they are older than the chain. Run 'exchange "
                         + "settlement adopt' before withdrawal " + withdrawalId + " is paid");
             }
             return known == ids.size();
         } catch (final CompletionException ex) {
-            transfers.suspect("no history of " + address + ": " + ex.getCause());
+            transfers.recheck("no history of " + address + ": " + ex.getCause());
             return false;
         }
     }

@@ -27,7 +27,7 @@ import org.postgresql.util.PSQLState;
  */
 public final class Reconciler {
     private static final String CHECK = "balance";
-    private static final long BOOKS_PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final long BOOKS_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long POLL_MS = 20;
     private static final int ALL_WALLETS = 1_000_000;
     private static final int CHANGED_WALLETS = 256;
@@ -225,7 +225,7 @@ public final class Reconciler {
     }
 
     private void awaitBooks(final long sequence) throws SQLException, InterruptedException {
-        final long deadlineNs = System.nanoTime() + BOOKS_PATIENCE_NS;
+        final long deadlineNs = System.nanoTime() + BOOKS_TIMEOUT_NS;
         while (true) {
             final long reached = database.transact(BookSums::sequence);
             if (reached >= sequence) {

@@ -18,18 +18,18 @@ public final class JamTrial {
 
     private final DecoinNodeClient node;
     private final Consumer<Finding> findings;
-    private final Duration patience;
+    private final Duration timeout;
     private final TrialWallet wallet = new TrialWallet();
 
     /**
      * Prepares the trial.
      *
-     * @param patience for how long nothing must be mined before the node counts as jammed.
+     * @param timeout for how long nothing must be mined before the node counts as jammed.
      */
-    public JamTrial(final DecoinNodeClient node, final Consumer<Finding> findings, final Duration patience) {
+    public JamTrial(final DecoinNodeClient node, final Consumer<Finding> findings, final Duration timeout) {
         this.node = node;
         this.findings = findings;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     public void run() {
@@ -42,7 +42,7 @@ public final class JamTrial {
                 isFullOneMined,
                 "full block",
                 carries - REWARD + " base units are " + (isFullOneMined ? "" : "not ") + "mined");
-        final boolean isMoreMined = isMined(wallet.minted(carries - REWARD + 1, 1), patience);
+        final boolean isMoreMined = isMined(wallet.minted(carries - REWARD + 1, 1), timeout);
         findings.accept(new Finding(
                 isMoreMined ? Verdict.OK : Verdict.BEWARE,
                 "one unit more",

@@ -21,7 +21,7 @@ import org.flywaydb.core.Flyway;
 final class SessionDatabase implements AutoCloseable {
     private static final String SCHEMA = "fix";
     private static final int CONNECTIONS = 3;
-    private static final long PATIENCE_MS = 2_000;
+    private static final long TIMEOUT_MS = 2_000;
     private static final long VALIDATION_MS = 1_000;
 
     private static final String TAKE_OVER = """
@@ -86,7 +86,7 @@ final class SessionDatabase implements AutoCloseable {
         final HikariConfig config = GatewayPostgres.pool("fix", direct, CONNECTIONS);
         // The statements are few and find rows by their keys: to plan them anew would cost more than they do.
         config.setConnectionInitSql("SET plan_cache_mode = force_generic_plan");
-        config.setConnectionTimeout(PATIENCE_MS);
+        config.setConnectionTimeout(TIMEOUT_MS);
         config.setValidationTimeout(VALIDATION_MS);
         pool = new HikariDataSource(config);
     }

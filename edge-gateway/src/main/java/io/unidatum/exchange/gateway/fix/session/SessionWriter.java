@@ -22,7 +22,7 @@ final class SessionWriter implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(SessionWriter.class);
     private static final int CAPACITY = 100_000;
     private static final int MAX_BATCH = 1_000;
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long FIRST_PAUSE_MS = 100;
     private static final long LONGEST_PAUSE_MS = 2_000;
 
@@ -148,7 +148,7 @@ final class SessionWriter implements AutoCloseable {
                     return;
                 }
                 onFailure(ex);
-                isDone = System.nanoTime() - failingSinceNs > PATIENCE_NS;
+                isDone = System.nanoTime() - failingSinceNs > TIMEOUT_NS;
             }
         }
         final Map<FixConnection, Boolean> connections = new LinkedHashMap<>();

@@ -20,7 +20,7 @@ final class BookCheck {
     static final int DEPTH = 1_000;
 
     private static final String NAME = "the WebSocket's book equals REST's, for every symbol";
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final Map<String, PublicBook> books = new HashMap<>();
     private final Set<String> trades = new HashSet<>();
@@ -53,7 +53,7 @@ final class BookCheck {
         final List<String> problems = new ArrayList<>();
         int levels = 0;
         for (final String symbol : symbols) {
-            final long deadlineNs = System.nanoTime() + PATIENCE_NS;
+            final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
             String problem = "no book arrived";
             while (!problem.isEmpty() && System.nanoTime() - deadlineNs < 0) {
                 final JsonNode answer =

@@ -21,7 +21,7 @@ import java.util.concurrent.locks.LockSupport;
 final class Replayer {
     private static final int PRINTED = 20;
     private static final long PROGRESS_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final Queue<Sent> inFlight = new ArrayDeque<>();
@@ -187,7 +187,7 @@ final class Replayer {
     private RestAnswer answer(final Sent sent) {
         try {
             RestAnswer answer = sent.answer().join();
-            final long deadlineNs = System.nanoTime() + PATIENCE_NS;
+            final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
             while (answer.isTransient() && System.nanoTime() - deadlineNs < 0) {
                 // The same idempotency key: however often it is sent, it has one effect.
                 LockSupport.parkNanos(Math.max(RETRY_NS, TimeUnit.SECONDS.toNanos(answer.retryAfterSeconds())));

@@ -18,9 +18,9 @@ import java.util.Map;
 /**
  * Compares what a network has of deposits and withdrawals with the books.
  *
- * @param patience how long everything may take to be credited and paid.
+ * @param timeout how long everything may take to be credited and paid.
  */
-public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration patience) {
+public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration timeout) {
     private static final String CREDITED = """
             SELECT coalesce(n.transaction_id, encode(deposit_id, 'hex')),
               d.account_id || ' ' || a.name || ' ' || d.amount
@@ -38,7 +38,7 @@ public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration
         final Map<String, Transfer> sent = load.onChain();
         final List<String> wrong = new ArrayList<>(Await.problems(
                 "all deposits are credited and all withdrawals have ended",
-                patience,
+                timeout,
                 () -> database.pairs(CREDITED + sequence).size() >= sent.size()
                         && database.number("SELECT count(*) FROM withdrawals WHERE state = 1") == 0));
         final Map<String, String> credited = new HashMap<>(database.pairs(CREDITED + sequence));

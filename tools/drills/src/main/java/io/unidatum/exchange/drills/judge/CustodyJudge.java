@@ -14,23 +14,23 @@ import java.util.Map;
 public final class CustodyJudge {
     private final RunningExchange exchange;
     private final Database database;
-    private final Duration patience;
+    private final Duration timeout;
 
     /**
      * Creates it.
      *
-     * @param patience how long settlement may take to come to rest.
+     * @param timeout how long settlement may take to come to rest.
      */
-    public CustodyJudge(final RunningExchange exchange, final Duration patience) {
+    public CustodyJudge(final RunningExchange exchange, final Duration timeout) {
         this.exchange = exchange;
-        this.patience = patience;
+        this.timeout = timeout;
         database = new Database(exchange);
     }
 
     public void judge(final Verdict verdict) throws SQLException {
         final List<String> wrong = new ArrayList<>();
         try {
-            Await.until("settlement is idle", patience, this::isAtRest);
+            Await.until("settlement is idle", timeout, this::isAtRest);
         } catch (final IllegalStateException ex) {
             wrong.add(ex.getMessage() + ": " + activeLedger().path("decoin").toString());
         }

@@ -9,16 +9,16 @@ import java.util.stream.Collectors;
 /** Whether subscribers of a book were told all of it, also by a gateway that fell silent without closing anything. */
 final class FeedJudge {
     private final List<FollowedBook> books;
-    private final Duration patience;
+    private final Duration timeout;
 
     /**
      * Creates it.
      *
-     * @param patience how long an update may be on its way.
+     * @param timeout how long an update may be on its way.
      */
-    FeedJudge(final List<FollowedBook> books, final Duration patience) {
+    FeedJudge(final List<FollowedBook> books, final Duration timeout) {
         this.books = List.copyOf(books);
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /**
@@ -29,7 +29,7 @@ final class FeedJudge {
     void awaitUpdates(final String after) {
         books.forEach(FollowedBook::beginAnew);
         for (final FollowedBook book : books) {
-            Await.until(book.subscriber() + " is sent updates after " + after, patience, () -> book.laterUpdates() > 0);
+            Await.until(book.subscriber() + " is sent updates after " + after, timeout, () -> book.laterUpdates() > 0);
         }
     }
 
@@ -38,7 +38,7 @@ final class FeedJudge {
         final List<String> wrong = new ArrayList<>();
         for (final FollowedBook book : books) {
             try {
-                Await.until("it comes to " + last, patience, () -> book.sequence() >= last);
+                Await.until("it comes to " + last, timeout, () -> book.sequence() >= last);
             } catch (final IllegalStateException ex) {
                 wrong.add(book.subscriber() + " was told of the book up to " + book.sequence() + ", it is at " + last);
             }

@@ -33,15 +33,15 @@ public final class FeedWitness implements AutoCloseable {
     /**
      * Subscribes.
      *
-     * @param patience how long a gateway may take until it sends updates again.
+     * @param timeout how long a gateway may take until it sends updates again.
      */
-    public FeedWitness(final RunningExchange exchange, final Duration patience) {
+    public FeedWitness(final RunningExchange exchange, final Duration timeout) {
         this.exchange = exchange;
         for (int copy = 0; copy < exchange.copies("GATEWAYS"); copy++) {
             subscribers.add(new Subscriber(exchange.ports().webSocket(copy)));
         }
         judge = new FeedJudge(
-                subscribers.stream().map(subscriber -> subscriber.book).toList(), patience);
+                subscribers.stream().map(subscriber -> subscriber.book).toList(), timeout);
         subscribers.forEach(Subscriber::connect);
     }
 

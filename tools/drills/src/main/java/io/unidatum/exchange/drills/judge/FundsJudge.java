@@ -15,16 +15,16 @@ import java.util.Map;
 public final class FundsJudge {
     private final RunningExchange exchange;
     private final Database database;
-    private final Duration patience;
+    private final Duration timeout;
 
     /**
      * Creates it.
      *
-     * @param patience how long deposits may take to be credited, and withdrawals to be paid.
+     * @param timeout how long deposits may take to be credited, and withdrawals to be paid.
      */
-    public FundsJudge(final RunningExchange exchange, final Duration patience) {
+    public FundsJudge(final RunningExchange exchange, final Duration timeout) {
         this.exchange = exchange;
-        this.patience = patience;
+        this.timeout = timeout;
         database = new Database(exchange);
     }
 
@@ -74,7 +74,7 @@ public final class FundsJudge {
         final List<String> wrong = new ArrayList<>();
         wrong.addAll(Await.problems(
                 "all deposits are credited",
-                patience,
+                timeout,
                 () -> database.number("SELECT count(*) FROM deposits") > 0
                         && credited()
                                 .keySet()
@@ -97,7 +97,7 @@ public final class FundsJudge {
         final List<String> wrong = new ArrayList<>();
         wrong.addAll(Await.problems(
                 "all withdrawals have ended",
-                patience,
+                timeout,
                 () -> database.number("SELECT count(*) FROM withdrawals WHERE state = 1") == 0));
         final Map<String, String> states =
                 database.pairs("SELECT withdrawal_id, state || ' ' || amount FROM withdrawals");

@@ -22,11 +22,11 @@ final class GatewayJudge {
     private static final int OK = 200;
 
     private final RunningExchange exchange;
-    private final Duration patience;
+    private final Duration timeout;
 
-    GatewayJudge(final RunningExchange exchange, final Duration patience) {
+    GatewayJudge(final RunningExchange exchange, final Duration timeout) {
         this.exchange = exchange;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     void judge(
@@ -77,7 +77,7 @@ final class GatewayJudge {
 
     private Answer ask(final Trader trader, final Kind kind, final String path) {
         final JsonNode[] body = new JsonNode[1];
-        Await.until("REST answers " + path, patience, () -> {
+        Await.until("REST answers " + path, timeout, () -> {
             final Trader.Answer answer = trader.get(path);
             body[0] = answer.body();
             return answer.status() == OK;

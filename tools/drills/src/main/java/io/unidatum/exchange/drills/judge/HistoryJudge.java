@@ -26,29 +26,29 @@ public final class HistoryJudge {
     private static final Duration SEARCH = Duration.ofSeconds(60);
 
     private final RunningExchange exchange;
-    private final Duration patience;
+    private final Duration timeout;
 
     /**
      * Creates it.
      *
-     * @param patience how long journals and their consumers may take to come to rest.
+     * @param timeout how long journals and their consumers may take to come to rest.
      */
-    public HistoryJudge(final RunningExchange exchange, final Duration patience) {
+    public HistoryJudge(final RunningExchange exchange, final Duration timeout) {
         this.exchange = exchange;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /** Judges. What the custody of DEC must be, {@link CustodyJudge} says. */
     public void judge(final List<Operation> operations, final List<Integer> gatewayPorts, final Verdict verdict)
             throws IOException, SQLException {
-        final Journal journal = new JournalJudge(exchange, patience).judge(verdict);
+        final Journal journal = new JournalJudge(exchange, timeout).judge(verdict);
         final Witness witness = judge(operations, journal, verdict);
         final long sequence = journal.lastSequence();
         final Set<Long> accounts =
                 operations.stream().map(Operation::account).collect(Collectors.toCollection(TreeSet::new));
-        new LedgerJudge(exchange, patience).judge(journal, witness.replay(), verdict);
-        new GatewayJudge(exchange, patience).judge(gatewayPorts, accounts, sequence, witness.replay(), verdict);
-        new RedisJudge(exchange, patience).judge(sequence, witness.replay(), verdict);
+        new LedgerJudge(exchange, timeout).judge(journal, witness.replay(), verdict);
+        new GatewayJudge(exchange, timeout).judge(gatewayPorts, accounts, sequence, witness.replay(), verdict);
+        new RedisJudge(exchange, timeout).judge(sequence, witness.replay(), verdict);
     }
 
     /**

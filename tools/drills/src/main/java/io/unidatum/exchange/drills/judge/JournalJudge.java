@@ -19,11 +19,11 @@ import java.util.stream.Collectors;
  */
 final class JournalJudge {
     private final RunningExchange exchange;
-    private final Duration patience;
+    private final Duration timeout;
 
-    JournalJudge(final RunningExchange exchange, final Duration patience) {
+    JournalJudge(final RunningExchange exchange, final Duration timeout) {
         this.exchange = exchange;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /** Judges, and returns the journal of member 0 up to a sequence that all members have. */
@@ -49,7 +49,7 @@ final class JournalJudge {
             goal = Math.max(goal, lastSequence(member));
         }
         final long sequence = goal;
-        Await.until("all nodes have event " + sequence, patience, () -> {
+        Await.until("all nodes have event " + sequence, timeout, () -> {
             for (int member = 0; member < RunningExchange.NODES.size(); member++) {
                 if (lastSequence(member) < sequence) {
                     return false;

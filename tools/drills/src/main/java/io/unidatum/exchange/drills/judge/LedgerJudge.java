@@ -20,15 +20,15 @@ final class LedgerJudge {
             List.of("", "new", "partially_filled", "filled", "cancelled", "rejected", "expired");
 
     private final Database database;
-    private final Duration patience;
+    private final Duration timeout;
 
-    LedgerJudge(final RunningExchange exchange, final Duration patience) {
+    LedgerJudge(final RunningExchange exchange, final Duration timeout) {
         database = new Database(exchange);
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     void judge(final Journal journal, final Replay replay, final Verdict verdict) throws SQLException {
-        database.awaitSequence(journal.lastSequence(), patience);
+        database.awaitSequence(journal.lastSequence(), timeout);
         final Map<String, String> orders = new TreeMap<>();
         for (final OrderState order : replay.orders().values()) {
             orders.put(

@@ -23,16 +23,16 @@ final class RedisJudge {
     private static final int DEPTH = 50;
 
     private final RunningExchange exchange;
-    private final Duration patience;
+    private final Duration timeout;
 
-    RedisJudge(final RunningExchange exchange, final Duration patience) {
+    RedisJudge(final RunningExchange exchange, final Duration timeout) {
         this.exchange = exchange;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     void judge(final long sequence, final Replay replay, final Verdict verdict) throws IOException {
         final List<String> wrong = new ArrayList<>(
-                Await.problems("Redis has reached sequence " + sequence, patience, () -> reached() >= sequence));
+                Await.problems("Redis has reached sequence " + sequence, timeout, () -> reached() >= sequence));
         final Map<String, Map<Boolean, TreeMap<Long, long[]>>> books = new TreeMap<>();
         for (final OrderState order : replay.orders().values()) {
             final Map<Boolean, TreeMap<Long, long[]>> book = books.computeIfAbsent(

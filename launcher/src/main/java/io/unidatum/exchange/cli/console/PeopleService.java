@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 
 /** Logging in and out, and the owners' part: who may use the page. Thread safe. */
-final class PeopleDesk {
+final class PeopleService {
     private final PeopleFile people;
     private final LoginService logins;
     private final Sessions sessions;
     private final AuditLog audit;
     private final InstantSource clock;
 
-    PeopleDesk(
+    PeopleService(
             final PeopleFile people,
             final LoginService logins,
             final Sessions sessions,
@@ -62,7 +62,7 @@ final class PeopleDesk {
             audit.note(person.name(), did + " from " + call.from());
         } catch (final UserError ex) {
             // On a full disk operators must get in, too; what they change is refused until it can be recorded.
-            org.slf4j.LoggerFactory.getLogger(PeopleDesk.class)
+            org.slf4j.LoggerFactory.getLogger(PeopleService.class)
                     .error("event=log_in_not_recorded person={}", person.name());
         }
         return new Begun(sessions.begin(person.name(), call.from()), person);

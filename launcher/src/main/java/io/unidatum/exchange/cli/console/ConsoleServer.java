@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Serves the operators' page, the manual, and what the page asks. */
-final class DeskServer implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(DeskServer.class);
+final class ConsoleServer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ConsoleServer.class);
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final String COOKIE = "exchange-desk";
     /** Pages of others cannot send it. */
@@ -37,18 +37,22 @@ final class DeskServer implements AutoCloseable {
     private static final int MAX_BODY = 16 * 1024;
     private static final long START_S = 10;
 
-    private final PeopleDesk people;
+    private final PeopleService people;
     private final Vertx vertx = Vertx.vertx();
     private final HttpServer server;
 
-    DeskServer(
-            final String host, final int port, final TlsFiles tls, final DeskRoutes routes, final PeopleDesk people) {
+    ConsoleServer(
+            final String host,
+            final int port,
+            final TlsFiles tls,
+            final ConsoleRoutes routes,
+            final PeopleService people) {
         this.people = people;
         final Router router = Router.router(vertx);
         router.get("/health").handler(ctx -> send(ctx, 200, routes.health()));
         new Pages().addDesk(router);
         DocsPages.get().add(router);
-        router.route("/api/*").handler(DeskServer::requireOwnPage);
+        router.route("/api/*").handler(ConsoleServer::requireOwnPage);
         router.route("/api/*").handler(BodyHandler.create(false).setBodyLimit(MAX_BODY));
         routes.open().forEach((route, answer) -> add(router, route, answer, false));
         routes.inside().forEach((route, answer) -> add(router, route, answer, true));
@@ -116,7 +120,7 @@ final class DeskServer implements AutoCloseable {
     }
 
     private static void answer(final RoutingContext ctx, final Object result) {
-        if (result instanceof PeopleDesk.Begun begun) {
+        if (result instanceof PeopleService.Begun begun) {
             // By what the browser speaks, which may be TLS with a proxy.
             final boolean isEncrypted =
                     String.valueOf(ctx.request().getHeader("Origin")).startsWith("https:");
@@ -140,7 +144,7 @@ final class DeskServer implements AutoCloseable {
     }
 
     private static void fail(final RoutingContext ctx, final Throwable failure) {
-        final Refusal refusal = DeskRoutes.explain(failure);
+        final Refusal refusal = ConsoleRoutes.explain(failure);
         if (refusal == null) {
             LOG.error("event=request_failed path={}", ctx.request().path(), failure);
             refuse(ctx, new Refusal(500, "INTERNAL", "an internal error occurred: see the log of this process"));

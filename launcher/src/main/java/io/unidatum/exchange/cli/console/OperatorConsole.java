@@ -13,35 +13,35 @@ import java.util.Map;
 import org.agrona.CloseHelper;
 
 /** The running process behind the operators' page. Thread safe. */
-final class Desk implements AutoCloseable {
+final class OperatorConsole implements AutoCloseable {
     private final AdminConsole console;
     private final AuditLog audit;
-    private final DeskServer server;
+    private final ConsoleServer server;
 
     /** Starts it. It need not find the cluster yet. */
-    Desk(final Path folder, final Address address, final Exchange exchange, final Rules rules) {
+    OperatorConsole(final Path folder, final Address address, final Exchange exchange, final Rules rules) {
         final InstantSource clock = InstantSource.system();
         audit = new AuditLog(folder.resolve("audit.jsonl"), clock);
         final PeopleFile file = new PeopleFile(folder.resolve("people.json"));
         console = new AdminConsole(exchange.settings, exchange.key, exchange.members, exchange.ownHost);
         try {
-            final PeopleDesk people = new PeopleDesk(
+            final PeopleService people = new PeopleService(
                     file,
                     new LoginService(file, exchange.key, rules.isDevelopment, clock),
                     new Sessions(clock),
                     audit,
                     clock);
             final ApprovalService approvals = new ApprovalService(
-                    new DeskActions(console, exchange.key, clock),
+                    new ConsoleActions(console, exchange.key, clock),
                     audit,
                     new FourEyesRule(rules.limits, audit, clock),
                     new WaitingRequests(folder.resolve("waiting.json"), clock));
             final Overview overview = new Overview(exchange.processes, new Alarms(exchange.prometheus));
-            server = new DeskServer(
+            server = new ConsoleServer(
                     address.host,
                     address.port,
                     address.tls,
-                    new DeskRoutes(console, people, approvals, audit, overview),
+                    new ConsoleRoutes(console, people, approvals, audit, overview),
                     people);
         } catch (final RuntimeException ex) {
             CloseHelper.closeAll(console, audit);

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** The real state machine with one market, and the view that a gateway has of it. */
-public final class TrialMarket {
+public final class PreviewMarket {
     public static final long ONE = 100_000_000L;
     public static final long FIRST_ACCOUNT = 1_001;
     public static final Instrument INSTRUMENT = new Instrument(
@@ -53,7 +53,7 @@ public final class TrialMarket {
     private final PrincipalKey gateway = key();
     private long timeNs = System.currentTimeMillis() * 1_000_000;
 
-    public TrialMarket(final int accounts) {
+    public PreviewMarket(final int accounts) {
         send(operator, TestCommands.genesis(operator.toBytes(), 1_000, 2_000));
         send(operator, TestCommands.setPrincipal(gateway.toBytes(), Role.GATEWAY, true));
         send(operator, TestCommands.createAsset(1, "DEC"));

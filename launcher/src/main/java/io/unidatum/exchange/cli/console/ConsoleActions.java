@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** What can be done on the page: the actions of {@code exchange admin}, and invitations to the page. Thread safe. */
-final class DeskActions {
+final class ConsoleActions {
     static final String INVITE = "invite";
 
     private static final String NAME = "NAME";
@@ -40,7 +40,7 @@ final class DeskActions {
     private final Ed25519Key key;
     private final InstantSource clock;
 
-    DeskActions(final AdminConsole console, final Ed25519Key key, final InstantSource clock) {
+    ConsoleActions(final AdminConsole console, final Ed25519Key key, final InstantSource clock) {
         this.console = console;
         this.key = key;
         this.clock = clock;

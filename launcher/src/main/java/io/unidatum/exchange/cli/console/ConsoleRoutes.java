@@ -11,17 +11,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /** What the page can ask, by method and path. Thread safe. */
-final class DeskRoutes {
+final class ConsoleRoutes {
     private final AdminConsole console;
-    private final PeopleDesk people;
+    private final PeopleService people;
     private final ApprovalService approvals;
     private final AuditLog audit;
     private final Overview overview;
     private final Map<String, String> sought = new ConcurrentHashMap<>();
 
-    DeskRoutes(
+    ConsoleRoutes(
             final AdminConsole console,
-            final PeopleDesk people,
+            final PeopleService people,
             final ApprovalService approvals,
             final AuditLog audit,
             final Overview overview) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** What holds for answers of every kind: who may call from a browser, what is left of the limits, compression. */
-class FrontDoorTest {
+class ResponseRulesTest {
     private static final String PAGE = "https://app.example.com";
 
     private static EdgeGateway gateway;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What a trial says is what happens when the same order is placed. Each order is one of ETH/USD. */
-class TrialOverRestTest {
+class PreviewOverRestTest {
     private static final ApiDescription API = new ApiDescription();
     private static EdgeGateway gateway;
 
