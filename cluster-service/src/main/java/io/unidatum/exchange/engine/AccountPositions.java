@@ -43,7 +43,6 @@ final class AccountPositions {
         return order.position;
     }
 
-    /** The quotes that an order belongs to. */
     Quotes quotes(final EngineOrder order) {
         final AccountPosition position = of(order);
         if (position.quotes == null) {

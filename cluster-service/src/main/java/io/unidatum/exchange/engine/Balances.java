@@ -35,7 +35,6 @@ abstract class Balances {
         return table[place + AVAILABLE];
     }
 
-    /** What is held at a place. */
     final long heldAt(final int place) {
         return table[place + HELD];
     }
@@ -53,7 +52,6 @@ abstract class Balances {
         table[index + HELD] += amount;
     }
 
-    /** Takes from what is held. */
     final void takeHeld(final Asset asset, final long amount) {
         table[find(asset) + HELD] -= amount;
     }

@@ -8,7 +8,6 @@ import org.agrona.DirectBuffer;
 
 /** Takes a batch apart, once all of it is known to be well formed. */
 final class BatchReader {
-    /** Most commands in a batch. */
     static final int MAX_COMMANDS = CommandRules.MAX_BATCH_COMMANDS;
 
     private final BatchDecoder decoder = new BatchDecoder();

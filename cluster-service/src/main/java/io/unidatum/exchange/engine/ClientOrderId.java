@@ -62,7 +62,6 @@ final class ClientOrderId {
         return w0 == other.w0 && w1 == other.w1 && w2 == other.w2 && w3 == other.w3 && w4 == other.w4;
     }
 
-    /** A hash of the id within an account. */
     long hash(final KeyedHash hashing, final long account) {
         return hashing.of(account, w0, w1, w2, w3, w4);
     }

@@ -168,7 +168,6 @@ final class CommandRouter {
         return role != null && routes[templateId] != null && (routes[templateId].roles() >>> role.value() & 1) != 0;
     }
 
-    /** The operator's key in a Genesis command. */
     PrincipalKey genesisKey(final Command command) {
         return genesis.operatorKey(command);
     }

@@ -56,7 +56,6 @@ final class Connections {
         return opened;
     }
 
-    /** Moves a connection to the session that holds it now. */
     void move(final Connection connection, final long clusterSessionId) {
         detach(connection);
         attach(connection, clusterSessionId);

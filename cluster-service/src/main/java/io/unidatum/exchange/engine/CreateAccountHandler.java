@@ -5,7 +5,6 @@ import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.CreateAccountDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** CreateAccount. */
 final class CreateAccountHandler implements CommandHandler {
     private final CreateAccountDecoder decoder = new CreateAccountDecoder();
     private final ExchangeState state;

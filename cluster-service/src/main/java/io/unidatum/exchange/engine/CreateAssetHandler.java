@@ -3,7 +3,6 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.sbe.order.CreateAssetDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** CreateAsset. */
 final class CreateAssetHandler implements CommandHandler {
     private final CreateAssetDecoder decoder = new CreateAssetDecoder();
     private final ExchangeState state;

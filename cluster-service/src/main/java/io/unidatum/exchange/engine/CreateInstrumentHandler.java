@@ -5,7 +5,6 @@ import io.unidatum.exchange.sbe.order.CreateInstrumentDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** CreateInstrument. */
 final class CreateInstrumentHandler implements CommandHandler {
     private static final int SYMBOL_LENGTH = CreateInstrumentDecoder.symbolLength();
 

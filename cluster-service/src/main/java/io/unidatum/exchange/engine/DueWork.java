@@ -31,7 +31,6 @@ final class DueWork {
         this.instrumentStatus = instrumentStatus;
     }
 
-    /** Does all that is due by now. */
     void apply(final long now) {
         while (deadlines.next() <= now) {
             apply(deadlines.orders, orderExpiry, now);

@@ -36,7 +36,6 @@ final class EngineLimits {
     /** How long a status, or a halt's auction, may last by itself: 1 day, ns. */
     static final long MAX_STATUS_DURATION_NS = 86_400_000_000_000L;
 
-    /** Registered consumers of the journal. */
     static final int MAX_JOURNAL_CONSUMERS = 16;
 
     static final int MAX_JOURNAL_CHECKPOINTS = 256;
@@ -44,7 +43,6 @@ final class EngineLimits {
     /** Longest that the journal is kept in any case, ns: 366 days. */
     static final long MAX_RETENTION_MARGIN_NS = 366 * 86_400_000_000_000L;
 
-    /** Members of the cluster. */
     static final int MAX_MEMBERS = 16;
 
     /** Balances in an answer to BalancesQuery, unless one account has more. */

@@ -124,7 +124,6 @@ final class EngineOrder extends TradingOrder implements Timed {
         return isBuy() ? Side.BUY : Side.SELL;
     }
 
-    /** The asset its hold is in. */
     Asset heldAsset() {
         return isBuy() ? instrument.quote : instrument.base;
     }

@@ -30,7 +30,6 @@ final class HashIndex {
         return search(place + 1 & mask, hash);
     }
 
-    /** The number at a place. */
     int number(final int place) {
         return (int) words[place] - 1;
     }

@@ -6,7 +6,6 @@ import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
-/** All instruments. */
 final class InstrumentRegistry {
     private final Long2ObjectHashMap<Instrument> byId = new Long2ObjectHashMap<>();
     private final TreeMap<Long, Instrument> sorted = new TreeMap<>();

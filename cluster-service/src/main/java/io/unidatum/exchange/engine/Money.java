@@ -2,7 +2,6 @@ package io.unidatum.exchange.engine;
 
 /** Exact arithmetic on amounts that are never negative. Overflow is a result of its own, never a wrap. */
 final class Money {
-    /** What overflowed. */
     static final long OVERFLOW = -1;
 
     static final long PARTS_PER_MILLION = 1_000_000;

@@ -12,7 +12,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * @param w3 bytes 24 to 31, little-endian.
  */
 public record PrincipalKey(long w0, long w1, long w2, long w3) {
-    /** Bytes of a key. */
     public static final int LENGTH = 32;
 
     /** Stands for a session without an authenticated key: no role is ever given to it. */

@@ -23,7 +23,6 @@ final class QuoteLevels {
         return sides[index];
     }
 
-    /** Whether any level is of this side. */
     boolean has(final BookSide side) {
         for (int i = 0; i < size; i++) {
             if (sides[i] == side) {

@@ -103,7 +103,6 @@ final class RequestIndex {
         sweptLine = sweptLine + 1 & lineMask;
     }
 
-    /** Forgets all. */
     void clear() {
         Arrays.fill(words, 0);
     }

@@ -62,7 +62,6 @@ final class RiskRules {
         return position == null ? account.limits : position.effectiveLimits();
     }
 
-    /** Checks one order by itself. */
     static RejectReason checkOrder(final RiskLimits limits, final long quantity, final long notional) {
         if (limits.maxOrderQuantity() != 0 && quantity > limits.maxOrderQuantity()) {
             return RejectReason.ACCOUNT_QUANTITY_LIMIT;

@@ -5,7 +5,6 @@ import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetApiKeyDecoder;
 
-/** SetApiKey. */
 final class SetApiKeyHandler implements CommandHandler {
     private final SetApiKeyDecoder decoder = new SetApiKeyDecoder();
     private final ExchangeState state;

@@ -26,7 +26,6 @@ final class SnapshotWriter {
         return writeState(sink).hash();
     }
 
-    /** Writes everything. */
     void writeWithEnd(final SnapshotSink sink) {
         final SnapshotOutput output = writeState(sink);
         new SnapshotEndEncoder()

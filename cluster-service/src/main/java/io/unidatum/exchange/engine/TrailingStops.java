@@ -32,7 +32,6 @@ final class TrailingStops {
         return size;
     }
 
-    /** How many are an account's. */
     int countOf(final Account account) {
         int count = 0;
         for (int i = 0; i < size; i++) {

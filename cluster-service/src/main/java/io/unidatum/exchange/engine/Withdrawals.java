@@ -14,7 +14,6 @@ final class Withdrawals {
     private final Map<Integer, WithdrawalRules> rules = new TreeMap<>();
     private final Long2ObjectHashMap<Withdrawal> open = new Long2ObjectHashMap<>();
 
-    /** Id of the next one. */
     long nextId = 1;
 
     /** An asset's rules; those that allow no withdrawals if none have been set. */

@@ -88,7 +88,6 @@ public final class EdgeGateway implements AutoCloseable {
         return rest.port();
     }
 
-    /** The port that WebSocket is served on. */
     public int webSocketPort() {
         return webSocket.port();
     }

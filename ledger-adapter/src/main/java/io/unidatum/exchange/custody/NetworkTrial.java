@@ -29,7 +29,6 @@ public final class NetworkTrial {
     private final NetworkSettings settings;
     private final Consumer<Finding> findings;
 
-    /** Constructs a trial that tells what it finds as it finds it. */
     public NetworkTrial(final NetworkSettings settings, final Consumer<Finding> findings) {
         this.settings = settings;
         this.findings = findings;

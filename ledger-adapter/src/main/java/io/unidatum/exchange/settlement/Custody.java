@@ -54,7 +54,6 @@ record Custody(CustodyMode mode, int wallets) {
         return id == CLEARING ? FIRST_CLEARING : id;
     }
 
-    /** {@return path of a custody wallet's key} */
     KeyPath path(final int walletId) {
         final boolean shifted = isSegregated() && walletId >= FIRST_CLEARING;
         return new KeyPath(KeyPath.Branch.CUSTODY, shifted ? walletId - SHIFT : walletId);

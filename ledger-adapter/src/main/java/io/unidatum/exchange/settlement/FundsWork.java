@@ -17,7 +17,6 @@ public interface FundsWork {
     /** Makes the work of a session. */
     @FunctionalInterface
     interface Factory {
-        /** Makes the work from the records. */
         FundsWork create(TransferService transfers);
     }
 }

@@ -105,7 +105,6 @@ final class LedgerReader {
         return last;
     }
 
-    /** Is handed trades. */
     interface TradeListener {
         /** A trade, and when it happened. */
         void onTrade(long tradeId, String text, long timeMs);

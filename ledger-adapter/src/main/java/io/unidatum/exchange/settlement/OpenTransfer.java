@@ -4,7 +4,6 @@ import java.util.Locale;
 
 /** A transfer in the records whose end is not known yet. Confined to the settlement thread. */
 final class OpenTransfer {
-    /** What it is for. */
     enum Kind {
         /** Part of a netting window's batch. */
         SETTLEMENT,

@@ -32,7 +32,6 @@ public final class RecoveryContext {
         return database;
     }
 
-    /** A client of the node to read from. */
     public DecoinNodeClient node() {
         return node;
     }

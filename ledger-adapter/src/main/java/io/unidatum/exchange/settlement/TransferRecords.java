@@ -45,7 +45,6 @@ final class TransferRecords {
 
     private TransferRecords() {}
 
-    /** Records the transfers of a batch. */
     static void insert(
             final Connection connection, final int chain, final List<OpenTransfer> transfers, final long nowMs)
             throws SQLException {

@@ -20,7 +20,6 @@ final class BookSide {
         sign = side == Side.BUY ? 1 : -1;
     }
 
-    /** Levels there are. */
     int size() {
         return size;
     }

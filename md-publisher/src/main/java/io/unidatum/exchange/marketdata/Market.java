@@ -13,7 +13,6 @@ import java.util.List;
  * safe.
  */
 final class Market {
-    /** Trades that are kept. */
     static final int KEPT_TRADES = 1_000;
 
     private final long instrumentId;
@@ -143,7 +142,6 @@ final class Market {
         time = eventTime;
     }
 
-    /** Changes a level of the book. */
     void changeLevel(final Side side, final long price, final long quantityChange, final int orderChange) {
         side(side).change(price, quantityChange, orderChange);
         (side == Side.BUY ? touchedBids : touchedAsks).add(price);

@@ -8,7 +8,6 @@ import java.util.concurrent.TimeUnit;
  * 1,439 before it. Sums that would exceed 64 bits stay at the largest value. Not thread safe.
  */
 final class TradeWindow {
-    /** Minutes in the window. */
     static final int MINUTES = 24 * 60;
 
     private static final long NANOS_PER_MINUTE = TimeUnit.MINUTES.toNanos(1);

@@ -55,7 +55,6 @@ public final class AccountView {
         return status;
     }
 
-    /** The number of the account's fee tier. */
     public int feeTier() {
         return feeTier;
     }

@@ -115,7 +115,6 @@ public final class InstrumentView {
         return lastPrice;
     }
 
-    /** The orders in the instrument's book. */
     public RestingOrders resting() {
         return resting;
     }

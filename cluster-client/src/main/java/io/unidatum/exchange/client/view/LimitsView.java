@@ -8,6 +8,5 @@ package io.unidatum.exchange.client.view;
  * @param maxPosition 10<sup>-8</sup> base, either way.
  */
 public record LimitsView(long maxOrderQuantity, long maxOrderNotional, long maxPosition) {
-    /** No limits. */
     public static final LimitsView NONE = new LimitsView(0, 0, 0);
 }

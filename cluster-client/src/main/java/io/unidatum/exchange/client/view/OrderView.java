@@ -162,7 +162,6 @@ public final class OrderView {
         return reduceOnly;
     }
 
-    /** Whether a mass quote placed the order. */
     public boolean massQuote() {
         return massQuote;
     }

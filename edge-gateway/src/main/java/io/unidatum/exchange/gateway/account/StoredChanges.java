@@ -40,7 +40,6 @@ final class StoredChanges {
         }
     }
 
-    /** What was found. */
     record Page(List<AccountChange> changes, Cursor next) {}
 
     /**

@@ -42,7 +42,6 @@ public record ApiError(int status, String code, String message, int retryAfterSe
         return badRequest("UNSUPPORTED", message);
     }
 
-    /** An exception that carries this error. */
     public ApiException exception() {
         return new ApiException(this);
     }

@@ -18,7 +18,6 @@ public record Credentials(
         this(apiKey, timestamp, signature, testAccount, null, null);
     }
 
-    /** The same credentials, with the client's address. */
     public Credentials from(final String clientAddress) {
         return new Credentials(apiKey, timestamp, signature, testAccount, session, clientAddress);
     }

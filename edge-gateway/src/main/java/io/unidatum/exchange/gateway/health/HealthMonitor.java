@@ -81,7 +81,6 @@ public final class HealthMonitor {
         viewLate = viewLag.isLate(sources.readModel().get().sequence(), written, nowNs);
     }
 
-    /** The report as of now. */
     public HealthReport report() {
         final ClusterClientStatus session = sources.cluster().get();
         final boolean connected = session.connected() && session.lastAnswerAgeNs() < ANSWER_AGE_NS;

@@ -11,7 +11,6 @@ import io.unidatum.exchange.sbe.common.Side;
  * @param timeNs cluster time, ns.
  */
 public record AggregateTrade(long firstId, long lastId, long price, long quantity, Side takerSide, long timeNs) {
-    /** A trade by itself. */
     public static AggregateTrade of(final FeedMessage.Trade trade) {
         return new AggregateTrade(
                 trade.tradeId(), trade.tradeId(), trade.price(), trade.quantity(), trade.takerSide(), trade.timeNs());

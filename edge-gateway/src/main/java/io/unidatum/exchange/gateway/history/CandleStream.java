@@ -42,7 +42,6 @@ final class CandleStream {
         return members;
     }
 
-    /** Whether the candles are there. */
     boolean isKnown() {
         return tail != null;
     }

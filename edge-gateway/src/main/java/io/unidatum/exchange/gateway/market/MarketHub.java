@@ -16,7 +16,6 @@ import java.util.concurrent.TimeUnit;
  * called. What a list of feed messages changed is published once at its end, so a busy feed conflates by itself.
  */
 public final class MarketHub {
-    /** Trades of a market that are kept. */
     public static final int MAX_TRADES = 1_000;
 
     private static final long STALE_NS = TimeUnit.SECONDS.toNanos(3);

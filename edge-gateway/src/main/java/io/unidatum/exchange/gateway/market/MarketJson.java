@@ -99,7 +99,6 @@ public final class MarketJson {
                 .put("time", time(market.book().timeNs()));
     }
 
-    /** A trade, for everybody. */
     public static ObjectNode trade(final FeedMessage.Trade trade) {
         return Json.object()
                 .put("trade_id", Long.toUnsignedString(trade.tradeId()))

@@ -21,7 +21,6 @@ public final class AccountCommands {
     private final CommandSender sender;
     private final ReadModel readModel;
 
-    /** Constructs with what sends and reads. */
     public AccountCommands(final CommandSender sender, final ReadModel readModel) {
         this.sender = sender;
         this.readModel = readModel;

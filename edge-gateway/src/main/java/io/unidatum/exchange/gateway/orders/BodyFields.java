@@ -4,7 +4,6 @@ import io.unidatum.exchange.gateway.api.KnownNames;
 
 /** The fields of every body that REST takes: all that there are. */
 public final class BodyFields {
-    /** Of a new order. */
     public static final KnownNames ORDER = KnownNames.of(
             "symbol",
             "side",
@@ -43,19 +42,15 @@ public final class BodyFields {
     /** Of new terms of an order. */
     public static final KnownNames AMENDMENT = KnownNames.of("price", "quantity", "stop_price");
 
-    /** Of a batch. */
     public static final KnownNames BATCH = KnownNames.of("orders");
 
-    /** Of a mass quote. */
     public static final KnownNames QUOTE = KnownNames.of("bids", "asks", "post_only", "self_trade_prevention");
 
     /** Of a dead-man timer. */
     public static final KnownNames TIMER = KnownNames.of("timeout_ms");
 
-    /** Of a kill switch. */
     public static final KnownNames KILL_SWITCH = KnownNames.of("reason");
 
-    /** Of a withdrawal. */
     public static final KnownNames WITHDRAWAL = KnownNames.of("asset", "amount", "address", "network", "max_fee");
 
     static final KnownNames BATCHED_CANCEL = KnownNames.of("op", "order_id", "client_order_id");

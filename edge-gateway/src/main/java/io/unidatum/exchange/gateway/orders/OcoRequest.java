@@ -30,7 +30,6 @@ public record OcoRequest(
         long expireTime,
         String clientOrderId,
         String stopClientOrderId) {
-    /** The limit order by itself. */
     public NewOrderRequest limitLeg(final long linkedOrderId) {
         return leg(OrderType.LIMIT, postOnly, price, 0, linkedOrderId, clientOrderId);
     }

@@ -14,7 +14,6 @@ final class OrderWords {
     private static final String TYPES =
             "limit, market, stop, stop_limit, take_profit, take_profit_limit or trailing_stop";
 
-    /** The types that have a stop price. */
     static final String WITH_STOP_PRICE = "stop, stop_limit, take_profit and take_profit_limit";
 
     private OrderWords() {}

@@ -13,7 +13,6 @@ public record PeopleRoute(HttpMethod method, String path, Set<String> fields) {
     /** Where all of them are. */
     public static final String BASE = "/api/v1/people";
 
-    /** All there are. */
     public static final List<PeopleRoute> ALL = List.of(
             new PeopleRoute(HttpMethod.GET, ""),
             new PeopleRoute(HttpMethod.POST, "", "email"),

@@ -47,7 +47,6 @@ final class CsvText {
         return print(LOCAL_TIME.format(instant.atZone(zone))).print(Times.text(epochNs));
     }
 
-    /** The names of all columns. */
     CsvText header(final String... names) {
         for (final String name : names) {
             print(name);

@@ -10,7 +10,6 @@ import java.util.Set;
 
 /** The PEM files of the certificate chain and key that a port is served with; empty for no TLS. Immutable. */
 public record TlsFiles(String certFile, String keyFile) {
-    /** No TLS. */
     public static final TlsFiles NONE = new TlsFiles("", "");
 
     private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "localhost", "::1", "[::1]");

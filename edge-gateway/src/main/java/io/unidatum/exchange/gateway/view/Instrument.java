@@ -45,7 +45,6 @@ public record Instrument(
      * @param auctionDurationNs of the auction after it, 0 if it opens without one.
      */
     public record CollarRules(int collar, long haltDurationNs, long auctionDurationNs) {
-        /** No collar. */
         public static final CollarRules NONE = new CollarRules(0, 0, 0);
     }
 

@@ -34,7 +34,6 @@ public record OrderFilter(long account, int instrumentId, Set<OrderStatus> statu
         return span.limit();
     }
 
-    /** Whether closed orders are wanted too. */
     public boolean wantsClosed() {
         return statuses.stream().anyMatch(CLOSED::contains);
     }

@@ -17,7 +17,6 @@ import picocli.CommandLine.Parameters;
 final class AccountActions {
     private AccountActions() {}
 
-    /** {@code exchange admin create-account}. */
     @Command(name = "create-account", description = "Creates an account.")
     static final class CreateAccount extends AdminAction {
         @Parameters(paramLabel = "ACCOUNT", description = "Account number, 1000 or above. Numbers are never reused")
@@ -32,7 +31,6 @@ final class AccountActions {
         }
     }
 
-    /** {@code exchange admin set-account}. */
     @Command(
             name = "set-account",
             aliases = "limits",
@@ -89,7 +87,6 @@ final class AccountActions {
         }
     }
 
-    /** {@code exchange admin api-key}. */
     @Command(
             name = "api-key",
             description = {

@@ -45,7 +45,6 @@ final class ChecksAction extends AdminAction implements LooksAtRunning {
             description = "Reason that the customer is told")
     private String reason;
 
-    /** What is decided. */
     static final class Verdict {
         @Option(
                 names = "--accept",

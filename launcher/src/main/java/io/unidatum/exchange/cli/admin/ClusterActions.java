@@ -16,7 +16,6 @@ import picocli.CommandLine.Parameters;
 final class ClusterActions {
     private ClusterActions() {}
 
-    /** {@code exchange admin principal}. */
     @Command(name = "principal", description = "Gives a public key a role, or takes it away.")
     static final class Principal extends AdminAction {
         @Parameters(index = "0", paramLabel = "ROLE", description = "gateway, adapter, operator, node or accounts")
@@ -48,7 +47,6 @@ final class ClusterActions {
         }
     }
 
-    /** {@code exchange admin snapshot}. */
     @Command(
             name = "snapshot",
             description = "Takes a snapshot on all nodes, so that they restart quickly. Trading pauses meanwhile.")
@@ -67,7 +65,6 @@ final class ClusterActions {
         }
     }
 
-    /** {@code exchange admin state-hash}. */
     @Command(
             name = "state-hash",
             description =
@@ -87,7 +84,6 @@ final class ClusterActions {
         }
     }
 
-    /** {@code exchange admin encoding-version}. */
     @Command(
             name = "encoding-version",
             description = {

@@ -11,7 +11,6 @@ import picocli.CommandLine.Parameters;
 final class FundActions {
     private FundActions() {}
 
-    /** {@code exchange admin deposit}. */
     @Command(
             name = "deposit",
             description = "Credits an account. Each deposit id is credited only once: repeating it has no effect.")
@@ -45,7 +44,6 @@ final class FundActions {
         }
     }
 
-    /** {@code exchange admin adjust}. */
     @Command(name = "adjust", description = "Corrects a balance, up or down.")
     static final class Adjust extends AdminAction {
         @Parameters(index = "0", paramLabel = "ACCOUNT", description = "Account number")

@@ -10,7 +10,6 @@ import picocli.CommandLine.Parameters;
 final class MarketActions {
     private MarketActions() {}
 
-    /** {@code exchange admin create-asset}. */
     @Command(name = "create-asset", description = "Creates an asset.")
     static final class CreateAsset extends AdminAction {
         @Parameters(index = "0", paramLabel = "ID", description = "Asset number, 1 to 65534")
@@ -25,7 +24,6 @@ final class MarketActions {
         }
     }
 
-    /** {@code exchange admin create-instrument}. */
     @Command(
             name = "create-instrument",
             aliases = "instrument",
@@ -83,7 +81,6 @@ final class MarketActions {
         }
     }
 
-    /** {@code exchange admin fee-tier}. */
     @Command(name = "fee-tier", description = "Creates or changes a fee tier. Open orders keep their rates.")
     static final class FeeTier extends AdminAction {
         @Parameters(index = "0", paramLabel = "TIER", description = "Tier number, 0 to 254")

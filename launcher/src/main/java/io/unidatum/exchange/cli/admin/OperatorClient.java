@@ -105,7 +105,6 @@ class OperatorClient implements AutoCloseable {
         return driver.aeronDirectoryName();
     }
 
-    /** What the client knows of the cluster. */
     ClusterClientStatus status() {
         return client.status();
     }

@@ -99,7 +99,6 @@ final class PeopleActions implements Runnable, LooksAtRunning {
         }
     }
 
-    /** {@code exchange admin people find}. */
     @Command(name = "find", description = "Finds customers by e-mail address or account number.")
     static final class Find extends PeopleAction {
         @Parameters(paramLabel = "WHO", description = "E-mail address, a part of one, or an account number")
@@ -136,7 +135,6 @@ final class PeopleActions implements Runnable, LooksAtRunning {
         }
     }
 
-    /** {@code exchange admin people requests}. */
     @Command(name = "requests", description = "Lists what support and customers have asked for and has not ended.")
     static final class Listing extends PeopleAction {
         List<SupportRequests.Request> requests() {
@@ -191,7 +189,6 @@ final class PeopleActions implements Runnable, LooksAtRunning {
         }
     }
 
-    /** {@code exchange admin people reset-second-factor}. */
     @Command(
             name = "reset-second-factor",
             description =
@@ -204,7 +201,6 @@ final class PeopleActions implements Runnable, LooksAtRunning {
         }
     }
 
-    /** {@code exchange admin people change-email}. */
     @Command(
             name = "change-email",
             description = "Replaces a customer's e-mail address, once someone has opened the link that is sent to the"
@@ -225,7 +221,6 @@ final class PeopleActions implements Runnable, LooksAtRunning {
         }
     }
 
-    /** {@code exchange admin people close}. */
     @Command(
             name = "close",
             description = "Closes an account without money: ends its sessions and API keys, and erases its owner's"
@@ -253,7 +248,6 @@ final class PeopleActions implements Runnable, LooksAtRunning {
         }
     }
 
-    /** {@code exchange admin people approve}. */
     @Command(name = "approve", description = "Approves what somebody else has asked for with 'exchange admin people'.")
     static final class Approve extends Decision {
         @Override
@@ -271,7 +265,6 @@ final class PeopleActions implements Runnable, LooksAtRunning {
         }
     }
 
-    /** {@code exchange admin people reject}. */
     @Command(name = "reject", description = "Ends a request that has not taken effect.")
     static final class Reject extends Decision {
         @Override

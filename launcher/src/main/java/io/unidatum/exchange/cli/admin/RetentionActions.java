@@ -18,7 +18,6 @@ final class RetentionActions {
 
     private RetentionActions() {}
 
-    /** {@code exchange admin consumers}. */
     @Command(
             name = "consumers",
             description = {
@@ -52,7 +51,6 @@ final class RetentionActions {
         }
     }
 
-    /** {@code exchange admin consumer}. */
     @Command(
             name = "consumer",
             description = {
@@ -90,7 +88,6 @@ final class RetentionActions {
         }
     }
 
-    /** {@code exchange admin retention}. */
     @Command(
             name = "retention",
             description = {
@@ -136,7 +133,6 @@ final class RetentionActions {
         }
     }
 
-    /** {@code exchange admin space}. */
     @Command(name = "space", description = "Shows the nodes' disk usage, and where their logs and journals begin.")
     static final class Space extends AdminAction {
         @Override

@@ -16,7 +16,6 @@ final class RiskActions {
 
     private RiskActions() {}
 
-    /** {@code exchange admin account-limits}. */
     @Command(
             name = "account-limits",
             description = {
@@ -93,7 +92,6 @@ final class RiskActions {
         }
     }
 
-    /** {@code exchange admin mass-cancel}. */
     @Command(
             name = "mass-cancel",
             description = "Cancels open orders of one account, or of all. The accounts can continue to trade.",
@@ -135,7 +133,6 @@ final class RiskActions {
         }
     }
 
-    /** {@code exchange admin kill-switch}. */
     @Command(
             name = "kill-switch",
             description = {

@@ -11,10 +11,8 @@ import java.util.stream.LongStream;
 
 /** What a new exchange begins with: its assets, its instruments and the accounts of development. */
 public final class StandardExchange {
-    /** The first of the accounts of development. */
     public static final long FIRST_TEST_ACCOUNT = 1001;
 
-    /** The last of them. */
     public static final long LAST_TEST_ACCOUNT = 1100;
 
     /** Float of the clearing wallets, in DEC. */
@@ -53,7 +51,6 @@ public final class StandardExchange {
                         ReservedAccounts.FIRST_PERSON, ReservedAccounts.FIRST_PERSON + AccountsContext.PLAY_ACCOUNTS));
     }
 
-    /** The rules for withdrawals of an asset in development. */
     static WithdrawalRulesView testWithdrawals(final int asset) {
         return new WithdrawalRulesView(asset, Decimal8.ONE / 100, Decimal8.ONE / 10, 100_000 * Decimal8.ONE, true);
     }

@@ -14,7 +14,6 @@ final class StatusActions {
 
     private StatusActions() {}
 
-    /** {@code exchange admin status}. */
     @Command(
             name = "status",
             description = {
@@ -51,7 +50,6 @@ final class StatusActions {
         }
     }
 
-    /** {@code exchange admin halt}. */
     @Command(name = "halt", description = "Halts trading: only cancels are accepted.")
     static final class Halt extends StatusAction {
         @Parameters(paramLabel = "SYMBOL", description = "An instrument, or 'all'")
@@ -69,7 +67,6 @@ final class StatusActions {
         }
     }
 
-    /** {@code exchange admin resume}. */
     @Command(name = "resume", description = "Resumes trading. Orders of an auction trade first.")
     static final class Resume extends StatusAction {
         @Parameters(paramLabel = "SYMBOL", description = "An instrument, or 'all'")
@@ -81,7 +78,6 @@ final class StatusActions {
         }
     }
 
-    /** {@code exchange admin instrument-rules}. */
     @Command(
             name = "instrument-rules",
             aliases = "rules",

@@ -22,7 +22,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Actions on withdrawals. */
 final class WithdrawalActions {
     private WithdrawalActions() {}
 
@@ -35,7 +34,6 @@ final class WithdrawalActions {
         private boolean disable;
     }
 
-    /** {@code exchange admin withdrawal-rules}. */
     @Command(
             name = "withdrawal-rules",
             description = {
@@ -99,7 +97,6 @@ final class WithdrawalActions {
         }
     }
 
-    /** {@code exchange admin withdrawals}. */
     @Command(
             name = "withdrawals",
             description = {
@@ -150,7 +147,6 @@ final class WithdrawalActions {
         }
     }
 
-    /** How a withdrawal ended. */
     static final class End {
         @Option(
                 names = "--completed",
@@ -166,7 +162,6 @@ final class WithdrawalActions {
         private boolean failed;
     }
 
-    /** {@code exchange admin end-withdrawal}. */
     @Command(
             name = "end-withdrawal",
             description = {

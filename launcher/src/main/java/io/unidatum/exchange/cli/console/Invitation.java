@@ -32,7 +32,6 @@ record Invitation(String name, Set<Role> roles, long made) {
         return encoder.encodeToString(bytes(text)) + "." + encoder.encodeToString(key.sign(bytes(DOMAIN + text)));
     }
 
-    /** Reads a token. */
     static Invitation read(final String token, final Ed25519Key key, final Instant now) {
         final String[] parts = token.split("\\.", 2);
         try {

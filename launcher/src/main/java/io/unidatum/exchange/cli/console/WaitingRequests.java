@@ -23,7 +23,6 @@ final class WaitingRequests {
         kept = file.read().orElse(new Kept(0, List.of()));
     }
 
-    /** What somebody asked for. */
     record Request(
             long id, String person, long time, Role role, ApprovalService.Wish wish, ApprovalService.Shown shown) {}
 

@@ -44,7 +44,6 @@ final class MemberJournal {
             description = "End with the frame of this sequence; default: the last one now")
     private Long until;
 
-    /** What was read. */
     record Stretch(int memberId, long firstSequence, JournalPoint end) {}
 
     Stretch read(final JournalHandler handler) {

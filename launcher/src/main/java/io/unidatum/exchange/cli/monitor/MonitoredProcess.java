@@ -15,7 +15,6 @@ public record MonitoredProcess(String name, Kind kind, String endpoint) {
                 .toList();
     }
 
-    /** The cluster's members. */
     public static List<MonitoredProcess> nodes(final List<MemberEndpoints> members) {
         return members.stream()
                 .map(member -> new MonitoredProcess("node-" + member.memberId(), Kind.NODE, member.status()))

@@ -29,7 +29,6 @@ enum Part {
         this.serverGib = serverGib;
     }
 
-    /** The command that runs it. */
     String command() {
         return command;
     }

@@ -12,7 +12,6 @@ import java.util.Map;
 final class Programs {
     private Programs() {}
 
-    /** Whether a program is on the path. */
     static boolean has(final String name) {
         for (final String folder : System.getenv().getOrDefault("PATH", "").split(File.pathSeparator)) {
             if (!folder.isEmpty() && Files.isExecutable(Path.of(folder, name))) {

@@ -17,7 +17,6 @@ final class RunSchedule {
         intervalNs = interval.toNanos();
     }
 
-    /** Whether to run now. */
     boolean isDue(final long nowNs) {
         return !hasRun || looksAgain || nowNs - lastEndNs >= intervalNs;
     }

@@ -32,7 +32,6 @@ public final class NodeTrial {
         this.findings = findings;
     }
 
-    /** Runs all of them. */
     public void run() {
         final long height = node.height().join();
         tell(true, "height", "the last block is " + height);

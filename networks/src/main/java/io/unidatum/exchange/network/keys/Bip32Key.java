@@ -14,7 +14,6 @@ public final class Bip32Key {
         this.node = node;
     }
 
-    /** The master key of a seed. */
     public static Bip32Key master(final MasterSeed seed) {
         final Bip32Node.Halves halves = Bip32Node.ofSeed(seed.bytes());
         final BigInteger secret = valid(halves.left());

@@ -7,12 +7,10 @@ public record NetworkKeys(Bip32Key deposits, Bip32Key payouts) {
     private static final int ETHER = 60;
     private static final int BITCOIN_PURPOSE = 84;
 
-    /** For Ethereum and networks like it. */
     public static NetworkKeys ofEthereum(final MasterSeed seed) {
         return new NetworkKeys(branch(seed, ETHEREUM_PURPOSE, ETHER, 0), branch(seed, ETHEREUM_PURPOSE, ETHER, 1));
     }
 
-    /** For Bitcoin. */
     public static NetworkKeys ofBitcoin(final MasterSeed seed) {
         return new NetworkKeys(branch(seed, BITCOIN_PURPOSE, 0, 0), branch(seed, BITCOIN_PURPOSE, 0, 1));
     }

@@ -32,7 +32,6 @@ public final class Tags {
     /** The client's id of the list that is meant. */
     public static final int ORIGINAL_CLIENT_LIST_ID = 25015;
 
-    /** Number of an error. */
     public static final int ERROR_CODE = 25016;
 
     /** Quote asset traded so far. */
@@ -62,7 +61,6 @@ public final class Tags {
     /** How the orders of a list depend on each other. */
     public static final int CONTINGENCY_TYPE = 1385;
 
-    /** Id of a trade. */
     public static final int TRADE_ID = 1003;
 
     /** Y: the order met one that was there. */

@@ -32,7 +32,6 @@ public final class Words {
         fields.setUtcTimeStamp(field, time, UtcTimestampPrecision.MICROS);
     }
 
-    /** A new message of a type. */
     public static Message message(final String type) {
         final Message message = new Message();
         message.getHeader().setString(MsgType.FIELD, type);

@@ -66,7 +66,6 @@ final class SessionMaker {
         return MessageUtils.parse(messages, dictionary, text);
     }
 
-    /** Makes a session with the numbers of a store. */
     Session make(final String client, final SessionStore store, final Application application) {
         final SessionSettings settings = new SessionSettings();
         settings.setString(SessionFactory.SETTING_CONNECTION_TYPE, SessionFactory.ACCEPTOR_CONNECTION_TYPE);

@@ -109,7 +109,6 @@ final class LedgerDatabase implements AutoCloseable {
                 clientOrderIds.toArray(String[]::new));
     }
 
-    /** Trades of these orders. */
     long trades(final Collection<String> orderIds) throws SQLException {
         return Sql.number(connection, TRADES, ids(orderIds), ids(orderIds));
     }

@@ -15,7 +15,6 @@ final class Record {
     private static final long MAX_LATENCY_US = 120_000_000L;
     private static final int DIGITS = 3;
 
-    /** An order that the exchange has acknowledged. */
     record Acknowledged(String orderId, long account, String clientOrderId) {}
 
     private final Map<String, Acknowledged> acknowledged = new HashMap<>();
@@ -34,7 +33,6 @@ final class Record {
         return orders.isEmpty() ? List.of(answer.body()) : orders;
     }
 
-    /** An order was answered. */
     synchronized void onAnswer(final RestRequest request, final RestAnswer answer, final long latencyNs) {
         answered++;
         latencyUs.recordValue(Math.min(MAX_LATENCY_US, Math.max(0, latencyNs / 1_000)));

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 public final class FileTree {
     private FileTree() {}
 
-    /** Deletes a folder, if it is there. */
     public static void delete(final Path folder) throws IOException {
         if (Files.exists(folder)) {
             try (Stream<Path> paths = Files.walk(folder)) {

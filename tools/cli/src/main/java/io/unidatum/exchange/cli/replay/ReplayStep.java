@@ -13,7 +13,6 @@ import io.unidatum.exchange.cli.rest.RestRequest;
 record ReplayStep(Kind kind, RestRequest request, ReplayOrder order, long quantity, long newQuantity) {
     static final ReplayStep NOTHING = new ReplayStep(Kind.NONE, null, null, 0, 0);
 
-    /** Kinds of request. */
     enum Kind {
         /** Nothing: the message is one of those that are passed over. */
         NONE,

@@ -59,7 +59,6 @@ final class ReplayedBook {
         }
     }
 
-    /** An open order was cancelled. */
     void onCancelled(final ReplayStep step, final JsonNode order) {
         final long leaves = step.quantity() - amount(order, "filled_quantity");
         change(step.order().isBuy() ? bids : asks, step.order().price(), -leaves);

@@ -44,7 +44,6 @@ final class TopStream {
         }
     }
 
-    /** Last sequence that was published. */
     synchronized long publishedSequence() {
         return publishedSequence;
     }

@@ -52,7 +52,6 @@ final class Translator {
         return steps;
     }
 
-    /** What a message asks of the exchange. */
     ReplayStep step(final LobsterMessage message) {
         return switch (message.type()) {
             case LobsterMessage.NEW -> {

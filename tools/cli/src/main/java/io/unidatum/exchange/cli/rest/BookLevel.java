@@ -6,7 +6,6 @@ import java.util.TreeMap;
 
 /** A price level, with 8 decimals; price and quantity are 0 if there is none. */
 public record BookLevel(long price, long quantity) {
-    /** No level. */
     public static final BookLevel NONE = new BookLevel(0, 0);
 
     /** The first level of a side that has quantities by price, best first; {@link #NONE} if it is empty. */

@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.JsonNode;
  * @param retryAfterSeconds of the header, 0 if it was not there.
  */
 public record RestAnswer(int status, JsonNode body, int retryAfterSeconds) {
-    /** Too many requests. */
     public static final int TOO_MANY = 429;
 
     /** Not accepted at present. */

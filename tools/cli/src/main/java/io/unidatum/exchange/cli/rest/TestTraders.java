@@ -18,7 +18,6 @@ public final class TestTraders {
 
     private TestTraders() {}
 
-    /** The ids of all test accounts that there are. */
     public static long[] allAccounts() {
         return LongStream.rangeClosed(FIRST_ACCOUNT, LAST_ACCOUNT).toArray();
     }

@@ -28,18 +28,15 @@ public record Answer(
         balances = balances == null ? List.of() : List.copyOf(balances);
     }
 
-    /** The answer to a write. */
     public static Answer written(
             final long firstSequence, final long lastSequence, final SeenOrder order, final List<SeenTrade> trades) {
         return new Answer(lastSequence, firstSequence, List.of(order), trades, List.of(), false);
     }
 
-    /** The answer to a read of orders. */
     public static Answer orders(final long sequence, final List<SeenOrder> orders) {
         return new Answer(sequence, 0, orders, List.of(), List.of(), false);
     }
 
-    /** The answer to a read of balances. */
     public static Answer balances(final long sequence, final List<SeenBalance> balances) {
         return new Answer(sequence, 0, List.of(), List.of(), balances, false);
     }

@@ -19,7 +19,6 @@ public final class HistoryRecorder implements AutoCloseable {
         this.writer = writer;
     }
 
-    /** Begins a history. */
     public static HistoryRecorder create(final Path file) throws IOException {
         return new HistoryRecorder(new HistoryWriter(file));
     }

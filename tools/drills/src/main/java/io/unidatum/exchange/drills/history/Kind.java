@@ -2,7 +2,6 @@ package io.unidatum.exchange.drills.history;
 
 /** What a client asked for. */
 public enum Kind {
-    /** A new order. */
     NEW,
     /** The cancel of one order. */
     CANCEL,

@@ -30,7 +30,6 @@ public record Operation(
         return request.kind();
     }
 
-    /** Whether it was acknowledged. */
     public boolean isOk() {
         return outcome == Outcome.OK;
     }

@@ -40,7 +40,6 @@ public record Request(
         timeInForce = timeInForce == null ? "" : timeInForce;
     }
 
-    /** A new limit order. */
     public static Request limit(
             final String requestId,
             final String clientOrderId,
@@ -53,7 +52,6 @@ public record Request(
                 Kind.NEW, requestId, 0, clientOrderId, symbol, side, "limit", timeInForce, price, quantity, 0);
     }
 
-    /** A new market order. */
     public static Request market(
             final String requestId,
             final String clientOrderId,

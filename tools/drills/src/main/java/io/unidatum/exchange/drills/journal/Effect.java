@@ -9,12 +9,10 @@ import io.unidatum.exchange.drills.history.SeenOrder;
  * @param order as the command left it; null if the command touched none.
  */
 public record Effect(Operation operation, JournalCommand command, SeenOrder order) {
-    /** The sequence of its first event. */
     public long firstSequence() {
         return command.firstSequence();
     }
 
-    /** The sequence of its last event. */
     public long lastSequence() {
         return command.lastSequence();
     }

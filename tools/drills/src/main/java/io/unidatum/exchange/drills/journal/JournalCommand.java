@@ -24,12 +24,10 @@ public record JournalCommand(String requestId, List<JournalEvent> events) {
         return new JournalCommand("", List.copyOf(events));
     }
 
-    /** The sequence of its first event. */
     public long firstSequence() {
         return events.get(0).sequence();
     }
 
-    /** The sequence of its last event. */
     public long lastSequence() {
         return events.get(events.size() - 1).sequence();
     }

@@ -20,7 +20,6 @@ final class FollowedBook {
     private long snapshots;
     private long updatesBefore;
 
-    /** Creates it, without a book. */
     FollowedBook(final String subscriber) {
         this.subscriber = subscriber;
     }
