@@ -182,7 +182,10 @@ public final class ReadModelAgent implements Agent {
         final CompletableFuture<T> answer = new CompletableFuture<>();
         answer.whenComplete((value, failure) -> queries.decrementAndGet());
         queue.offer(new Query<>(minSequence, System.nanoTime() + wait.toNanos(), question, answer));
-        LockSupport.unpark(thread);
+        // What waits for the journal is looked at when that arrives, which wakes the thread anyway.
+        if (minSequence <= sequence) {
+            LockSupport.unpark(thread);
+        }
         return answer;
     }
 
