@@ -11,25 +11,15 @@ import org.slf4j.LoggerFactory;
  * after a waiting time, within which whoever reads the e-mail can stop it. Whoever pays withdrawals asks {@code
  * people.withdrawal_obstacle}. Thread safe.
  */
-final class AddressBook {
+record AddressBook(AccountsContext context, Database database, Warnings warnings) {
     private static final int MOST = 50;
     private static final Logger LOGGER = LoggerFactory.getLogger(AddressBook.class);
-
-    private final AccountsContext context;
-    private final Database database;
-    private final Warnings warnings;
 
     /** An address as its owner sees it. */
     record Entry(long id, String label, String asset, String address, Instant goodFrom) {}
 
     /** Whether withdrawals are bound to the book. {@code endsAt} is null unless it was switched off. */
     record State(boolean isOn, Instant endsAt) {}
-
-    AddressBook(final AccountsContext context, final Database database, final Warnings warnings) {
-        this.context = context;
-        this.database = database;
-        this.warnings = warnings;
-    }
 
     List<Entry> list(final Person person) {
         return database.run(connection -> Sql.list(

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** How often something may be tried, over all instances of this process and restarts. Thread safe. */
-final class Attempts {
+record Attempts(Database database) {
     private static final String TAKE = """
         INSERT INTO attempt AS a (subject, attempts, until) VALUES (?, 1, ?)
         ON CONFLICT (subject) DO UPDATE SET
@@ -15,12 +15,6 @@ final class Attempts {
           until = CASE WHEN a.until < now() THEN excluded.until ELSE a.until END
         RETURNING attempts
         """;
-
-    private final Database database;
-
-    Attempts(final Database database) {
-        this.database = database;
-    }
 
     /** Counts an attempt before it is made, so that many at once count, too. */
     void take(final String subject, final int most, final Duration span) {

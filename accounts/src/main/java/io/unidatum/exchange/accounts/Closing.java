@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
  * Closes accounts and erases their owners. The cluster keeps an account's keys without any permission, which no other
  * key is: from that, the journal tells whom to erase again after PostgreSQL was restored. Thread safe.
  */
-final class Closing {
+record Closing(Database database, KeyCommands commands, MailQueue mails) {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final Logger LOGGER = LoggerFactory.getLogger(Closing.class);
@@ -23,16 +23,6 @@ final class Closing {
         FROM person JOIN (SELECT account_id FROM public.api_keys GROUP BY account_id
           HAVING bool_and(permissions = 0 AND NOT enabled)) k ON k.account_id = person.account
         """;
-
-    private final Database database;
-    private final KeyCommands commands;
-    private final MailQueue mails;
-
-    Closing(final Database database, final KeyCommands commands, final MailQueue mails) {
-        this.database = database;
-        this.commands = commands;
-        this.mails = mails;
-    }
 
     /** Until the ledger has caught up, an account with money may look empty. */
     private void awaitLedger(final long sequence) {

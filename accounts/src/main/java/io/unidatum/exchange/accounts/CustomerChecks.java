@@ -9,15 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Whether somebody may have an account, by the operator's own checks. Asked once; then it is known. Thread safe. */
-final class CustomerChecks {
-    private final Database database;
-    private final OperatorChecks checks;
-
-    CustomerChecks(final Database database, final OperatorChecks checks) {
-        this.database = database;
-        this.checks = checks;
-    }
-
+record CustomerChecks(Database database, OperatorChecks checks) {
     /** Refuses whom the operator refuses, or has not decided on yet. */
     void require(final Person person, final String clientAddress) {
         final Answer answer = known(person);

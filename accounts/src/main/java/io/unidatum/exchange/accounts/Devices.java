@@ -8,15 +8,9 @@ import java.time.Instant;
  * Browsers that people have logged in with. Each has attempts of its own, so that wrong passwords from elsewhere lock
  * nobody out who comes back. Thread safe.
  */
-final class Devices {
+record Devices(Database database) {
     /** As long as browsers keep a cookie. */
     static final Duration LIFE = Duration.ofDays(400);
-
-    private final Database database;
-
-    Devices(final Database database) {
-        this.database = database;
-    }
 
     /** Whether this person has logged in with this device. */
     boolean knows(final Person person, final String token) {

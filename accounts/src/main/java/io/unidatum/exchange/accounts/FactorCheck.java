@@ -3,17 +3,7 @@ package io.unidatum.exchange.accounts;
 import com.fasterxml.jackson.databind.JsonNode;
 
 /** Asks whoever has a second factor for it: a code, or a passkey's signature. Thread safe. */
-final class FactorCheck {
-    private final SecondFactors factors;
-    private final Passkeys passkeys;
-    private final Devices devices;
-
-    FactorCheck(final SecondFactors factors, final Passkeys passkeys, final Devices devices) {
-        this.factors = factors;
-        this.passkeys = passkeys;
-        this.devices = devices;
-    }
-
+record FactorCheck(SecondFactors factors, Passkeys passkeys, Devices devices) {
     /** Refuses whose second factor is missing or wrong. */
     void require(final Person person, final Question question) {
         require(person, question, "code");

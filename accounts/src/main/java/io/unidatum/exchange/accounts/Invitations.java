@@ -8,7 +8,7 @@ import java.time.Instant;
  * Links by which somebody shows that an e-mail address is his own, and may choose a password: for a new account or
  * instead of a forgotten password. Nobody can choose one for an address that he cannot read. Thread safe.
  */
-final class Invitations {
+record Invitations(AccountsContext context, Database database, Attempts attempts, MailQueue mails) {
     private static final Duration LIFE = Duration.ofHours(2);
     private static final Duration LIFE_OF_MOVE = Duration.ofDays(7);
     private static final int MESSAGES_TO_ONE = 5;
@@ -22,21 +22,8 @@ final class Invitations {
             AND told_in = this_database()))
         """;
 
-    private final AccountsContext context;
-    private final Database database;
-    private final Attempts attempts;
-    private final MailQueue mails;
-
     /** An address that somebody can read, and whose present one it replaces; 0: nobody's. */
     record Link(String email, long person) {}
-
-    Invitations(
-            final AccountsContext context, final Database database, final Attempts attempts, final MailQueue mails) {
-        this.context = context;
-        this.database = database;
-        this.attempts = attempts;
-        this.mails = mails;
-    }
 
     /**
      * Sends a link. The answer is the same whether somebody has this address or not. Returns the message where messages

@@ -4,32 +4,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** What people can do by the trading page. Operations are named by method and path below {@code /api/v1/people}. */
-final class Operations {
-    private final AccountsContext context;
-    private final Invitations invitations;
-    private final People people;
-    private final MarketKeys keys;
-    private final Passkeys passkeys;
-    private final FactorCheck check;
-    private final Devices devices;
-
-    Operations(
-            final AccountsContext context,
-            final Invitations invitations,
-            final People people,
-            final MarketKeys keys,
-            final Passkeys passkeys,
-            final FactorCheck check,
-            final Devices devices) {
-        this.context = context;
-        this.invitations = invitations;
-        this.people = people;
-        this.keys = keys;
-        this.passkeys = passkeys;
-        this.check = check;
-        this.devices = devices;
-    }
-
+record Operations(
+        AccountsContext context,
+        Invitations invitations,
+        People people,
+        MarketKeys keys,
+        Passkeys passkeys,
+        FactorCheck check,
+        Devices devices) {
     PeopleEndpoint endpoint() {
         return new PeopleEndpoint()
                 .with("GET ", question -> Answer.of(Map.of("log_in", true, "sign_up", context.signUpOpen)))

@@ -6,26 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** What people see of their address book, and what they change of it. Thread safe. */
-final class OwnAddresses {
-    private final People people;
-    private final AddressBook book;
-    private final MarketKeys keys;
-    private final FactorCheck factors;
-    private final Warnings warnings;
-
-    OwnAddresses(
-            final People people,
-            final AddressBook book,
-            final MarketKeys keys,
-            final FactorCheck factors,
-            final Warnings warnings) {
-        this.people = people;
-        this.book = book;
-        this.keys = keys;
-        this.factors = factors;
-        this.warnings = warnings;
-    }
-
+record OwnAddresses(People people, AddressBook book, MarketKeys keys, FactorCheck factors, Warnings warnings) {
     void addTo(final PeopleEndpoint endpoint) {
         endpoint.with("GET addresses", this::list)
                 .with("POST addresses", this::add)

@@ -10,33 +10,12 @@ import java.util.List;
 import java.util.Map;
 
 /** What people see of their account, and what they change of it: sessions, API keys, the second factor. Thread safe. */
-final class OwnKeys {
+record OwnKeys(
+        People people, MarketKeys keys, SecondFactors factors, Passkeys passkeys, FactorCheck check, Support support) {
     /** As many characters as the cluster keeps. */
     private static final int NETWORKS_LENGTH = 64;
 
     private static final long LONGEST_DAYS = 3_660;
-
-    private final People people;
-    private final MarketKeys keys;
-    private final SecondFactors factors;
-    private final Passkeys passkeys;
-    private final FactorCheck check;
-    private final Support support;
-
-    OwnKeys(
-            final People people,
-            final MarketKeys keys,
-            final SecondFactors factors,
-            final Passkeys passkeys,
-            final FactorCheck check,
-            final Support support) {
-        this.people = people;
-        this.keys = keys;
-        this.factors = factors;
-        this.passkeys = passkeys;
-        this.check = check;
-        this.support = support;
-    }
 
     void addTo(final PeopleEndpoint endpoint) {
         endpoint.with("GET profile", this::profile)

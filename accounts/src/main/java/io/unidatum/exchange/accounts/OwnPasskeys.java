@@ -9,29 +9,10 @@ import java.util.List;
 import java.util.Map;
 
 /** How people add passkeys and take them away, and what browsers need to ask a device for one. Thread safe. */
-final class OwnPasskeys {
+record OwnPasskeys(People people, Passkeys passkeys, SecondFactors factors, FactorCheck check, Attempts attempts) {
     private static final int CHALLENGES = 100;
     private static final Duration SPAN = Duration.ofMinutes(15);
     private static final String TYPE = "public-key";
-
-    private final People people;
-    private final Passkeys passkeys;
-    private final SecondFactors factors;
-    private final FactorCheck check;
-    private final Attempts attempts;
-
-    OwnPasskeys(
-            final People people,
-            final Passkeys passkeys,
-            final SecondFactors factors,
-            final FactorCheck check,
-            final Attempts attempts) {
-        this.people = people;
-        this.passkeys = passkeys;
-        this.factors = factors;
-        this.check = check;
-        this.attempts = attempts;
-    }
 
     void addTo(final PeopleEndpoint endpoint) {
         endpoint.with("POST passkeys/request", this::request)

@@ -12,43 +12,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Opens accounts, logs people in and knows them again. Thread safe. */
-final class People {
+record People(
+        AccountsContext context,
+        Database database,
+        Attempts attempts,
+        KeyCommands commands,
+        MarketKeys keys,
+        CustomerChecks checks,
+        Devices devices,
+        Passwords passwords) {
     private static final Logger LOGGER = LoggerFactory.getLogger(People.class);
     private static final Duration SPAN = Duration.ofMinutes(15);
     private static final int TRIES_OF_ONE = 10;
     private static final int TRIES_FROM_ONE = 100;
     private static final int TRIES_FOR_ONE = 100;
 
-    private final AccountsContext context;
-    private final Database database;
-    private final Attempts attempts;
-    private final KeyCommands commands;
-    private final MarketKeys keys;
-    private final CustomerChecks checks;
-    private final Devices devices;
-    private final Passwords passwords;
-
     /** A session that was just begun: whoever has the token is this person. */
     record Begun(KeyTerms key, String token) {}
-
-    People(
-            final AccountsContext context,
-            final Database database,
-            final Attempts attempts,
-            final KeyCommands commands,
-            final MarketKeys keys,
-            final CustomerChecks checks,
-            final Devices devices,
-            final Passwords passwords) {
-        this.context = context;
-        this.database = database;
-        this.attempts = attempts;
-        this.commands = commands;
-        this.keys = keys;
-        this.checks = checks;
-        this.devices = devices;
-        this.passwords = passwords;
-    }
 
     /** Gives the owner of an address a password and, the first time, an account. Ends all sessions and API keys. */
     Person choosePassword(final Invitations.Link link, final String password, final String address) {

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * Tells people of what somebody who robbed them would do: a new way out for money, a new way in. Each message has a
  * link that undoes it, without a log-in. Thread safe.
  */
-final class Warnings {
+record Warnings(AccountsContext context, Database database, MailQueue mails) {
     private static final int MESSAGES = 60;
     private static final Duration SPAN = Duration.ofHours(1);
     private static final Duration LIFE = Duration.ofDays(3);
@@ -37,16 +37,6 @@ final class Warnings {
             "UPDATE support_request r SET ended_at = now(), result = 'stopped by the owner', email = NULL"
                     + " FROM support_request s WHERE s.stop_hash = ? AND r.person_id = s.person_id"
                     + " AND (r.ended_at IS NULL OR r.request_id = s.request_id AND r.kind = 'email')");
-
-    private final AccountsContext context;
-    private final Database database;
-    private final MailQueue mails;
-
-    Warnings(final AccountsContext context, final Database database, final MailQueue mails) {
-        this.context = context;
-        this.database = database;
-        this.mails = mails;
-    }
 
     /**
      * Tells somebody, in the transaction that does it: what its owner cannot hear of does not happen.

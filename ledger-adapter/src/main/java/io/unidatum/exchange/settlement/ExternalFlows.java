@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** The table {@code settlement_external_flows}: what others paid into the wallets. */
-final class ExternalFlows {
+record ExternalFlows(Database database, int chain) {
     private static final String KNOWN = """
             SELECT tx_id, sum(amount) FROM settlement_external_flows
             WHERE chain = ? AND tx_id = ANY (?) GROUP BY tx_id""";
@@ -22,14 +22,6 @@ final class ExternalFlows {
             INSERT INTO settlement_external_flows AS f (chain, tx_id, wallet_id, sender, amount, block_height, counts)
             VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (chain, tx_id, counts) DO UPDATE SET
               amount = f.amount + excluded.amount, block_height = excluded.block_height""";
-
-    private final Database database;
-    private final int chain;
-
-    ExternalFlows(final Database database, final int chain) {
-        this.database = database;
-        this.chain = chain;
-    }
 
     /** {@return what the records account for of the transactions, by id; base units} */
     Map<String, Long> known(final List<NodeTransaction> transactions) throws SQLException {

@@ -15,27 +15,8 @@ import java.util.concurrent.CompletionException;
  * Carries out an operator's word to resume, after comparing the records with the chain. Blocks on the node: nothing
  * else is going on while settlement is stopped.
  */
-final class Resumption {
+record Resumption(DecoinNodeClient client, Database database, Control control, WalletBook book, long nowMs) {
     private static final int KNOWN_TRANSFERS = 20;
-
-    private final DecoinNodeClient client;
-    private final Database database;
-    private final Control control;
-    private final WalletBook book;
-    private final long nowMs;
-
-    Resumption(
-            final DecoinNodeClient client,
-            final Database database,
-            final Control control,
-            final WalletBook book,
-            final long nowMs) {
-        this.client = client;
-        this.database = database;
-        this.control = control;
-        this.book = book;
-        this.nowMs = nowMs;
-    }
 
     /**
      * Resumes, or says why not.

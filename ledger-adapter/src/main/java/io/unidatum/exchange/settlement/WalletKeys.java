@@ -6,13 +6,7 @@ import io.unidatum.exchange.settlement.decoin.Transfer;
 import io.unidatum.exchange.settlement.decoin.TransferSigner;
 
 /** Signs for each wallet with the seed that its address is of: the present one, or one that was replaced. */
-final class WalletKeys {
-    private final TransferSigner signer;
-
-    WalletKeys(final TransferSigner signer) {
-        this.signer = signer;
-    }
-
+record WalletKeys(TransferSigner signer) {
     /** Whether there is a seed that was replaced. */
     boolean hasOldSeeds() {
         return signer.oldSeeds() > 0;

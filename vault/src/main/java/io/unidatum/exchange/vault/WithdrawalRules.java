@@ -16,25 +16,10 @@ import java.util.stream.Stream;
 import org.agrona.concurrent.EpochClock;
 
 /** Whom the vault pays: the journal says to which address and how much, the operator how much in an hour. */
-final class WithdrawalRules {
+record WithdrawalRules(
+        List<NetworkSettings> networks, Map<Long, OpenWithdrawal> journal, SignedFile file, EpochClock clock) {
     private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
     private static final int SCALE = 8;
-
-    private final List<NetworkSettings> networks;
-    private final Map<Long, OpenWithdrawal> journal;
-    private final SignedFile file;
-    private final EpochClock clock;
-
-    WithdrawalRules(
-            final List<NetworkSettings> networks,
-            final Map<Long, OpenWithdrawal> journal,
-            final SignedFile file,
-            final EpochClock clock) {
-        this.networks = networks;
-        this.journal = journal;
-        this.file = file;
-        this.clock = clock;
-    }
 
     boolean isOpen(final Payment.Withdrawal withdrawal) {
         final OpenWithdrawal open = journal.get(withdrawal.id());

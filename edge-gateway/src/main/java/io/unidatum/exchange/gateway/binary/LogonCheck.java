@@ -15,12 +15,9 @@ import org.agrona.DirectBuffer;
  * Decides whom a session acts for. The signature covers the nonce of this very connection, so a Logon that was
  * overheard is of no use on another one. Thread safe.
  */
-final class LogonCheck {
+record LogonCheck(KeyCheck keys, TestAccounts testAccounts) {
     private static final int MIN_HEARTBEAT_MS = 100;
     private static final int MAX_HEARTBEAT_MS = 60_000;
-
-    private final KeyCheck keys;
-    private final TestAccounts testAccounts;
 
     /**
      * What became of a Logon.
@@ -33,11 +30,6 @@ final class LogonCheck {
         private static Result refused(final RejectCode code) {
             return new Result(code, null, null);
         }
-    }
-
-    LogonCheck(final KeyCheck keys, final TestAccounts testAccounts) {
-        this.keys = keys;
-        this.testAccounts = testAccounts;
     }
 
     /** Decides whom a Logon is for; it has the block length that this build knows at least. */

@@ -23,17 +23,9 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /** An account's history as files for accountants. Thread safe. */
-final class CsvEndpoints {
+record CsvEndpoints(Core core, KnownNetworks networks) {
     /** What each of them takes. */
     static final String[] PARAMETERS = {"from", "to", "zone"};
-
-    private final Core core;
-    private final KnownNetworks networks;
-
-    CsvEndpoints(final Core core, final KnownNetworks networks) {
-        this.core = core;
-        this.networks = networks;
-    }
 
     CompletableFuture<Reply> statement(final ApiRequest request) {
         final long account = request.reader().account();

@@ -15,7 +15,7 @@ public final class Endpoints {
     private static final String MIN_SEQUENCE = "min_sequence";
 
     private final List<Route> routes = new ArrayList<>();
-    private final MountedApi translation;
+    private final MountedApi mounted;
 
     /** Constructs them beside another API, null for none. */
     public Endpoints(
@@ -23,8 +23,8 @@ public final class Endpoints {
             final LedgerClient ledger,
             final KnownNetworks networks,
             final HealthEndpoint health,
-            final MountedApi translation) {
-        this.translation = translation;
+            final MountedApi mounted) {
+        this.mounted = mounted;
         // Routes are tried in this order.
         addOrders(new OrderEndpoints(core));
         get("/health", health::health);
@@ -44,8 +44,8 @@ public final class Endpoints {
     }
 
     /** The other API that is served; null if there is none. */
-    MountedApi translation() {
-        return translation;
+    MountedApi mounted() {
+        return mounted;
     }
 
     /** All routes, each with every parameter that its query may have. */

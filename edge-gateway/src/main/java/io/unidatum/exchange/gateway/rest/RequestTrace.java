@@ -7,14 +7,8 @@ import io.unidatum.exchange.runtime.trace.Tracing;
 import io.vertx.ext.web.RoutingContext;
 
 /** Tells of requests that became a command, from their head to their answer. Thread safe. */
-final class RequestTrace {
+record RequestTrace(Tracing tracing) {
     private static final String COMMAND_ID = "command_id";
-
-    private final Tracing tracing;
-
-    RequestTrace(final Tracing tracing) {
-        this.tracing = tracing;
-    }
 
     static void onCommand(final RoutingContext ctx, final RequestId id) {
         ctx.put(COMMAND_ID, id);

@@ -45,7 +45,7 @@ public final class RestVerticle extends VerticleBase {
     private static final int IDLE_SECONDS = 75;
     private static final long MARGIN_MS = 4_000;
     private static final int MAX_STREAMS = 100;
-    private static final String TRANSLATION = "translation";
+    private static final String MOUNTED_API = "mounted";
     /** An order's answer is not worth the time. */
     private static final int COMPRESSED_BYTES = 1_024;
 
@@ -133,12 +133,12 @@ public final class RestVerticle extends VerticleBase {
                     route.path(),
                     ctx -> serve(ctx, body -> route.endpoint().serve(new ApiRequest(ctx, authenticator, route, body))));
         }
-        final MountedApi translation = endpoints.translation();
-        if (translation != null) {
-            translation.paths().forEach(path -> router.route(path)
+        final MountedApi mounted = endpoints.mounted();
+        if (mounted != null) {
+            mounted.paths().forEach(path -> router.route(path)
                     .handler(ctx -> serve(
-                            ctx.put(TRANSLATION, translation),
-                            body -> translation.serve(ctx.request(), body, id -> RequestTrace.onCommand(ctx, id)))));
+                            ctx.put(MOUNTED_API, mounted),
+                            body -> mounted.serve(ctx.request(), body, id -> RequestTrace.onCommand(ctx, id)))));
         }
         if (!settings.tls().isPresent()) {
             add(router, HttpMethod.GET, "/metrics", this::metrics);
@@ -248,22 +248,17 @@ public final class RestVerticle extends VerticleBase {
 
     private void answer(
             final RoutingContext ctx, final Function<byte[], CompletableFuture<Reply>> endpoint, final byte[] body) {
-        CompletableFuture<Reply> future;
-        try {
-            future = endpoint.apply(body);
-        } catch (final RuntimeException ex) {
-            future = CompletableFuture.failedFuture(ex);
-        }
+        final CompletableFuture<Reply> future = Failures.attempt(() -> endpoint.apply(body));
         if (future.isDone()) {
             finish(ctx, future);
             return;
         }
-        final CompletableFuture<Reply> pending = future;
+
         final Timeouts.Timeout timeout =
-                answerTimeouts.begin(() -> pending.completeExceptionally(new TimeoutException()));
-        pending.whenComplete((reply, failure) -> context.runOnContext(done -> {
+                answerTimeouts.begin(() -> future.completeExceptionally(new TimeoutException()));
+        future.whenComplete((reply, failure) -> context.runOnContext(done -> {
             timeout.cancel();
-            finish(ctx, pending);
+            finish(ctx, future);
         }));
     }
 
@@ -356,9 +351,9 @@ public final class RestVerticle extends VerticleBase {
 
     private void fail(final RoutingContext ctx, final ApiError error) {
         metrics.onReject(error.code());
-        final MountedApi translation = ctx.get(TRANSLATION);
-        if (translation != null) {
-            final Reply refusal = translation.refusal(error);
+        final MountedApi mounted = ctx.get(MOUNTED_API);
+        if (mounted != null) {
+            final Reply refusal = mounted.refusal(error);
             end(ctx, refusal.status(), refusal.retryAfterSeconds(), Json.text(refusal.body()));
             return;
         }

@@ -22,16 +22,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** An account's orders and fills, open and old. Thread safe. */
-final class AccountOrders {
+record AccountOrders(Core core, ClientNames newNames) {
     private static final int MAX_OPEN = 100_000;
-
-    private final Core core;
-    private final ClientNames newNames;
-
-    AccountOrders(final Core core, final ClientNames newNames) {
-        this.core = core;
-        this.newNames = newNames;
-    }
 
     CompletableFuture<JsonNode> order(final Request request) {
         final Parameters parameters = request.parameters();

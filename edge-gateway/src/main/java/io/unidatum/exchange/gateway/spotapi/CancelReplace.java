@@ -11,17 +11,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** Cancels an order and places another, once it is clear that the other can be placed. Thread safe. */
-final class CancelReplace {
+record CancelReplace(Trading trading, OrderEntry entry) {
     private static final int FAILED = -2022;
     private static final int PARTLY_FAILED = -2021;
-
-    private final Trading trading;
-    private final OrderEntry entry;
-
-    CancelReplace(final Trading trading, final OrderEntry entry) {
-        this.trading = trading;
-        this.entry = entry;
-    }
 
     /** What one half came to. */
     private record Half(String result, JsonNode response) {

@@ -21,19 +21,7 @@ import java.util.function.BiFunction;
  * Pairs of orders of which one cancels the other. A pair has the number of its limit order, and its client's id if the
  * client gives it none of its own. Thread safe.
  */
-final class OrderLists {
-    private final Core core;
-    private final OrderOnce once;
-    private final AccountOrders orders;
-    private final OrderListJson json;
-
-    OrderLists(final Core core, final OrderOnce once, final AccountOrders orders, final OrderListJson json) {
-        this.core = core;
-        this.once = once;
-        this.orders = orders;
-        this.json = json;
-    }
-
+record OrderLists(Core core, OrderOnce once, AccountOrders orders, OrderListJson json) {
     /** By prices above and below the market's. */
     CompletableFuture<JsonNode> place(final Request request) {
         return place(request, OrderPairs::read);

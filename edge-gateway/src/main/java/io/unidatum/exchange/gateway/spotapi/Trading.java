@@ -23,20 +23,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Places, amends and cancels orders. Thread safe. */
-final class Trading {
+record Trading(Core core, OrderOnce once, ClientNames newNames, OrderListJson lists) {
     private static final int MAX_CANCELLED = 1_000;
-
-    private final Core core;
-    private final OrderOnce once;
-    private final ClientNames newNames;
-    private final OrderListJson lists;
-
-    Trading(final Core core, final OrderOnce once, final ClientNames newNames, final OrderListJson lists) {
-        this.core = core;
-        this.once = once;
-        this.newNames = newNames;
-        this.lists = lists;
-    }
 
     CompletableFuture<JsonNode> place(final Request request) {
         final Wanted wanted = wanted(request);

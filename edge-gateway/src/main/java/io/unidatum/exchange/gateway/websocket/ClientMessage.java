@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway.websocket;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.Digits;
 import io.unidatum.exchange.gateway.api.KnownNames;
 import io.unidatum.exchange.gateway.auth.Credentials;
 import io.unidatum.exchange.gateway.history.CandleInterval;
@@ -151,7 +152,7 @@ record ClientMessage(
         if (text == null) {
             return 0;
         }
-        if (!text.matches("[0-9]{1,18}") || Long.parseLong(text) == 0 || !channels.contains(Channel.ACCOUNT)) {
+        if (Digits.parse(text, 18) <= 0 || !channels.contains(Channel.ACCOUNT)) {
             throw ApiError.badRequest(
                     "INVALID_FIELD", "from_sequence is for the channel account: the sequence of the last message");
         }
@@ -169,9 +170,7 @@ record ClientMessage(
             }
             return null;
         }
-        if (connectionId != null
-                && (!connectionId.matches("[0-9]{1," + MAX_CONNECTION_ID_DIGITS + "}")
-                        || Long.parseLong(connectionId) == 0)) {
+        if (connectionId != null && Digits.parse(connectionId, MAX_CONNECTION_ID_DIGITS) <= 0) {
             throw ApiError.badRequest(
                     "INVALID_FIELD",
                     "connection_id must be a whole number above 0 of at most " + MAX_CONNECTION_ID_DIGITS + " digits");

@@ -11,7 +11,7 @@ import java.util.List;
 import javax.sql.DataSource;
 
 /** What was decided of new customers and withdrawals, in PostgreSQL. */
-final class CheckRecords {
+record CheckRecords(DataSource database) {
     private static final String SERVES_PEOPLE = "SELECT to_regclass('people.customer_check') IS NOT NULL";
     private static final String CUSTOMERS = """
             SELECT 'customer', p.email, c.state, c.decided_by, c.reason
@@ -35,12 +35,6 @@ final class CheckRecords {
     private static final String DECIDE_CUSTOMER = """
             UPDATE people.customer_check SET state = ?, reason = ?, decided_by = ?, decided_at = now()
             WHERE person_id = (SELECT person_id FROM people.person WHERE email_key = ?) AND state = 'waiting'""";
-
-    private final DataSource database;
-
-    CheckRecords(final DataSource database) {
-        this.database = database;
-    }
 
     /** Customers and deposits that wait, and all open withdrawals. */
     List<Check> list() throws SQLException {

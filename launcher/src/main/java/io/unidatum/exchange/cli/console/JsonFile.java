@@ -8,17 +8,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** Something that the page keeps over a restart, in a file that only its owner can read. */
-final class JsonFile<T> {
+record JsonFile<T>(Path file, Class<T> type) {
     private static final String NAME = "the operators' page";
     private static final ObjectMapper MAPPER = new ObjectMapper();
-
-    private final Path file;
-    private final Class<T> type;
-
-    JsonFile(final Path file, final Class<T> type) {
-        this.file = file;
-        this.type = type;
-    }
 
     /** Empty if nothing was kept yet. */
     Optional<T> read() {

@@ -17,17 +17,9 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.X509KeyManager;
 
 /** Whether a certificate is good, fits its key and stays good for a while. Reads the files as the gateway does. */
-final class CertificateCheck {
+record CertificateCheck(Findings findings, Instant now) {
     private static final Duration SOON = Duration.ofDays(21);
     private static final int CHALLENGE = 32;
-
-    private final Findings findings;
-    private final Instant now;
-
-    CertificateCheck(final Findings findings, final Instant now) {
-        this.findings = findings;
-        this.now = now;
-    }
 
     void run(final String setting, final Path certificate, final Path key) {
         final Vertx vertx = Vertx.vertx();

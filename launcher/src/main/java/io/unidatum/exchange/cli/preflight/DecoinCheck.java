@@ -7,14 +7,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletionException;
 
 /** Whether the DeCoin node does what settlement relies on. */
-final class DecoinCheck {
+record DecoinCheck(Findings findings) {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
-    private final Findings findings;
-
-    DecoinCheck(final Findings findings) {
-        this.findings = findings;
-    }
 
     void run(final URI url) {
         try (DecoinNodeClient node = new DecoinNodeClient(url, TIMEOUT)) {

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /** Whether the data folder can be written, how much room it has, and what syncing costs. */
-final class DiskCheck {
+record DiskCheck(Path folder, Findings findings) {
     private static final String DISK = "disk";
     private static final String SYNC = "sync";
     private static final long GIB = 1L << 30;
@@ -19,14 +19,6 @@ final class DiskCheck {
     private static final int SYNCS = 64;
     private static final long SLOW_US = 10_000;
     private static final long TOO_QUICK_US = 15;
-
-    private final Path folder;
-    private final Findings findings;
-
-    DiskCheck(final Path folder, final Findings findings) {
-        this.folder = folder;
-        this.findings = findings;
-    }
 
     void run(final boolean isNode, final int syncLevel) {
         if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {

@@ -13,21 +13,13 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Address, memory, open files, shared memory and clock of the machine. */
-final class MachineCheck {
+record MachineCheck(Set<Part> parts, Findings findings) {
     private static final String ADDRESS = "address";
     private static final String MEMORY = "memory";
     private static final String CLOCK = "clock";
     private static final long GIB = 1L << 30;
     private static final long ENOUGH_FILES = 4_096;
     private static final long PROGRAM_S = 5;
-
-    private final Set<Part> parts;
-    private final Findings findings;
-
-    MachineCheck(final Set<Part> parts, final Findings findings) {
-        this.parts = parts;
-        this.findings = findings;
-    }
 
     void address(final String bindHost, final MemberEndpoints member) {
         if (!PortCheck.isOfThisMachine(bindHost)) {

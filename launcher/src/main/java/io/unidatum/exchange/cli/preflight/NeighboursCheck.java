@@ -4,13 +4,7 @@ import io.unidatum.exchange.cli.running.Health;
 import java.util.List;
 
 /** What the exchange's other processes say of themselves. They may start later, so silence is no fault. */
-final class NeighboursCheck {
-    private final Findings findings;
-
-    NeighboursCheck(final Findings findings) {
-        this.findings = findings;
-    }
-
+record NeighboursCheck(Findings findings) {
     void run(final String what, final List<String> endpoints) {
         for (final String endpoint : endpoints) {
             final Health.Answer answer = Health.of(endpoint);

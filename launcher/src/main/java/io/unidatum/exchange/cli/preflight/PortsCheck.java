@@ -5,13 +5,7 @@ import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.cli.running.PortCheck;
 
 /** Whether a process's ports are free, or its own already. */
-final class PortsCheck {
-    private final Findings findings;
-
-    PortsCheck(final Findings findings) {
-        this.findings = findings;
-    }
-
+record PortsCheck(Findings findings) {
     /** Checks the ports of one process, which answers {@code /health} at the status host:port once it runs. */
     void run(final Part part, final String status, final PortCheck ports) {
         final String what = part.command() + "'s ports";

@@ -9,16 +9,10 @@ import io.unidatum.exchange.runtime.RedisAddress;
 import java.time.Duration;
 
 /** Whether Redis is there, takes writes, and refuses them rather than dropping market data. */
-final class RedisCheck {
+record RedisCheck(Findings findings) {
     private static final String REDIS = "Redis";
     private static final String POLICY = "maxmemory-policy";
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-
-    private final Findings findings;
-
-    RedisCheck(final Findings findings) {
-        this.findings = findings;
-    }
 
     void run(final RedisAddress address) {
         final RedisClient client = RedisClient.create(address.uri(TIMEOUT));

@@ -8,17 +8,11 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /** The table {@code deposit_addresses}: derives an account's address and records it before it is handed out. */
-final class DepositAddresses {
+record DepositAddresses(FundsContext context) {
     private static final String RECORDED = "SELECT address FROM deposit_addresses WHERE account_id = ?";
     private static final String RECORD = """
             INSERT INTO deposit_addresses (account_id, address, wallet_id) VALUES (?, ?, ?)
             ON CONFLICT (account_id) DO NOTHING""";
-
-    private final FundsContext context;
-
-    DepositAddresses(final FundsContext context) {
-        this.context = context;
-    }
 
     /** The address of an account that exists. */
     String of(final Connection connection, final int account) throws SQLException, IOException {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The tables {@code chain_scan} and, for what is found, {@code chain_deposits}, for one chain. */
-final class ScanRecords {
+record ScanRecords(int chain, boolean takesMinted) {
     private static final String CREATE = """
             INSERT INTO chain_scan (chain, next_height)
             SELECT ?, CASE WHEN EXISTS (SELECT FROM deposit_addresses) THEN 0 ELSE ? END ON CONFLICT DO NOTHING""";
@@ -33,14 +33,6 @@ final class ScanRecords {
             WHERE chain = ? AND next_height = ?""";
     /** Nobody signed for it: it was made from nothing. */
     private static final String MINTED = "MINTED";
-
-    private final int chain;
-    private final boolean takesMinted;
-
-    ScanRecords(final int chain, final boolean takesMinted) {
-        this.chain = chain;
-        this.takesMinted = takesMinted;
-    }
 
     /**
      * Loads how far the chain was read. Where nobody has a deposit address yet, nothing below the present height can be

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * Writes what the chain knows beyond the records, in the caller's transaction: first the list of what was found, then
  * from it the records that would be there if nothing had been forgotten.
  */
-final class AdoptedRecords {
+record AdoptedRecords(Connection connection, RecoveryContext context, OwnAddresses own) {
     private static final int PORTION = 10_000;
     private static final String ADD = """
             INSERT INTO settlement_adoptions (chain, tx_id, kind, subject, sender_wallet, recipient_wallet, recipient,
@@ -40,16 +40,6 @@ final class AdoptedRecords {
             INSERT INTO chain_deposits (tx_id, chain, account_id, address, sender, amount, block_height, state)
             SELECT ?, ?, ?, ?, ?, ?, ?, 'pending'
             WHERE EXISTS (SELECT FROM deposits WHERE deposit_id = decode(?, 'hex')) ON CONFLICT DO NOTHING""";
-
-    private final Connection connection;
-    private final RecoveryContext context;
-    private final OwnAddresses own;
-
-    AdoptedRecords(final Connection connection, final RecoveryContext context, final OwnAddresses own) {
-        this.connection = connection;
-        this.context = context;
-        this.own = own;
-    }
 
     /** Lists what was found, in place of what was only shown before. */
     void list(final List<FoundTransfer> found) throws SQLException {

@@ -12,16 +12,10 @@ import java.util.Map;
  * The switches over HTTP, for drills: {@code GET /devnet/faults} shows them, {@code POST /devnet/faults} with query
  * parameters sets those that are named. No real node has this path, and no fault touches it.
  */
-final class FaultRoutes {
+record FaultRoutes(DevnetFaults faults) {
     private static final String PATH = "/devnet/faults";
     private static final int OK = 200;
     private static final int BAD_REQUEST = 400;
-
-    private final DevnetFaults faults;
-
-    FaultRoutes(final DevnetFaults faults) {
-        this.faults = faults;
-    }
 
     void addTo(final Router router) {
         router.get(PATH).handler(this::show);

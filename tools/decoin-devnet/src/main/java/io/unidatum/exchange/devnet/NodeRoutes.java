@@ -13,24 +13,12 @@ import java.io.IOException;
 import java.util.Optional;
 
 /** The HTTP face of a {@link NodeState}. Runs on the node's event loop only. */
-final class NodeRoutes {
+record NodeRoutes(Vertx vertx, NodeState state, DevnetFaults faults, NodePace pace) {
     private static final int MAX_BODY = 64 * 1024;
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
     private static final int BAD_REQUEST = 400;
     private static final int ERROR = 500;
-
-    private final Vertx vertx;
-    private final NodeState state;
-    private final DevnetFaults faults;
-    private final NodePace pace;
-
-    NodeRoutes(final Vertx vertx, final NodeState state, final DevnetFaults faults, final NodePace pace) {
-        this.vertx = vertx;
-        this.state = state;
-        this.faults = faults;
-        this.pace = pace;
-    }
 
     Router router() {
         final Router router = Router.router(vertx);

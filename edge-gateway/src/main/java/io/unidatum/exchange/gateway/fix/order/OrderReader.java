@@ -38,7 +38,7 @@ import quickfix.field.StopPx;
 import quickfix.field.Symbol;
 
 /** Reads orders from the fields of a message, or of an entry in a list. Thread safe. */
-final class OrderReader {
+record OrderReader(InstrumentDirectory instruments) {
     private static final int PEG_PRICE_TYPE = 1094;
     private static final int SOR = 25032;
     private static final int MAX_BIPS = 9_999;
@@ -55,12 +55,6 @@ final class OrderReader {
             "PegPriceType",
             SOR,
             "SOR"));
-
-    private final InstrumentDirectory instruments;
-
-    OrderReader(final InstrumentDirectory instruments) {
-        this.instruments = instruments;
-    }
 
     NewOrderRequest read(final FieldMap fields) throws FieldNotFound, IncorrectTagValue {
         UNSUPPORTED.forEach((field, name) -> {

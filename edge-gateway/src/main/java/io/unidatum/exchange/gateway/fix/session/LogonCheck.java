@@ -32,7 +32,7 @@ import quickfix.field.Username;
  * of MsgType, SenderCompID, TargetCompID, MsgSeqNum and SendingTime as they were sent, with the byte 1 between them.
  * Thread safe.
  */
-final class LogonCheck {
+record LogonCheck(KeyCheck keys, TestAccounts testAccounts) {
     /** What the exchange is called in every session. */
     static final String COMP_ID = "SPOT";
 
@@ -41,9 +41,6 @@ final class LogonCheck {
     private static final long DEFAULT_WINDOW_MS = 10_000;
     private static final long MAX_WINDOW_MS = 60_000;
     private static final int HEX_LENGTH = 64;
-
-    private final KeyCheck keys;
-    private final TestAccounts testAccounts;
 
     /** A log-on that is not accepted; the message says why. */
     static final class Refused extends Exception {
@@ -59,11 +56,6 @@ final class LogonCheck {
         Caller caller() {
             return caller;
         }
-    }
-
-    LogonCheck(final KeyCheck keys, final TestAccounts testAccounts) {
-        this.keys = keys;
-        this.testAccounts = testAccounts;
     }
 
     /** Decides whom a log-on is for. */

@@ -18,16 +18,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** What each gateway answers against the journal: balances and open orders of each account, at the journal's end. */
-final class GatewayJudge {
+record GatewayJudge(RunningExchange exchange, Duration timeout) {
     private static final int OK = 200;
-
-    private final RunningExchange exchange;
-    private final Duration timeout;
-
-    GatewayJudge(final RunningExchange exchange, final Duration timeout) {
-        this.exchange = exchange;
-        this.timeout = timeout;
-    }
 
     void judge(
             final List<Integer> ports,

@@ -17,15 +17,7 @@ import java.util.stream.Collectors;
  * Reads every node's journal from its own archive, and holds them against each other: the same events up to the same
  * sequence, by the chained hash over all of them, and the same state hash at the same sequence.
  */
-final class JournalJudge {
-    private final RunningExchange exchange;
-    private final Duration timeout;
-
-    JournalJudge(final RunningExchange exchange, final Duration timeout) {
-        this.exchange = exchange;
-        this.timeout = timeout;
-    }
-
+record JournalJudge(RunningExchange exchange, Duration timeout) {
     /** Judges, and returns the journal of member 0 up to a sequence that all members have. */
     Journal judge(final Verdict verdict) throws IOException {
         exchange.run(0, "admin", "state-hash");

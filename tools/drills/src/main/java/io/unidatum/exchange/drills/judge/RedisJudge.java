@@ -17,18 +17,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The books in Redis against the journal: each level's quantity and number of orders, as far as Redis keeps them. */
-final class RedisJudge {
+record RedisJudge(RunningExchange exchange, Duration timeout) {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     /** Levels of a side that the publisher keeps in Redis. */
     private static final int DEPTH = 50;
-
-    private final RunningExchange exchange;
-    private final Duration timeout;
-
-    RedisJudge(final RunningExchange exchange, final Duration timeout) {
-        this.exchange = exchange;
-        this.timeout = timeout;
-    }
 
     void judge(final long sequence, final Replay replay, final Verdict verdict) throws IOException {
         final List<String> wrong = new ArrayList<>(
