@@ -8,7 +8,7 @@ import io.unidatum.exchange.gateway.people.PeopleClient;
 import io.unidatum.exchange.gateway.people.PeopleRoutes;
 import io.unidatum.exchange.gateway.rest.Endpoints;
 import io.unidatum.exchange.gateway.rest.HealthEndpoint;
-import io.unidatum.exchange.gateway.rest.InsideVerticle;
+import io.unidatum.exchange.gateway.rest.InsideEndpoints;
 import io.unidatum.exchange.gateway.rest.MountedApi;
 import io.unidatum.exchange.gateway.rest.RequestMetrics;
 import io.unidatum.exchange.gateway.rest.RestLoad;
@@ -57,9 +57,10 @@ final class RestApi {
         }
         final Router inside = Router.router(vertx);
         pages.addOperator(inside);
+        final InsideEndpoints endpoints = new InsideEndpoints(vertx, monitor::report, requests, inside);
         parts.deploy(
                 vertx,
-                new InsideVerticle(ctx.bindHost, ctx.statusPort, monitor::report, requests, inside),
+                loop -> vertx.createHttpServer().requestHandler(endpoints).listen(ctx.statusPort, ctx.bindHost),
                 "the status",
                 ctx.statusPort,
                 "GATEWAY_STATUS_PORT");

@@ -5,23 +5,14 @@ import io.unidatum.exchange.gateway.health.HealthReport;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** How the exchange is, for people, load balancers and alerts. Thread safe. */
-public final class HealthEndpoint {
+/**
+ * How the exchange is, for people, load balancers and alerts. Thread safe.
+ *
+ * @param reports gives the present report, from any thread, at once.
+ * @param isPublic whether only clients use this port. Otherwise those do who come through a proxy.
+ */
+public record HealthEndpoint(Supplier<HealthReport> reports, boolean isPublic) {
     private static final int RETRY_AFTER_SECONDS = 2;
-
-    private final Supplier<HealthReport> reports;
-    private final boolean isPublic;
-
-    /**
-     * Constructs the endpoint.
-     *
-     * @param reports gives the present report, from any thread, at once.
-     * @param isPublic whether only clients use this port. Otherwise those do who come through a proxy.
-     */
-    public HealthEndpoint(final Supplier<HealthReport> reports, final boolean isPublic) {
-        this.reports = reports;
-        this.isPublic = isPublic;
-    }
 
     CompletableFuture<Reply> health(final ApiRequest request) {
         final HealthReport report = reports.get();

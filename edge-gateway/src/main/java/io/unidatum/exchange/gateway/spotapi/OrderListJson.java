@@ -16,19 +16,10 @@ import java.util.stream.Collectors;
 /**
  * Pairs of orders as the spot API's clients see them: the stop first, though the limit order, whose number the pair
  * has, comes first in the exchange. Thread safe.
+ *
+ * @param names what clients call their pairs; one without a name goes by its limit order's.
  */
-final class OrderListJson {
-    private final ClientNames names;
-
-    /** Constructs with what clients call their pairs; one without a name goes by its limit order's. */
-    OrderListJson(final ClientNames names) {
-        this.names = names;
-    }
-
-    ClientNames names() {
-        return names;
-    }
-
+record OrderListJson(ClientNames names) {
     ObjectNode placed(final List<OrderRecord> pair, final ResponseType type) {
         return reported(pair, order -> OrderJson.placed(order, type));
     }

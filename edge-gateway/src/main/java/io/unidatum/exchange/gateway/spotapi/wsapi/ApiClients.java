@@ -161,7 +161,7 @@ public final class ApiClients {
         }
         final Refusal refusal = Refusal.of(failure);
         if (refusal == null) {
-            LOGGER.error("event=dialect_request_failed", failure);
+            LOGGER.error("event=spot_api_request_failed", failure);
         }
         client.refuse(question, refusal != null ? refusal : Refusal.of(ApiError.INTERNAL));
     }

@@ -8,16 +8,8 @@ import io.vertx.core.http.ServerWebSocket;
 import java.util.function.Consumer;
 
 /** The spot API's part of the WebSocket port: streams, and the API under {@code /ws-api/v3}. On the event loop. */
-public final class SpotApiSockets implements PathProtocol {
+public record SpotApiSockets(StreamClients streams, ApiClients api) implements PathProtocol {
     private static final String API = "/ws-api/v3";
-
-    private final StreamClients streams;
-    private final ApiClients api;
-
-    public SpotApiSockets(final StreamClients streams, final ApiClients api) {
-        this.streams = streams;
-        this.api = api;
-    }
 
     @Override
     public boolean serves(final String path) {
