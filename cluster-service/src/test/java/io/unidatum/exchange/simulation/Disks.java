@@ -13,8 +13,10 @@ import java.nio.file.attribute.FileAttribute;
 import java.util.Set;
 import org.agrona.IoUtil;
 
-/** Files are real. These stand-ins let a disk be full, and note what a process leaves open when it is killed. */
+/** Files are real. These stand-ins let a disk hang or fill, and note what a process leaves open when it is killed. */
 public final class Disks {
+    private static final long FLUSH_NS = 300_000;
+
     private Disks() {}
 
     @Replaces(FileStore.class)
@@ -24,10 +26,19 @@ public final class Disks {
 
     @Replaces(FileChannel.class)
     public static int write(final FileChannel file, final ByteBuffer bytes, final long position) throws IOException {
+        final Scheduler scheduler = World.get().scheduler;
+        if (World.host().machine.diskHangsUntilNs > scheduler.nowNs()) {
+            scheduler.sleep(World.host().machine.diskHangsUntilNs - scheduler.nowNs());
+        }
         if (World.host().machine.freeBytes == 0) {
             throw new IOException("No space left on device");
         }
         return file.write(bytes, position);
+    }
+
+    @Replaces(FileChannel.class)
+    public static void force(final FileChannel file, final boolean withMetadata) {
+        World.get().scheduler.sleep(FLUSH_NS);
     }
 
     @Replaces(FileChannel.class)

@@ -13,6 +13,9 @@ public final class Machine {
     /** What its disk reports as free. At 0, writes to files fail; those to mapped memory do not. */
     public long freeBytes = AMPLE_BYTES;
 
+    /** Until when writes to its files wait, by the scheduler's time. */
+    public long diskHangsUntilNs;
+
     public Machine(final String name) {
         this.name = name;
     }

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import org.agrona.UnsafeApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -92,7 +93,13 @@ public final class Surroundings {
             final MemberEndpoints own, final List<MemberEndpoints> members, final IntConsumer onProcessEnded) {
         World.host().memberId = own.memberId();
         World.host().onPeerEnded = onProcessEnded;
-        return null;
+        // An empty shell: the node only tells it to leave, and closes it quietly.
+        return (PeerWatch) UnsafeApi.allocateInstance(PeerWatch.class);
+    }
+
+    @Replaces(PeerWatch.class)
+    public static void leave(final PeerWatch watch) {
+        tellPeersOfEnd(World.host());
     }
 
     @Replaces(Ed25519Key.class)
@@ -131,6 +138,10 @@ public final class Surroundings {
     public static void println(final PrintStream console, final String line) {
         World.get().log(line);
     }
+
+    /** Aeron prints errors when its own log of them is full. The node logs them anyway. */
+    @Replaces(Throwable.class)
+    public static void printStackTrace(final Throwable error, final PrintStream console) {}
 
     static void tellPeersOfEnd(final Host ended) {
         for (final Host peer : World.get().hosts) {

@@ -12,6 +12,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.agrona.LangUtil;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
@@ -142,6 +143,11 @@ public final class Threads {
     @Replaces(CompletableFuture.class)
     public static Executor delayedExecutor(final long delay, final TimeUnit unit, final Executor executor) {
         return task -> start(World.host(), new Thread(task), unit.toNanos(delay));
+    }
+
+    @Replaces(CompletableFuture.class)
+    public static CompletableFuture<?> supplyAsync(final Supplier<?> task, final Executor executor) {
+        return CompletableFuture.supplyAsync(task, delayedExecutor(0, TimeUnit.NANOSECONDS, executor));
     }
 
     static void start(final Host host, final Thread thread, final long delayNs) {

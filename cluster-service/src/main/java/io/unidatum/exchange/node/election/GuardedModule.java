@@ -7,14 +7,15 @@ import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.RequestVoteEncoder;
+import io.aeron.driver.DutyCycleTracker;
 import io.aeron.logbuffer.FragmentHandler;
 import java.lang.reflect.Field;
 import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Puts a {@link TermGuard} before a consensus module. Aeron has no hook for that, so this reaches into its fields: a
- * version that lacks them ends the node at its start, and in every test.
+ * Puts a {@link TermGuard} and a {@link TermStart} before a consensus module. Aeron has no hook for that, so this
+ * reaches into its fields: a version that lacks them ends the node at its start, and in every test.
  */
 public final class GuardedModule implements TermGuard.Member {
     private final ConsensusModule.Context context;
@@ -42,7 +43,9 @@ public final class GuardedModule implements TermGuard.Member {
                     (Map<?, ?>) field(agent, "clusterMemberByIdMap").get(agent);
             final FragmentHandler adapter =
                     (FragmentHandler) field(agent, "consensusAdapter").get(agent);
-            final TermGuard guard = new TermGuard(new GuardedModule(context, members), adapter);
+            final TermStart start = new TermStart(context, members, new ElectionFields(agent), adapter);
+            final TermGuard guard = new TermGuard(new GuardedModule(context, members), start);
+            field(agent, "dutyCycleTracker").set(agent, beforeEachCycle(start::step, context.dutyCycleTracker()));
             field(adapter, "fragmentAssembler").set(adapter, new FragmentAssembler(guard));
             return module;
         } catch (final ReflectiveOperationException ex) {
@@ -74,6 +77,20 @@ public final class GuardedModule implements TermGuard.Member {
             // If it is not taken, the leader's next message brings another.
             member.publication().offer(announcement);
         }
+    }
+
+    private static DutyCycleTracker beforeEachCycle(final Runnable step, final DutyCycleTracker tracker) {
+        return new DutyCycleTracker() {
+            private boolean hasBegun;
+
+            @Override
+            public void reportMeasurement(final long durationNs) {
+                // The first is measured from time 0.
+                tracker.reportMeasurement(hasBegun ? durationNs : 0);
+                hasBegun = true;
+                step.run();
+            }
+        };
     }
 
     private static Field field(final Object owner, final String name) throws NoSuchFieldException {

@@ -3,6 +3,7 @@ package io.unidatum.exchange.node.threads;
 import io.aeron.cluster.client.ClusterException;
 import io.aeron.exceptions.AeronEvent;
 import io.aeron.exceptions.AeronException;
+import java.io.IOException;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import org.agrona.ErrorHandler;
@@ -57,7 +58,10 @@ public final class NodeErrors {
     private void onError(final String component, final Throwable error) {
         if (isClosing) {
             LOGGER.debug("while closing: component={}", component, error);
-        } else if (error instanceof AgentTerminationException || error instanceof Error || isOutOfStep(error)) {
+        } else if (error instanceof AgentTerminationException
+                || error instanceof Error
+                || isOutOfStep(error)
+                || isUnrecorded(component, error)) {
             LOGGER.error("component ended: component={}", component, error);
             onFatal.accept(error.getCause() == null ? error : error.getCause());
         } else if (isEndOfLeadersLog(error)) {
@@ -77,6 +81,11 @@ public final class NodeErrors {
     private static boolean isOutOfStep(final Throwable error) {
         return error instanceof ClusterException
                 && String.valueOf(error.getMessage()).contains("ack out of sequence");
+    }
+
+    /** A consensus module that cannot write down a term would try again at once, a thousand times a second. */
+    private static boolean isUnrecorded(final String component, final Throwable error) {
+        return component.equals("consensus-module") && error instanceof IOException;
     }
 
     /** A leader that closes in good order ends its log: the others elect, nothing is wrong. */

@@ -29,6 +29,12 @@ final class Faults {
     private static final List<String> LEADERS_STEPS =
             List.of("LEADER_", "LEADER_REPLAY", "LEADER_INIT", "LEADER_READY");
 
+    /**
+     * As in that figure of the Raft paper: a second leader goes unheard, the first comes back with its tail and is cut
+     * off again, and the second stands with a later term and a shorter log.
+     */
+    private static final List<String> FIGURE_8 = List.of("LEADER_", "LEADER_INIT", "CLOSED");
+
     private final World world;
     private final Random random;
     private final List<SimulatedNode> nodes;
@@ -48,8 +54,12 @@ final class Faults {
     }
 
     /** Has one to three things go wrong in a cluster that is sound, and returns when their causes are gone. */
-    void strike() {
-        if (random.nextInt(20) == 0) {
+    void strike(final boolean areOnlyElections) {
+        if (areOnlyElections && count == 0) {
+            passIsolationOn(FIGURE_8);
+        } else if (areOnlyElections) {
+            passIsolationOn();
+        } else if (random.nextInt(20) == 0) {
             // Alone: a node that has forgotten its votes is all that a cluster can bear.
             final SimulatedNode node = anyNode();
             node.wipe();
@@ -64,7 +74,7 @@ final class Faults {
     }
 
     private void one(final SimulatedNode node) {
-        switch (random.nextInt(13)) {
+        switch (random.nextInt(14)) {
             case 0 -> kill(node, 5_000);
             case 1 -> nodes.forEach(each -> kill(each, 2_000));
             case 2 -> node.stop(lasting("is stopped", node, 3_000));
@@ -74,7 +84,9 @@ final class Faults {
             case 6 -> spoilNetwork();
             case 7 -> stepClock(node);
             case 8 -> fillDisks(random.nextBoolean() ? nodes : List.of(node));
-            case 9, 10 -> breakOffElections();
+            case 9 ->
+                node.machine.diskHangsUntilNs = world.scheduler.nowNs() + lasting("waits for its disk", node, 8_000);
+            case 10, 11 -> breakOffElections();
             default -> passIsolationOn();
         }
     }
@@ -147,16 +159,22 @@ final class Faults {
 
     /** One node at a time is cut off: the leader, and then each that is about to take its place. */
     private void passIsolationOn() {
+        passIsolationOn(random.ints(2 + random.nextInt(5), 0, LEADERS_STEPS.size())
+                .mapToObj(LEADERS_STEPS::get)
+                .toList());
+    }
+
+    private void passIsolationOn(final List<String> steps) {
         SimulatedNode node = leader();
-        for (int more = 1 + random.nextInt(5); more >= 0 && node != null; more--) {
+        for (int i = 0; i < steps.size() && node != null; i++) {
             final SimulatedNode away = node;
+            final String step = steps.get(i);
             LOGGER.info("FAULT {} alone is cut off at {}", away.machine.name, away.electionState());
             count++;
             for (final SimulatedNode other : nodes) {
                 world.network.cut(away.machine, other.machine, Long.MAX_VALUE / 2);
                 world.network.cut(other.machine, away.machine, Long.MAX_VALUE / 2);
             }
-            final String step = LEADERS_STEPS.get(random.nextInt(LEADERS_STEPS.size()));
             world.scheduler.await(() -> at(step, away) != null, TimeUnit.SECONDS.toNanos(5));
             node = at(step, away);
             world.network.heal();

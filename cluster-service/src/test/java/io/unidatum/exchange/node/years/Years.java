@@ -31,6 +31,7 @@ public final class Years {
     private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
     private static final long RECOVERY_NS = TimeUnit.MINUTES.toNanos(3);
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final int MOST_LINES_A_DAY = 20_000;
     private static final int MOST_UNANSWERED = 100;
     private static final int DAYS_BETWEEN_COMPARISONS = 30;
 
@@ -46,26 +47,33 @@ public final class Years {
     private final World world;
     private final Faults faults;
     private final boolean isSmall;
+    private final int fileSyncLevel;
+    private final boolean areOnlyElections;
     private Client client;
     private boolean isTrading;
     private long day;
+    private int linesToday;
 
-    private Years(final long seed, final Path folder, final PrintWriter log) {
+    private Years(final long seed, final boolean areOnlyElections, final Path folder, final PrintWriter log) {
+        this.areOnlyElections = areOnlyElections;
         this.folder = folder;
         this.log = log;
         world = new World(seed, START, this::onLog);
         random = new Random(seed);
         faults = new Faults(world, random, nodes, clientMachine);
-        isSmall = seed % 2 != 0;
+        isSmall = (seed & 1) != 0;
+        fileSyncLevel = (seed & 2) == 0 ? 0 : 1;
     }
 
     /**
      * Runs a seed; to be called on a class that a {@code Rewriter} has loaded.
      *
+     * @param areOnlyElections whether the only faults are elections that are broken off, several in a row.
      * @return what was counted, by name, and under {@code violation} what went wrong first, if anything did.
      */
-    public static Map<String, Object> run(final long seed, final int days, final Path folder, final PrintWriter log) {
-        final Years years = new Years(seed, folder, log);
+    public static Map<String, Object> run(
+            final long seed, final int days, final boolean areOnlyElections, final Path folder, final PrintWriter log) {
+        final Years years = new Years(seed, areOnlyElections, folder, log);
         years.world.run(() -> years.live(days));
         return years.outcome();
     }
@@ -75,6 +83,7 @@ public final class Years {
             open();
             while (day < days && judge.violation() == null) {
                 day++;
+                linesToday = 0;
                 liveDay(day == days || day % DAYS_BETWEEN_COMPARISONS == 0);
             }
         } catch (final AssertionError | RuntimeException ex) {
@@ -104,7 +113,7 @@ public final class Years {
         await("a cluster that is sound in the morning", this::isSound);
         isTrading = true;
         world.scheduler.sleep(random.nextLong(TimeUnit.SECONDS.toNanos(1)));
-        faults.strike();
+        faults.strike(areOnlyElections);
         isTrading = false;
         await("a cluster that is sound again", this::isSound);
         if (comparesAll) {
@@ -166,6 +175,7 @@ public final class Years {
         ctx.memberId = memberId;
         ctx.dataDir = folder.resolve("node" + memberId);
         ctx.aeronDirectoryName = folder.resolve("aeron" + memberId).toString();
+        ctx.fileSyncLevel = fileSyncLevel;
         ctx.storageChecks = false;
         ctx.archiveSegmentLength = JournalLayout.TERM_LENGTH;
         ctx.housekeeping.key = nodeKey;
@@ -183,7 +193,10 @@ public final class Years {
 
     private void onLog(final Machine machine, final String line) {
         log.println(Instant.ofEpochSecond(0, world.wallNs()) + " " + machine.name + " " + line);
-        if (line.contains("journal diverges")) {
+        if (++linesToday == MOST_LINES_A_DAY) {
+            judge.report("the process log is flooded: " + machine.name + " "
+                    + line.lines().findFirst().orElse(""));
+        } else if (line.contains("journal diverges")) {
             judge.report(machine.name + " " + line);
         } else if (line.contains("node started:")) {
             count("node_starts");

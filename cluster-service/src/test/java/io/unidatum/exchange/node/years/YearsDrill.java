@@ -34,7 +34,8 @@ public final class YearsDrill implements TaskCatalogue {
                 List.of(
                         "SEED    seed of the first run; default: random",
                         "DAYS    length of a run; default: " + DAYS,
-                        "RUNS    number of runs, each with the next seed; default: 1"),
+                        "RUNS    number of runs, each with the next seed; default: 1",
+                        "ONLY_ELECTIONS  1: no other faults than elections that are broken off; default: 0"),
                 arguments -> drill(
                         setting("SEED", ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE)),
                         (int) setting("DAYS", DAYS),
@@ -43,7 +44,7 @@ public final class YearsDrill implements TaskCatalogue {
 
     /** Runs a seed, and returns what {@link Years#run} does. */
     @SuppressWarnings("unchecked")
-    Map<String, Object> run(final long seed, final int days, final Path logFile)
+    Map<String, Object> run(final long seed, final int days, final boolean areOnlyElections, final Path logFile)
             throws IOException, ReflectiveOperationException {
         if (simulated == null) {
             simulated = new Rewriter();
@@ -52,8 +53,8 @@ public final class YearsDrill implements TaskCatalogue {
         try (PrintWriter log = new PrintWriter(Files.newBufferedWriter(logFile))) {
             return (Map<String, Object>) simulated
                     .loadClass(Years.class.getName())
-                    .getMethod("run", long.class, int.class, Path.class, PrintWriter.class)
-                    .invoke(null, seed, days, folder, log);
+                    .getMethod("run", long.class, int.class, boolean.class, Path.class, PrintWriter.class)
+                    .invoke(null, seed, days, areOnlyElections, folder, log);
         } finally {
             IoUtil.delete(folder.toFile(), true);
         }
@@ -65,7 +66,7 @@ public final class YearsDrill implements TaskCatalogue {
         int failed = 0;
         for (long seed = firstSeed; seed < firstSeed + runs; seed++) {
             final Path log = Files.createTempFile("years-" + seed + "-", ".log");
-            final Map<String, Object> outcome = run(seed, days, log);
+            final Map<String, Object> outcome = run(seed, days, setting("ONLY_ELECTIONS", 0) != 0, log);
             outcome.forEach((name, value) -> {
                 if (value instanceof Long count) {
                     sums.merge(name, count, Long::sum);

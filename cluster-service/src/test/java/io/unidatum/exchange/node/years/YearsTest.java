@@ -15,10 +15,10 @@ class YearsTest {
     @Test
     void shouldAgreeWithTheModelAndRepeatARunExactly(@TempDir(cleanup = CleanupMode.ON_SUCCESS) final Path folder)
             throws Exception {
-        final Map<String, Object> first = DRILL.run(3, 2, folder.resolve("first.log"));
+        final Map<String, Object> first = DRILL.run(3, 2, false, folder.resolve("first.log"));
         assertThat(first).doesNotContainKey("violation").containsEntry("days", 2L);
         assertThat((long) first.get("terms")).isGreaterThan(1);
 
-        assertThat(DRILL.run(3, 2, folder.resolve("second.log"))).isEqualTo(first);
+        assertThat(DRILL.run(3, 2, false, folder.resolve("second.log"))).isEqualTo(first);
     }
 }
