@@ -252,6 +252,16 @@ groups:
         annotations:
           summary: 'Backups at {{ $labels.instance }} have not succeeded for two hours, or do not run'
           runbook: docs/operations.md#runbook-every-process
+      - alert: SecondSiteBehind
+        # Only the standby beside the replica has a PostgreSQL to follow
+        expr: >-
+          up{job=~"standby|witness"} == 0 or exchange_standby_lag_ms > 1000 or exchange_standby_failing > 0
+          or min(exchange_standby_postgres_lag_ms) > 1000
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'The second site is more than a second behind, or a standby or the witness does not run'
+          runbook: docs/operations.md#runbook-every-process
       - alert: LongCollections
         expr: sum by (instance, job) (rate(jvm_gc_pause_seconds_sum[1m])) > 0.1
         for: 5m

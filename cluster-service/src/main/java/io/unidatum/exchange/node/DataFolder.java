@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * mark file is a dead process's and deletes it. Nothing is lost by that: the term and the candidate a member voted for
  * are in the consensus module's node-state file, not in its mark file.
  */
-final class DataFolder implements AutoCloseable {
+public final class DataFolder implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(DataFolder.class);
 
     private final Path lockFile;
@@ -41,7 +41,7 @@ final class DataFolder implements AutoCloseable {
      *
      * @throws NodeStartException if it cannot be written or another process has it.
      */
-    static DataFolder lock(final ExchangeNodeContext ctx) {
+    public static DataFolder lock(final ExchangeNodeContext ctx) {
         FileChannel channel = null;
         try {
             Files.createDirectories(ctx.archiveDir());

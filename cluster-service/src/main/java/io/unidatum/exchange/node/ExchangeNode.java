@@ -21,15 +21,18 @@ import io.unidatum.exchange.node.membership.JoinDecision;
 import io.unidatum.exchange.node.membership.LocalMember;
 import io.unidatum.exchange.node.membership.MemberStateEndpoint;
 import io.unidatum.exchange.node.membership.PeerStates;
+import io.unidatum.exchange.node.membership.TakeOver;
 import io.unidatum.exchange.node.service.OperatorKeys;
 import io.unidatum.exchange.node.service.ServiceContext;
 import io.unidatum.exchange.node.service.ServiceFacts;
 import io.unidatum.exchange.node.service.SnapshotPause;
 import io.unidatum.exchange.node.threads.NodeErrors;
 import io.unidatum.exchange.node.threads.NodeThreads;
+import io.unidatum.exchange.runtime.JsonAnswer;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -77,6 +80,7 @@ public final class ExchangeNode implements AutoCloseable {
     private volatile ClusteredServiceContainer container;
     private final Metrics metrics = NodeMetrics.of(this::health);
     private final LeaderLog leaderLog = new LeaderLog();
+    private boolean wasStandby;
     private StatusServer statusServer;
     private Admission admission;
     private AgentRunner housekeeping;
@@ -207,6 +211,12 @@ public final class ExchangeNode implements AutoCloseable {
 
     private void start() throws IOException {
         dataFolder = DataFolder.lock(ctx);
+        if (Files.exists(ctx.dataDir.resolve(TakeOver.STANDBY_FILE))) {
+            throw new NodeStartException(
+                    ctx.dataDir + " is a standby's folder: run 'exchange standby', and 'exchange promote' to take over",
+                    null);
+        }
+        wasStandby = TakeOver.read(ctx.dataDir).isPresent();
         final LocalMember self = ctx.localMember();
         PortCheck.check(ctx.endpoints());
         try {
@@ -223,6 +233,11 @@ public final class ExchangeNode implements AutoCloseable {
             peerWatch = PeerWatch.launch(ctx.endpoints(), ctx.members, this::onProcessEnded);
         }
         statusServer.serve(PeerStates.PATH, new MemberStateEndpoint(self, this::health));
+        if (wasStandby) {
+            statusServer.serve(
+                    TakeOver.PATH,
+                    request -> JsonAnswer.ok(TakeOver.read(ctx.dataDir).orElseThrow()));
+        }
         threads = NodeThreads.of(ctx.idleStrategy, ctx.fileSyncLevel > 0, errors, electionTrace);
         mediaDriver = threads.launch(contexts.mediaDriver());
         admission = new Admission(
@@ -250,6 +265,7 @@ public final class ExchangeNode implements AutoCloseable {
         final ClusteredService service = ctx.service.apply(new ServiceContext(
                 operators,
                 leaderLog,
+                this::onNewTerm,
                 pause,
                 health::onFacts,
                 this::onFailure,
@@ -275,6 +291,12 @@ public final class ExchangeNode implements AutoCloseable {
                         health::onHousekeeping));
         AgentRunner.startOnThread(housekeeping);
         LOGGER.info("node started: member={} dataDir={}", ctx.memberId, ctx.dataDir);
+    }
+
+    private void onNewTerm(final long term, final long base, final long lastSequence, final long lastTimeNs) {
+        if (wasStandby) {
+            TakeOver.onNewTerm(ctx.dataDir, term, base, lastSequence, lastTimeNs);
+        }
     }
 
     /** Nobody else can end the log of a leader whose process is gone: so that the election begins at once. */

@@ -142,7 +142,7 @@ public final class ExchangeNodeContext {
     }
 
     /** This node as the packages below know it. */
-    LocalMember localMember() {
+    public LocalMember localMember() {
         return new LocalMember(members, memberId, dataDir, archiveDir(), clusterDir(), aeronDirectoryName);
     }
 

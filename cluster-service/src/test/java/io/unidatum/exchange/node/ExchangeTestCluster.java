@@ -64,7 +64,7 @@ public final class ExchangeTestCluster implements AutoCloseable {
     private final Consumer<ExchangeNodeContext> settings;
     private final MediaDriver clientDriver;
 
-    private ExchangeTestCluster(final int size, final Consumer<ExchangeNodeContext> settings) throws IOException {
+    ExchangeTestCluster(final int size, final Consumer<ExchangeNodeContext> settings) throws IOException {
         this.settings = settings;
         folder = TestFolders.create("exchange-cluster");
         final String hosts = IntStream.range(0, size).mapToObj(i -> "127.0.0.1").collect(Collectors.joining(","));
@@ -359,7 +359,7 @@ public final class ExchangeTestCluster implements AutoCloseable {
     }
 
     /** The service's part alone is none yet: a member that is stopped then starts without it. */
-    private long newestSnapshot(final int memberId) {
+    long newestSnapshot(final int memberId) {
         final SnapshotList.Snapshot newest =
                 SnapshotList.read(dataDir(memberId).resolve("cluster")).newest();
         return newest == null ? -1 : newest.logPosition();

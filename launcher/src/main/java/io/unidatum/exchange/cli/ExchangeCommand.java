@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli;
 
 import io.unidatum.exchange.cli.admin.AdminCommand;
+import io.unidatum.exchange.cli.admin.PromoteCommand;
 import io.unidatum.exchange.cli.admin.ReconcileCommand;
 import io.unidatum.exchange.cli.admin.SettlementCommand;
 import io.unidatum.exchange.cli.backup.BackupCommand;
@@ -14,7 +15,9 @@ import io.unidatum.exchange.cli.component.GatewayCommand;
 import io.unidatum.exchange.cli.component.LedgerCommand;
 import io.unidatum.exchange.cli.component.MarketDataCommand;
 import io.unidatum.exchange.cli.component.NodeCommand;
+import io.unidatum.exchange.cli.component.StandbyCommand;
 import io.unidatum.exchange.cli.component.VaultCommand;
+import io.unidatum.exchange.cli.component.WitnessCommand;
 import io.unidatum.exchange.cli.console.DeskCommand;
 import io.unidatum.exchange.cli.deploy.ClassArchiveCommand;
 import io.unidatum.exchange.cli.deploy.SecretsCommand;
@@ -68,6 +71,8 @@ public final class ExchangeCommand implements Runnable {
             DecoinGateCommand.class,
             VaultCommand.class,
             AccountsCommand.class,
+            StandbyCommand.class,
+            WitnessCommand.class,
             AdminCommand.class,
             DeskCommand.class,
             ReconcileCommand.class,
@@ -75,6 +80,7 @@ public final class ExchangeCommand implements Runnable {
             BackupCommand.class,
             BackupsCommand.class,
             RestoreCommand.class,
+            PromoteCommand.class,
             StatusCommand.class,
             MonitorCommand.class,
             PreflightCommand.class,

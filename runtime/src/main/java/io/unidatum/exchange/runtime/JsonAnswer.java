@@ -12,7 +12,7 @@ public record JsonAnswer(int status, Object body) {
     /**
      * An error.
      *
-     * @param status HTTP status: 400, 404 or 503.
+     * @param status HTTP status: 400 or above.
      * @param message for people: what to do.
      * @return {@code {"error":{"code","message"}}}.
      */

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.runtime;
 
-/** Answers GET requests below a path of a {@link StatusServer} with JSON, for other processes of the exchange. */
+/** Answers requests below a path of a {@link StatusServer} with JSON, for other processes of the exchange. */
 @FunctionalInterface
 public interface JsonEndpoint {
     /**

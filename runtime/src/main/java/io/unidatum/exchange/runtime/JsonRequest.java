@@ -1,5 +1,6 @@
 package io.unidatum.exchange.runtime;
 
+import java.io.InputStream;
 import java.util.Map;
 
 /**
@@ -7,8 +8,13 @@ import java.util.Map;
  *
  * @param path what follows the endpoint's own path, without a leading slash; empty for the endpoint itself.
  * @param query parameters by name; the last one of a name counts.
+ * @param body of a command.
  */
-public record JsonRequest(String path, Map<String, String> query) {
+public record JsonRequest(String path, Map<String, String> query, InputStream body) {
+    public JsonRequest(final String path, final Map<String, String> query) {
+        this(path, query, InputStream.nullInputStream());
+    }
+
     /** A parameter as it is; null if it is not there or empty. */
     public String text(final String name) {
         final String value = query.get(name);

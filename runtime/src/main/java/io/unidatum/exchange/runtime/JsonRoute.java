@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -20,19 +21,28 @@ final class JsonRoute implements HttpHandler {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
     private final String path;
+    private final String secret;
     private final JsonEndpoint endpoint;
     private final Executor executor;
 
-    JsonRoute(final String path, final JsonEndpoint endpoint, final Executor executor) {
+    /** With a secret it serves POST, to those who show it; with null, GET to everybody. */
+    JsonRoute(final String path, final String secret, final JsonEndpoint endpoint, final Executor executor) {
         this.path = path;
+        this.secret = secret;
         this.endpoint = endpoint;
         this.executor = executor;
     }
 
     @Override
     public void handle(final HttpExchange exchange) throws IOException {
-        if (!"GET".equals(exchange.getRequestMethod())) {
-            send(exchange, JsonAnswer.error(405, "METHOD_NOT_ALLOWED", "only GET is served here"));
+        final String method = secret == null ? "GET" : "POST";
+        if (!method.equals(exchange.getRequestMethod())) {
+            send(exchange, JsonAnswer.error(405, "METHOD_NOT_ALLOWED", "only " + method + " is served here"));
+            return;
+        }
+        if (secret != null && !StatusServer.hasSecret(exchange, secret)) {
+            LOGGER.warn("event=not_authenticated path={} from={}", path, exchange.getRemoteAddress());
+            send(exchange, JsonAnswer.error(401, "UNAUTHENTICATED", "the secret is missing or wrong"));
             return;
         }
         try {
@@ -44,15 +54,15 @@ final class JsonRoute implements HttpHandler {
 
     private void serve(final HttpExchange exchange) {
         try {
-            send(exchange, answer(exchange.getRequestURI()));
+            send(exchange, answer(exchange.getRequestURI(), exchange.getRequestBody()));
         } catch (final IOException ex) {
             LOGGER.debug("event=answer_not_sent path={} reason={}", path, ex.toString());
         }
     }
 
-    private JsonAnswer answer(final URI uri) {
+    private JsonAnswer answer(final URI uri, final InputStream body) {
         try {
-            return below(uri) ? endpoint.answer(request(uri)) : notFound();
+            return below(uri) ? endpoint.answer(request(uri, body)) : notFound();
         } catch (final IllegalArgumentException ex) {
             return JsonAnswer.error(400, "INVALID_PARAMETER", String.valueOf(ex.getMessage()));
         } catch (final InterruptedException ex) {
@@ -69,7 +79,7 @@ final class JsonRoute implements HttpHandler {
         return uri.getPath().equals(path) || uri.getPath().startsWith(path + "/");
     }
 
-    private JsonRequest request(final URI uri) {
+    private JsonRequest request(final URI uri, final InputStream body) {
         final String rest = uri.getPath().substring(path.length());
         final Map<String, String> query = new HashMap<>();
         if (uri.getRawQuery() != null) {
@@ -79,7 +89,7 @@ final class JsonRoute implements HttpHandler {
                 query.put(decode(name), equals < 0 ? "" : decode(pair.substring(equals + 1)));
             }
         }
-        return new JsonRequest(rest.isEmpty() ? rest : rest.substring(1), Map.copyOf(query));
+        return new JsonRequest(rest.isEmpty() ? rest : rest.substring(1), Map.copyOf(query), body);
     }
 
     private static JsonAnswer notFound() {

@@ -7,13 +7,14 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -56,14 +57,14 @@ public final class StatusServer implements AutoCloseable {
             final String host, final int port, final String component, final Supplier<Map<String, Object>> health)
             throws IOException {
         final HttpServer server = HttpServer.create(new InetSocketAddress(host, port), BACKLOG);
-        final ExecutorService executor = Executors.newSingleThreadExecutor(threads(component + "-status"));
+        final ExecutorService executor = Executors.newSingleThreadExecutor(Daemons.named(component + "-status"));
         final ThreadPoolExecutor endpoints = new ThreadPoolExecutor(
                 ENDPOINT_THREADS,
                 ENDPOINT_THREADS,
                 ENDPOINT_IDLE_S,
                 TimeUnit.SECONDS,
                 new ArrayBlockingQueue<>(ENDPOINT_QUEUE),
-                threads(component + "-endpoint"));
+                Daemons.named(component + "-endpoint"));
         endpoints.allowCoreThreadTimeOut(true);
         server.setExecutor(executor);
         server.createContext("/health", exchange -> answer(exchange, component, health));
@@ -95,8 +96,22 @@ public final class StatusServer implements AutoCloseable {
 
     /** Serves JSON under a further path, such as {@code /internal/deposits}, and under everything below it. */
     public StatusServer serve(final String path, final JsonEndpoint endpoint) {
-        server.createContext(path, new JsonRoute(path, endpoint, endpoints));
+        server.createContext(path, new JsonRoute(path, null, endpoint, endpoints));
         return this;
+    }
+
+    /** Takes POST requests under a further path, from those who {@link #hasSecret show the secret}. */
+    public StatusServer command(final String path, final String secret, final JsonEndpoint endpoint) {
+        server.createContext(path, new JsonRoute(path, Objects.requireNonNull(secret), endpoint, endpoints));
+        return this;
+    }
+
+    /** Whether a request has the secret as its bearer token. */
+    public static boolean hasSecret(final HttpExchange exchange, final String secret) {
+        final String header = exchange.getRequestHeaders().getFirst("Authorization");
+        return header != null
+                && MessageDigest.isEqual(
+                        header.getBytes(StandardCharsets.UTF_8), ("Bearer " + secret).getBytes(StandardCharsets.UTF_8));
     }
 
     /**
@@ -160,13 +175,5 @@ public final class StatusServer implements AutoCloseable {
                 "DOWN".equals(answer.get("status")) ? 503 : 200,
                 "application/json",
                 MAPPER.writeValueAsBytes(answer));
-    }
-
-    private static ThreadFactory threads(final String name) {
-        return task -> {
-            final Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
-        };
     }
 }

@@ -203,6 +203,6 @@ final class SignedFile implements AutoCloseable {
         spent.clear();
         kept.forEach(this::put);
         // Otherwise a power cut could bring back the old file, without what is added from now on.
-        DurableFiles.flushFolders(file.getParent());
+        DurableFiles.flush(file.getParent());
     }
 }

@@ -4,6 +4,7 @@ import io.unidatum.exchange.client.ComponentContext;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.keys.MasterSeed;
 import io.unidatum.exchange.runtime.settings.Checks;
+import io.unidatum.exchange.runtime.settings.Endpoints;
 import io.unidatum.exchange.runtime.settings.Setting;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,6 +32,14 @@ public final class VaultContext extends ComponentContext {
                     + "with a new file, withdrawals that were requested before are not paid")
     public Path file = Path.of("DATA_DIR/vault/signed");
 
+    @Setting(
+            name = "VAULT_STANDBY",
+            label = "HOST:PORT",
+            allowed = "a host and port",
+            text = "On a first site: the second site's vault. Nothing is paid before that has a copy of it, so payouts "
+                    + "wait while it is away")
+    public Endpoints standby;
+
     public MasterSeed seed;
 
     public List<NetworkSettings> networks = List.of();
@@ -40,6 +49,7 @@ public final class VaultContext extends ComponentContext {
 
     void conclude() {
         checkSettings();
+        Checks.check(standby == null || standby.all().size() == 1, "VAULT_STANDBY is one host and port");
         Checks.check(seed != null, "the vault has no keys: set VAULT_SEED_FILE");
         Checks.check(
                 secret.length() >= MIN_SECRET_LENGTH,

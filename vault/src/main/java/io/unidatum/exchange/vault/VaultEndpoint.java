@@ -6,9 +6,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.unidatum.exchange.network.PaymentRequest;
+import io.unidatum.exchange.runtime.StatusServer;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,11 +35,18 @@ final class VaultEndpoint implements HttpHandler {
     private final Vault vault;
     private final String secret;
     private final LongPredicate isReady;
+    private final SignedCopy copy;
     private volatile String problem = "";
     private volatile long forgotMs = System.currentTimeMillis();
 
-    /** The predicate says whether the vault knows the journal up to an event. */
-    VaultEndpoint(final Vault vault, final String secret, final LongPredicate isReady) {
+    /**
+     * Constructs it.
+     *
+     * @param isReady says whether the vault knows the journal up to an event.
+     * @param copy null without a second site.
+     */
+    VaultEndpoint(final Vault vault, final String secret, final LongPredicate isReady, final SignedCopy copy) {
+        this.copy = copy;
         this.vault = vault;
         this.secret = secret;
         this.isReady = isReady;
@@ -54,7 +60,7 @@ final class VaultEndpoint implements HttpHandler {
     @Override
     public void handle(final HttpExchange exchange) throws IOException {
         final byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY + 1);
-        if (!isAuthenticated(exchange)) {
+        if (!StatusServer.hasSecret(exchange, secret)) {
             LOGGER.warn("event=vault_not_authenticated from={}", exchange.getRemoteAddress());
             answer(exchange, 401, Map.of("message", "the secret is missing or wrong: see VAULT_SECRET_FILE"));
             return;
@@ -68,6 +74,9 @@ final class VaultEndpoint implements HttpHandler {
                 return;
             }
             final Object signed = sign(action, request);
+            if (copy != null) {
+                copy.update();
+            }
             problem = "";
             answer(exchange, 200, signed);
         } catch (final Refusal ex) {
@@ -119,13 +128,6 @@ final class VaultEndpoint implements HttpHandler {
             forgotMs = nowMs;
             vault.forget();
         }
-    }
-
-    private boolean isAuthenticated(final HttpExchange exchange) {
-        final String header = exchange.getRequestHeaders().getFirst("Authorization");
-        return header != null
-                && MessageDigest.isEqual(
-                        header.getBytes(StandardCharsets.UTF_8), ("Bearer " + secret).getBytes(StandardCharsets.UTF_8));
     }
 
     private static void answer(final HttpExchange exchange, final int status, final Object answer) throws IOException {

@@ -2,12 +2,16 @@ package io.unidatum.exchange.vault;
 
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
+import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.FactMetrics;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
@@ -27,6 +31,7 @@ public final class VaultServer implements AutoCloseable {
     private final AgentRunner runner;
     private final Metrics metrics = new Metrics(COMPONENT);
     private final VaultEndpoint endpoint;
+    private final ScheduledExecutorService copying = Executors.newScheduledThreadPool(1, Daemons.named("vault-copy"));
     private StatusServer server;
 
     private VaultServer(final VaultContext context, final SignedFile file) {
@@ -37,7 +42,13 @@ public final class VaultServer implements AutoCloseable {
         driver = ClientDriver.launch(ctx);
         withdrawals = new OpenWithdrawals(context.members, driver.aeronDirectoryName(), context.ownHost);
         vault = new Vault(context.seed, context.networks, withdrawals.all(), file, SystemEpochClock.INSTANCE);
-        endpoint = new VaultEndpoint(vault, context.secret, withdrawals::knows);
+        final SignedCopy copy = context.standby == null
+                ? null
+                : new SignedCopy(context.file, vault, context.standby.toString(), context.secret);
+        if (copy != null) {
+            copying.scheduleWithFixedDelay(() -> keep(copy), 0, 1, TimeUnit.SECONDS);
+        }
+        endpoint = new VaultEndpoint(vault, context.secret, withdrawals::knows, copy);
         runner = new AgentRunner(
                 new SleepingMillisIdleStrategy(1),
                 error -> LOGGER.error("event=agent_error agent={}", withdrawals.roleName(), error),
@@ -93,6 +104,16 @@ public final class VaultServer implements AutoCloseable {
 
     @Override
     public void close() {
+        copying.shutdownNow();
         CloseHelper.quietCloseAll(server, runner, driver, file, metrics);
+    }
+
+    private static void keep(final SignedCopy copy) {
+        try {
+            copy.update();
+        } catch (final IOException ex) {
+            // The next request that fails for it says so.
+            LOGGER.debug("event=copy_failed reason=\"{}\"", ex.getMessage());
+        }
     }
 }

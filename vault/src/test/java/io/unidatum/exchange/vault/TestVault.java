@@ -25,7 +25,7 @@ public final class TestVault implements AutoCloseable {
         file = SignedFile.open(signed, 1_000);
         final Vault vault = new Vault(seed, List.of(network), open, file, SystemEpochClock.INSTANCE);
         server = StatusServer.launch("127.0.0.1", 0, "vault", () -> Map.of("status", "UP"));
-        server.handle(VaultEndpoint.PATH, new VaultEndpoint(vault, SECRET, sequence -> true));
+        server.handle(VaultEndpoint.PATH, new VaultEndpoint(vault, SECRET, sequence -> true, null));
     }
 
     public URI url() {

@@ -32,7 +32,7 @@ public final class RecordingCopy implements AutoCloseable {
     private final BooleanSupplier isCancelled;
     private final Aeron aeron;
     private final AeronArchive archive;
-    private long replicationId;
+    private long replicationId = Aeron.NULL_VALUE;
     private long copyId;
     private boolean isEnded;
 
@@ -99,14 +99,7 @@ public final class RecordingCopy implements AutoCloseable {
         if (destinationId != NEW && archive.getStopPosition(destinationId) >= stopPosition) {
             return destinationId;
         }
-        copyId = destinationId;
-        isEnded = false;
-        replicationId = Aeron.NULL_VALUE;
-        replicationId = archive.replicate(
-                recordingId,
-                AeronArchive.Configuration.controlStreamId(),
-                remoteChannel(control),
-                new ReplicationParams().dstRecordingId(destinationId).stopPosition(stopPosition));
+        begin(control, recordingId, destinationId, stopPosition);
         awaitEnd(recordingId, control);
         final long end = awaitStopped(recordingId);
         if (end != stopPosition) {
@@ -114,6 +107,29 @@ public final class RecordingCopy implements AutoCloseable {
                     + end + " only, not to " + stopPosition);
         }
         return copyId;
+    }
+
+    /** Begins to copy what follows of a recording, for as long as it grows; see {@link #stop}. */
+    public void follow(final String control, final long recordingId, final long destinationId) {
+        begin(control, recordingId, destinationId, AeronArchive.NULL_POSITION);
+    }
+
+    /** Whether what was begun still goes on. */
+    public boolean isFollowing() {
+        while (!isEnded && archive.pollForRecordingSignals() > 0) {
+            checkNotCancelled();
+        }
+        return !isEnded;
+    }
+
+    /** Ends the copy into a recording here, if one goes on, and returns the position at which the recording ends. */
+    public long stop(final long recordingId) {
+        if (replicationId != Aeron.NULL_VALUE) {
+            archive.tryStopReplication(replicationId);
+        }
+        archive.tryStopRecordingByIdentity(recordingId);
+        copyId = recordingId;
+        return awaitStopped(recordingId);
     }
 
     /** Deletes all that the local archive has. */
@@ -125,15 +141,24 @@ public final class RecordingCopy implements AutoCloseable {
 
     /** Deletes a recording, also one that a copy is just leaving. */
     public void discard(final long recordingId) {
-        archive.tryStopRecordingByIdentity(recordingId);
-        copyId = recordingId;
-        awaitStopped(recordingId);
+        stop(recordingId);
         archive.purgeRecording(recordingId);
     }
 
     @Override
     public void close() {
         CloseHelper.quietCloseAll(archive, aeron);
+    }
+
+    private void begin(final String control, final long recordingId, final long destinationId, final long stop) {
+        copyId = destinationId;
+        isEnded = false;
+        replicationId = Aeron.NULL_VALUE;
+        replicationId = archive.replicate(
+                recordingId,
+                AeronArchive.Configuration.controlStreamId(),
+                remoteChannel(control),
+                new ReplicationParams().dstRecordingId(destinationId).stopPosition(stop));
     }
 
     private void awaitEnd(final long recordingId, final String control) {
@@ -176,7 +201,8 @@ public final class RecordingCopy implements AutoCloseable {
         }
     }
 
-    private long recordedPosition() {
+    /** How far the copy that goes on has been written; 0 if none does yet. */
+    public long recordedPosition() {
         final CountersReader counters = aeron.countersReader();
         final int counterId = copyId == NEW
                 ? CountersReader.NULL_COUNTER_ID

@@ -1,14 +1,9 @@
 package io.unidatum.exchange.node.backup;
 
-import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveMarkFile;
-import io.aeron.archive.ArchiveThreadingMode;
-import io.aeron.archive.client.AeronArchive;
-import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
 import io.aeron.exceptions.AeronException;
 import io.unidatum.exchange.node.ExchangeNodeContext;
-import io.unidatum.exchange.node.archive.FrameChecksum;
+import io.unidatum.exchange.node.archive.CopyArchive;
 import io.unidatum.exchange.node.archive.RecordingCopy;
 import io.unidatum.exchange.node.archive.SnapshotHeaderReader;
 import io.unidatum.exchange.node.membership.JoinDecision;
@@ -16,7 +11,6 @@ import io.unidatum.exchange.node.membership.MemberCopy;
 import io.unidatum.exchange.node.membership.MemberState;
 import io.unidatum.exchange.node.membership.PeerStates;
 import io.unidatum.exchange.protocol.MemberEndpoints;
-import io.unidatum.exchange.runtime.IdleStrategies;
 import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -191,9 +185,10 @@ public final class NodeBackup {
 
     private BackupManifest copy(final Path folder, final Instant now) throws IOException {
         final PeerStates peers = new PeerStates(members);
-        try (MediaDriver driver = MediaDriver.launch(mediaDriver());
-                Archive archive = Archive.launch(archive(folder));
-                RecordingCopy recordings = new RecordingCopy(driver.aeronDirectoryName(), isCancelled)) {
+        final int segmentLength = new ExchangeNodeContext().archiveSegmentLength;
+        try (CopyArchive archive =
+                        new CopyArchive(aeronDirectoryName, folder.resolve("archive"), localHost, segmentLength, 0);
+                RecordingCopy recordings = archive.client(isCancelled)) {
             final MemberCopy copy = new MemberCopy(recordings, members, localHost);
             copy.copyJournalAndSnapshot(() -> decide(peers).source(), true);
             for (int round = 1; round <= ROUNDS; round++) {
@@ -205,7 +200,6 @@ public final class NodeBackup {
                             folder.resolve("cluster"),
                             after.source(),
                             after.leader().term());
-                    LOGGER.debug("backup copied: archive={}", archive.context().archiveDirectoryName());
                     return manifest(copy, after, now);
                 }
             }
@@ -254,33 +248,5 @@ public final class NodeBackup {
             hashes.put(file.toString(), HashedFiles.hash(folder.resolve(file)));
         }
         return hashes;
-    }
-
-    private MediaDriver.Context mediaDriver() {
-        return new MediaDriver.Context()
-                .aeronDirectoryName(aeronDirectoryName)
-                .dirDeleteOnStart(true)
-                .dirDeleteOnShutdown(true)
-                .threadingMode(ThreadingMode.SHARED)
-                .sharedIdleStrategy(IdleStrategies.ADAPTIVE.create())
-                .termBufferSparseFile(true)
-                .errorHandler(error -> LOGGER.warn("component=media-driver error={}", error.getMessage()));
-    }
-
-    private Archive.Context archive(final Path folder) {
-        final String channel = "aeron:udp?endpoint=" + localHost + ":0";
-        return new Archive.Context()
-                .aeronDirectoryName(aeronDirectoryName)
-                .archiveDir(folder.resolve("archive").toFile())
-                .threadingMode(ArchiveThreadingMode.SHARED)
-                .idleStrategySupplier(IdleStrategies.ADAPTIVE::create)
-                .controlChannelEnabled(false)
-                .archiveClientContext(new AeronArchive.Context().controlResponseChannel(channel))
-                .replicationChannel(channel)
-                .recordingEventsEnabled(false)
-                .segmentFileLength(new ExchangeNodeContext().archiveSegmentLength)
-                .recordChecksum(new FrameChecksum())
-                .replayChecksum(new FrameChecksum())
-                .errorHandler(error -> LOGGER.warn("component=archive error={}", error.getMessage()));
     }
 }

@@ -18,9 +18,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Takes from this node's archive what nobody needs any more: the log below the second-newest snapshot, the journal
  * below that and below the retention floor, and older snapshots. Log and journal lose whole segment files, one at a
- * time. What a replay still reads stays until it is over. Confined to the housekeeping's thread.
+ * time. What a replay still reads stays until it is over. Confined to one thread.
  */
-final class Trimmer {
+public final class Trimmer {
     private static final Logger LOGGER = LoggerFactory.getLogger(Trimmer.class);
     private static final int MODULE_STREAM_ID = ConsensusModule.Configuration.SNAPSHOT_STREAM_ID_DEFAULT;
     private static final int SERVICE_STREAM_ID = ClusteredServiceContainer.Configuration.SNAPSHOT_STREAM_ID_DEFAULT;
@@ -30,12 +30,12 @@ final class Trimmer {
     private List<RecordingExtent> recordings = List.of();
     private String refusal = "";
 
-    Trimmer(final AeronArchive archive) {
+    public Trimmer(final AeronArchive archive) {
         this.archive = archive;
     }
 
     /** Asks the archive for all its recordings, by ascending id. */
-    List<RecordingExtent> list() {
+    public List<RecordingExtent> list() {
         recordings = RecordingCopy.list(archive);
         return recordings;
     }
@@ -70,7 +70,7 @@ final class Trimmer {
      * @param floorPosition of the journal, below which no consumer needs it.
      * @return whether anything was deleted.
      */
-    boolean trim(final SnapshotList snapshots, final long floorPosition) {
+    public boolean trim(final SnapshotList snapshots, final long floorPosition) {
         final long lastKept = lastKept(floorPosition);
         final SnapshotList.Snapshot second = snapshots.secondNewest();
         if (second == null) {

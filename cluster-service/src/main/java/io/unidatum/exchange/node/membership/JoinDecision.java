@@ -58,7 +58,7 @@ public record JoinDecision(Action action, MemberState leader, MemberState source
     }
 
     /** The same, with the leader as the source. */
-    JoinDecision fromLeader() {
+    public JoinDecision fromLeader() {
         return new JoinDecision(action, leader, leader, unanimous, reason);
     }
 

@@ -55,14 +55,14 @@ public final class MemberCopy {
     public void copyJournalAndSnapshot(final Supplier<MemberState> sources, final boolean isJournalWanted) {
         MemberState source = sources.get();
         while (journalId == RecordingCopy.NEW && (isJournalWanted || newestSnapshot(source) != null)) {
-            copyJournal(source, 0);
+            copyJournal(source, 0, Long.MAX_VALUE);
             source = sources.get();
         }
         sourceSnapshot = newestSnapshot(source);
         SnapshotHeaderReader.Point point = SnapshotHeaderReader.Point.START;
         if (sourceSnapshot != null) {
             point = copySnapshot(source);
-            copyJournal(source, point.position());
+            copyJournal(source, point.position(), Long.MAX_VALUE);
         }
         if (journalId != RecordingCopy.NEW) {
             final RecordingExtent copied = find(RecordingCopy.list(recordings.local()), journalId);
@@ -112,21 +112,35 @@ public final class MemberCopy {
                     log.appendTerm(logId, entry.leadershipTermId, entry.termBaseLogPosition, entry.timestamp);
                 }
             }
-            for (final RecordingLog.Entry entry : source.entries()) {
-                if (isCopied(entry)) {
-                    log.appendSnapshot(
-                            entry.serviceId < 0 ? snapshot.moduleRecordingId() : snapshot.serviceRecordingId(),
-                            entry.leadershipTermId,
-                            entry.termBaseLogPosition,
-                            entry.logPosition,
-                            entry.timestamp,
-                            entry.serviceId);
-                }
-            }
+            enterSnapshot(log, source);
             log.force(FORCE_ALL);
         }
         try (NodeStateFile state = new NodeStateFile(clusterDir.toFile(), true, FORCE_ALL)) {
             state.updateCandidateTermId(votedTerm, logPosition, System.currentTimeMillis());
+        }
+    }
+
+    /** Adds a member's newest snapshot to an earlier copy, and the journal up to that snapshot and no further. */
+    public void copyNewerSnapshot(final MemberState source) {
+        final RecordingExtent copied = journalOf(RecordingCopy.list(recordings.local()));
+        journalId = copied == null ? RecordingCopy.NEW : copied.recordingId();
+        sourceSnapshot = newestSnapshot(source);
+        final long position = copySnapshot(source).position();
+        copyJournal(source, position, position);
+    }
+
+    /** Enters the snapshot that was copied, if one was, into a recording log. */
+    public void enterSnapshot(final RecordingLog log, final MemberState source) {
+        for (final RecordingLog.Entry entry : source.entries()) {
+            if (isCopied(entry)) {
+                log.appendSnapshot(
+                        entry.serviceId < 0 ? snapshot.moduleRecordingId() : snapshot.serviceRecordingId(),
+                        entry.leadershipTermId,
+                        entry.termBaseLogPosition,
+                        entry.logPosition,
+                        entry.timestamp,
+                        entry.serviceId);
+            }
         }
     }
 
@@ -150,15 +164,15 @@ public final class MemberCopy {
         return journalStart;
     }
 
-    /** Copies the journal, or what it has grown by since, at least up to a position. */
-    private void copyJournal(final MemberState source, final long needed) {
+    /** Copies the journal, or what it has grown by since, at least up to one position and at most to another. */
+    private void copyJournal(final MemberState source, final long needed, final long most) {
         final AeronArchive remote = recordings.connect(control(source), localHost);
         try {
             final RecordingExtent recording = journalOf(RecordingCopy.list(remote));
             if (recording == null) {
                 throw new IllegalStateException("member " + source.memberId() + " has no journal");
             }
-            final long end = remote.getMaxRecordedPosition(recording.recordingId());
+            final long end = Math.min(most, remote.getMaxRecordedPosition(recording.recordingId()));
             if (end < needed) {
                 throw new IllegalStateException("the journal of member " + source.memberId() + " ends at " + end
                         + ", before its snapshot, which is at " + needed);

@@ -107,14 +107,14 @@ final class MemberJoining {
 
     private void mark() throws IOException {
         Files.writeString(marker(), "a copy of another member's data is being made\n");
-        DurableFiles.flushFolders(self.dataDir());
+        DurableFiles.flush(self.dataDir());
     }
 
     /** A power cut must neither leave half a folder without the marker, nor bring the marker back. */
     private void unmark() throws IOException {
-        DurableFiles.flushFolders(self.archiveDir(), self.clusterDir(), self.dataDir());
+        DurableFiles.flush(self.archiveDir(), self.clusterDir(), self.dataDir());
         Files.delete(marker());
-        DurableFiles.flushFolders(self.dataDir());
+        DurableFiles.flush(self.dataDir());
     }
 
     /** Whether this node has never been a member, as far as it knows. */

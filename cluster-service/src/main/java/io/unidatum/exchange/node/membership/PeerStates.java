@@ -2,11 +2,8 @@ package io.unidatum.exchange.node.membership;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.JsonClient;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,11 +15,9 @@ public final class PeerStates {
     public static final String PATH = "/internal/member";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
-    private static final int OK = 200;
 
     private final ObjectMapper mapper = new ObjectMapper();
-    private final HttpClient client =
-            HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
+    private final JsonClient client = new JsonClient(TIMEOUT);
     private final List<MemberEndpoints> members;
 
     public PeerStates(final List<MemberEndpoints> members) {
@@ -47,21 +42,13 @@ public final class PeerStates {
         return answers;
     }
 
-    private MemberState ask(final MemberEndpoints member) {
-        final HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + member.status() + PATH))
-                .timeout(TIMEOUT)
-                .build();
+    /** Asks one member; null if it does not reply. */
+    public MemberState ask(final MemberEndpoints member) {
         try {
-            final HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
-            if (response.statusCode() != OK) {
-                return null;
-            }
-            final MemberState state = MemberState.fromMap(mapper.readValue(response.body(), Map.class));
+            final MemberState state =
+                    MemberState.fromMap(mapper.treeToValue(client.get(member.status(), PATH), Map.class));
             return state.memberId() == member.memberId() ? state : null;
         } catch (final IOException | IllegalArgumentException ex) {
-            return null;
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
             return null;
         }
     }

@@ -193,6 +193,7 @@ public final class ExchangeService implements ClusteredService {
         term = leadershipTermId;
         ctx.leaderLog().onNewTerm(leaderMemberId, logSessionId);
         try {
+            ctx.terms().onNewTerm(leadershipTermId, termBaseLogPosition, machine.lastSequence(), machine.time());
             machine.onNewTerm(timestamp);
             timer.renew();
         } catch (final RuntimeException | Error ex) {

@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 public record ServiceContext(
         OperatorKeys operators,
         LeaderLog leaderLog,
+        TermListener terms,
         SnapshotPause snapshotPause,
         Consumer<ServiceFacts> onFacts,
         Consumer<Throwable> onFailure,

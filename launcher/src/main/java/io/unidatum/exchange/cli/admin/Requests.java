@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.admin;
 
+import io.unidatum.exchange.cli.settlement.LastIds;
 import io.unidatum.exchange.client.view.ApiKeyView;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.protocol.Hash256;
@@ -66,6 +67,13 @@ final class Requests {
                 .assetId(assetId)
                 .amount(amount)
                 .reason(reason);
+    }
+
+    static Request raiseIds(final LastIds last) {
+        return commands -> commands.raiseIds()
+                .lastOrderId(last.order())
+                .lastTradeId(last.trade())
+                .lastWithdrawalId(last.withdrawal());
     }
 
     static Request setEncodingVersion(final int version) {

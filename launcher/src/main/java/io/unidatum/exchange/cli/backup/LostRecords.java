@@ -14,8 +14,8 @@ import javax.sql.DataSource;
  * Names what PostgreSQL has of the time after a sequence: what an exchange that was restored to that sequence has lost,
  * and others may have acted on. Reads only, in one transaction. Not thread safe.
  */
-final class LostRecords {
-    private static final String POSITION = "SELECT coalesce(max(sequence), 0) FROM journal_position";
+public final class LostRecords {
+    static final String POSITION = "SELECT coalesce(max(sequence), 0) FROM journal_position";
 
     private static final Section[] SECTIONS = {
         new Section(
@@ -52,7 +52,7 @@ final class LostRecords {
     private final DataSource database;
     private final PrintWriter out;
 
-    LostRecords(final DataSource database, final PrintWriter out) {
+    public LostRecords(final DataSource database, final PrintWriter out) {
         this.database = database;
         this.out = out;
     }
@@ -66,7 +66,7 @@ final class LostRecords {
      * @return how many there are.
      * @throws SQLException if they cannot be read.
      */
-    long print(final long sequence) throws SQLException {
+    public long print(final long sequence) throws SQLException {
         try (Connection connection = database.getConnection()) {
             connection.setAutoCommit(false);
             connection.setReadOnly(true);

@@ -7,6 +7,7 @@ import io.unidatum.exchange.cli.settings.DecoinSettings;
 import io.unidatum.exchange.cli.settings.GateSecretSettings;
 import io.unidatum.exchange.cli.settings.InstanceSettings;
 import io.unidatum.exchange.cli.settings.KeyFile;
+import io.unidatum.exchange.cli.settings.LeaseSettings;
 import io.unidatum.exchange.cli.settings.LedgerSettings;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.NetworksSettings;
@@ -70,9 +71,12 @@ public final class LedgerCommand implements Callable<Integer> {
     @Mixin
     private TracingSettings traces;
 
+    @Mixin
+    private LeaseSettings site;
+
     @Override
     public Integer call() {
-        return Serving.until(instance.name("ledger"), data, serving -> LedgerAdapter.launch(context()));
+        return Serving.until(instance.name("ledger"), data, site, serving -> LedgerAdapter.launch(context()));
     }
 
     private LedgerContext context() {

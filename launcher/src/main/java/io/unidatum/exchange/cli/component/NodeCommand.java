@@ -6,6 +6,7 @@ import io.unidatum.exchange.cli.settings.ClusterSettings;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.DataSettings;
 import io.unidatum.exchange.cli.settings.KeyFile;
+import io.unidatum.exchange.cli.settings.LeaseSettings;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.NodeKeySettings;
 import io.unidatum.exchange.node.ElectionOptions;
@@ -13,7 +14,9 @@ import io.unidatum.exchange.node.ExchangeNode;
 import io.unidatum.exchange.node.ExchangeNodeContext;
 import io.unidatum.exchange.node.NodeStartException;
 import io.unidatum.exchange.node.disk.HousekeepingContext;
+import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.Ed25519Key;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -31,7 +34,7 @@ import picocli.CommandLine.Mixin;
             "Example: CLUSTER_HOSTS=host0,host1,host2 CLUSTER_MEMBER_ID=1 BIND_HOST=host1 exchange node",
             "Let only gateways, adapters, operators and the other nodes reach its ports."
         })
-public final class NodeCommand implements Callable<Integer> {
+public class NodeCommand implements Callable<Integer> {
     private static final Logger LOG = LoggerFactory.getLogger(NodeCommand.class);
 
     @Mixin
@@ -56,6 +59,9 @@ public final class NodeCommand implements Callable<Integer> {
     private final ComponentSettings<HousekeepingContext> housekeeping =
             new ComponentSettings<>(new HousekeepingContext());
 
+    @Mixin
+    LeaseSettings site;
+
     @Override
     public Integer call() {
         final int members = cluster.members().size();
@@ -63,16 +69,23 @@ public final class NodeCommand implements Callable<Integer> {
             throw new UserError("CLUSTER_MEMBER_ID=" + node.get().memberId + ": CLUSTER_HOSTS has the members 0 to "
                     + (members - 1) + " only");
         }
-        return Serving.until("node-" + node.get().memberId, data, serving -> {
-            final ExchangeNode running = launch();
-            final Thread watch = new Thread(() -> watch(running, serving), "node-watch");
-            watch.setDaemon(true);
-            watch.start();
-            return running;
+        return Serving.until("node-" + node.get().memberId, data, site, serving -> {
+            try {
+                return launch(serving, context(), data);
+            } catch (final NodeStartException ex) {
+                throw new UserError("node " + node.get().memberId + " cannot start: " + ex.getMessage());
+            }
         });
     }
 
-    private ExchangeNode launch() {
+    AutoCloseable launch(final Serving serving, final ExchangeNodeContext ctx, final DataSettings settings)
+            throws IOException {
+        final ExchangeNode running = ExchangeNode.launch(ctx);
+        Daemons.start("node-watch", () -> watch(running, serving));
+        return running;
+    }
+
+    private ExchangeNodeContext context() {
         final ExchangeNodeContext ctx = node.get();
         ctx.members = cluster.members();
         ctx.version = Version.text();
@@ -82,11 +95,7 @@ public final class NodeCommand implements Callable<Integer> {
         ctx.election = election.get();
         ctx.housekeeping = housekeeping.get();
         ctx.housekeeping.key = key();
-        try {
-            return ExchangeNode.launch(ctx);
-        } catch (final NodeStartException ex) {
-            throw new UserError("node " + node.get().memberId + " cannot start: " + ex.getMessage());
-        }
+        return ctx;
     }
 
     /** A node of an older exchange may have none yet: it runs, and does not report its disk. */

@@ -3,6 +3,9 @@ package io.unidatum.exchange.cli.component;
 import io.unidatum.exchange.cli.base.LogConfigurator;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.DataSettings;
+import io.unidatum.exchange.cli.settings.LeaseSettings;
+import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.site.SiteLease;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.concurrent.ShutdownSignalBarrier;
 import org.slf4j.Logger;
@@ -11,6 +14,7 @@ import org.slf4j.LoggerFactory;
 /** The life of a component's process: launch, wait for the signal or for a failure, close. */
 public final class Serving {
     private static final Logger LOG = LoggerFactory.getLogger(Serving.class);
+    private static final long LAST_WORDS_MS = 100;
 
     private final ShutdownSignalBarrier barrier;
     private final AtomicReference<String> failure = new AtomicReference<>();
@@ -34,10 +38,17 @@ public final class Serving {
 
     /** Launches a component, serves until the process is told to stop or that fails, and returns the exit code. */
     public static int until(final String component, final DataSettings data, final Launch launch) {
+        return until(component, data, new LeaseSettings(), launch);
+    }
+
+    /** The same for a component that acknowledges orders or moves money, and must not once another site may. */
+    public static int until(
+            final String component, final DataSettings data, final LeaseSettings site, final Launch launch) {
         if (data.logsJson()) {
             LogConfigurator.json();
         }
         LogConfigurator.level(data.logLevel);
+        site.lease().ifPresent(Serving::runBy);
         // The barrier is opened first and so closed last: the process ends when everything is closed.
         try (ShutdownSignalBarrier barrier = new ShutdownSignalBarrier()) {
             final Serving serving = new Serving(barrier);
@@ -65,6 +76,28 @@ public final class Serving {
             LOG.error("state=failed reason={}", reason);
             barrier.signal();
         }
+    }
+
+    private static void runBy(final SiteLease lease) {
+        LOG.info("state=waiting-for-lease");
+        try {
+            lease.await();
+        } catch (final InterruptedException ex) {
+            Thread.currentThread().interrupt();
+            throw new UserError("interrupted");
+        }
+        lease.onEnd(() -> {
+            // Neither an orderly end nor a log that blocks may keep it going.
+            final Thread log = Daemons.start(
+                    "last-words",
+                    () -> LOG.error("state=failed reason=\"neither WITNESS nor STANDBYS renew the lease\""));
+            try {
+                log.join(LAST_WORDS_MS);
+            } catch (final InterruptedException ex) {
+                Thread.currentThread().interrupt();
+            }
+            Runtime.getRuntime().halt(1);
+        });
     }
 
     private static AutoCloseable start(final String component, final Serving serving, final Launch launch)

@@ -4,16 +4,23 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.ClusterSettings;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.DataSettings;
+import io.unidatum.exchange.cli.settings.FirstSiteSettings;
+import io.unidatum.exchange.cli.settings.LeaseSettings;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.NetworksSettings;
 import io.unidatum.exchange.cli.settings.VaultSecretSettings;
 import io.unidatum.exchange.network.keys.MasterSeed;
 import io.unidatum.exchange.network.keys.NetworkKeys;
+import io.unidatum.exchange.node.membership.TakeOver;
+import io.unidatum.exchange.runtime.JsonClient;
+import io.unidatum.exchange.vault.StandbyVault;
 import io.unidatum.exchange.vault.VaultContext;
 import io.unidatum.exchange.vault.VaultServer;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,6 +52,12 @@ public final class VaultCommand implements Callable<Integer> {
     @Mixin
     private VaultSecretSettings secret;
 
+    @Mixin
+    private LeaseSettings site;
+
+    @Mixin
+    private FirstSiteSettings firstSite;
+
     @Option(
             names = "--public-keys",
             description = "Print the keys for NETWORKS_FILE and exit. Makes VAULT_SEED_FILE if there is none.")
@@ -69,7 +82,17 @@ public final class VaultCommand implements Callable<Integer> {
         ctx.file = data.resolve(ctx.file);
         network.fill(ctx, cluster, data, "vault");
         ctx.secret = secret.secret(data);
-        return Serving.until("vault", data, serving -> VaultServer.launch(ctx));
+        final Serving.Launch launch = serving -> VaultServer.launch(ctx);
+        final boolean standsBy = firstSite.isSet() && !Files.exists(ctx.file);
+        return Serving.until("vault", data, site, standsBy ? serving -> standBy(serving, ctx, launch) : launch);
+    }
+
+    private static AutoCloseable standBy(final Serving serving, final VaultContext ctx, final Serving.Launch then)
+            throws IOException {
+        final JsonClient client = new JsonClient(Duration.ofSeconds(1));
+        final StandbyVault standby = new StandbyVault(
+                ctx, () -> TakeOver.askForComplete(client, ctx.members).map(TakeOver::firstSiteEnd));
+        return new Succession(serving, standby, standby.released(), then);
     }
 
     private void print(final String networks, final NetworkKeys keys) {

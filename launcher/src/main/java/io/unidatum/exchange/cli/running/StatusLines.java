@@ -56,6 +56,9 @@ final class StatusLines {
 
     /** What a node says of itself; the build and encoding are what a rolling upgrade waits for. */
     static String ofNode(final Health.Answer node) {
+        if (node.body().has("lagMs")) {
+            return of(node.body()) + ", " + node.text("lagMs") + " ms behind, build " + node.text("version");
+        }
         return node.code() == 0
                 ? "does not answer"
                 : node.text("role").toLowerCase(Locale.ROOT) + ", sequence " + node.text("lastSequence") + ", term "

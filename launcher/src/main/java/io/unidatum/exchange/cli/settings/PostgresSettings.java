@@ -2,6 +2,7 @@ package io.unidatum.exchange.cli.settings;
 
 import io.unidatum.exchange.runtime.postgres.PostgresOptions;
 import io.unidatum.exchange.runtime.postgres.PostgresServers;
+import io.unidatum.exchange.runtime.settings.Endpoints;
 import io.unidatum.exchange.runtime.settings.Secret;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -56,6 +57,17 @@ public final class PostgresSettings extends SettingGroup {
         properties.setProperty("connectTimeout", CONNECT_TIMEOUT_S);
         properties.setProperty("loginTimeout", CONNECT_TIMEOUT_S);
         return new PostgresServers(jdbcUrl(data, other), properties);
+    }
+
+    /** Connections to the same database on other servers. */
+    public DataSource connectionsAt(final DataSettings data, final String name, final Endpoints servers) {
+        final String own = server.host;
+        server.host = servers.toString();
+        try {
+            return connections(data, name);
+        } finally {
+            server.host = own;
+        }
     }
 
     /** The whole command by which one of PostgreSQL's own programs reaches the database. */

@@ -5,6 +5,10 @@ public record LastIds(long order, long trade, long withdrawal) {
     /** None is known. */
     public static final LastIds NONE = new LastIds(0, 0, 0);
 
+    public LastIds plus(final long gap) {
+        return new LastIds(order + gap, trade + gap, withdrawal + gap);
+    }
+
     /** The higher of each. */
     public LastIds max(final LastIds other) {
         return new LastIds(

@@ -9,8 +9,6 @@ import io.unidatum.exchange.settlement.decoin.GateAccess;
 import io.unidatum.exchange.settlement.decoin.GateCode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
@@ -32,7 +30,6 @@ public final class DecoinGate implements AutoCloseable {
     private static final int THREADS = 64;
     private static final long IDLE_S = 10;
     private static final int MAX_BODY = 16 * 1024;
-    private static final String BEARER = "Bearer ";
 
     private final GateContext context;
     private final GateRecords records;
@@ -175,7 +172,7 @@ public final class DecoinGate implements AutoCloseable {
 
     private GateAnswer onPost(final HttpExchange exchange) throws IOException {
         final byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY + 1);
-        if (!isAuthenticated(exchange)) {
+        if (!StatusServer.hasSecret(exchange, context.secret)) {
             LOGGER.warn("event=gate_not_authenticated from={}", exchange.getRemoteAddress());
             return GateAnswer.own(
                     GateCode.NOT_AUTHENTICATED, "the secret is missing or wrong: see DECOIN_GATE_SECRET_FILE");
@@ -206,14 +203,6 @@ public final class DecoinGate implements AutoCloseable {
         final GateAnswer answer = gate.announce(token);
         LOGGER.info("event=gate_term token={} before={} answer={}", token, before, answer.code());
         return answer;
-    }
-
-    private boolean isAuthenticated(final HttpExchange exchange) {
-        final String header = exchange.getRequestHeaders().getFirst("Authorization");
-        return header != null
-                && MessageDigest.isEqual(
-                        header.getBytes(StandardCharsets.UTF_8),
-                        (BEARER + context.secret).getBytes(StandardCharsets.UTF_8));
     }
 
     private static long token(final HttpExchange exchange) {

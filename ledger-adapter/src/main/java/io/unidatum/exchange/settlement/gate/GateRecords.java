@@ -8,7 +8,6 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Base64;
 import java.util.Iterator;
@@ -307,8 +306,7 @@ final class GateRecords implements AutoCloseable {
             Files.deleteIfExists(next);
             throw ex;
         }
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        DurableFiles.flushFolders(file.getParent());
+        DurableFiles.move(next, file);
         if (channel != null) {
             channel.close();
         }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
@@ -50,7 +51,9 @@ public final class Adoption implements Recovery {
                     chain.deposited().size());
             return context.database().transact(connection -> compare(connection, context, own, chain, isToAdopt));
         } catch (final CompletionException ex) {
-            return "nothing was adopted: " + ex.getCause().getMessage();
+            return "nothing was adopted: "
+                    + Objects.requireNonNullElse(
+                            ex.getCause().getMessage(), ex.getCause().toString());
         }
     }
 

@@ -271,7 +271,8 @@ final class LocalExchange {
     ProcessSpec node(final MemberEndpoints member) {
         final String name = "node-" + member.memberId();
         final ProcessSpec spec = component(
-                name, STOP_NODES, "node", () -> Health.of(member.status()).ok());
+                name, STOP_NODES, options.firstSite.isSet() ? "standby" : "node", () -> Health.of(member.status())
+                        .ok());
         spec.environment().put("CLUSTER_MEMBER_ID", Integer.toString(member.memberId()));
         // For the launcher: the nodes share this machine.
         spec.environment().put("EXCHANGE_SHARED_MACHINE", "true");

@@ -9,6 +9,7 @@ import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.CopySettings;
 import io.unidatum.exchange.cli.settings.DataSettings;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
+import io.unidatum.exchange.cli.settings.FirstSiteSettings;
 import io.unidatum.exchange.cli.settings.GateSecretSettings;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
 import io.unidatum.exchange.cli.settings.LedgerSettings;
@@ -45,6 +46,9 @@ final class RunOptions {
 
     @Mixin
     ClusterSettings cluster;
+
+    @Mixin
+    FirstSiteSettings firstSite;
 
     @Mixin
     GatewaySettings gateway;

@@ -86,9 +86,15 @@ final class StartSequence {
             }
             final List<ProcessSpec> copies = exchange.copies();
             copies.forEach(supervisor::start);
-            tasks.add(executor.submit(() -> bootstrap(secrets)));
+            if (!options.firstSite.isSet()) {
+                tasks.add(executor.submit(() -> bootstrap(secrets)));
+            }
             for (final Future<?> task : tasks) {
                 get(task);
+            }
+            if (options.firstSite.isSet()) {
+                console.line("The exchange is ready as a second site: it serves once it is promoted.");
+                return;
             }
             for (final ProcessSpec copy : copies) {
                 awaitReady(copy.name());

@@ -23,8 +23,8 @@ import org.yaml.snakeyaml.Yaml;
 
 /** What of the compose file can be checked without a container engine; 'make test-containers' tries the rest. */
 class ComposeFileTest {
-    /** Commands that no container runs: the image has no pg_dump. */
-    private static final Set<String> ELSEWHERE = Set.of("run", "backups", "preflight");
+    /** Commands that no container runs: the image has no pg_dump, and one machine is no second site. */
+    private static final Set<String> ELSEWHERE = Set.of("run", "backups", "preflight", "standby", "promote");
 
     private static final Path ROOT = Path.of("../..");
     private static final Pattern VARIABLE = Pattern.compile("(?<!\\$)\\$\\{([A-Z_]+)(?::-([^}]*))?}");
@@ -40,6 +40,9 @@ class ComposeFileTest {
 
     /** Settings that say where something is. */
     private static final Pattern PLACE = Pattern.compile(".*_(DIR|FILE|FOLDER|HOST|PORT)");
+
+    /** Settings that say where other sites are, which the containers' internal network does not reach. */
+    private static final Set<String> OF_SITES = Set.of("STANDBY_OF", "STANDBYS", "VAULT_STANDBY", "WITNESS");
 
     private final String text = read("docker-compose.exchange.yml");
     private final Map<String, Map<String, Object>> file = yaml(text);
@@ -94,6 +97,7 @@ class ComposeFileTest {
         services.forEach((name, service) ->
                 kept.removeAll(map(map(service).get("environment")).keySet()));
 
+        kept.removeAll(OF_SITES);
         assertThat(kept).containsExactly("INSTANCE", "POSTGRES_SSL_MODE", "REDIS_SENTINEL_MASTER", "REDIS_TLS");
     }
 

@@ -1,0 +1,188 @@
+package io.unidatum.exchange.node.standby;
+
+import io.unidatum.exchange.runtime.Daemons;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The way by which this site's PostgreSQL replica follows the first site's. The ledger refuses a database that knows
+ * more than the nodes, so what a server sends is held back until the log has been copied up to that moment. The bytes
+ * are not looked at: TLS reaches from server to replica. Thread safe.
+ */
+final class PostgresRelay implements AutoCloseable {
+    private static final Logger LOGGER = LoggerFactory.getLogger(PostgresRelay.class);
+    private static final int MAX_LINKS = 4;
+    private static final int CHUNK_BYTES = 64 * 1024;
+    private static final int MAX_CHUNKS = 1_024;
+    private static final int CONNECT_TIMEOUT_MS = 2_000;
+
+    /** A replica that is turned away connects again and again, but never for so long. */
+    private static final long ESTABLISHED_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private final Gate gate;
+    private final List<ServerSocket> listeners = new ArrayList<>();
+    private final Set<Link> links = ConcurrentHashMap.newKeySet();
+    private final ExecutorService threads = Executors.newCachedThreadPool(Daemons.named("postgres-relay"));
+    private long suppliedNs = System.nanoTime();
+
+    /** Says when bytes may pass. */
+    @FunctionalInterface
+    interface Gate {
+        /** Waits until what a server knew at a moment may be known here. */
+        void await(long momentNs) throws InterruptedException;
+    }
+
+    @FunctionalInterface
+    private interface Flow {
+        void run() throws IOException, InterruptedException;
+    }
+
+    /** What has come from a server at a moment; no bytes at the end. */
+    private record Chunk(ByteBuffer bytes, long momentNs) {}
+
+    /**
+     * Listens on the loopback address.
+     *
+     * @param servers as host:port; the first is reached at the first port, the next at the next.
+     */
+    PostgresRelay(final List<String> servers, final int firstPort, final Gate gate) throws IOException {
+        this.gate = gate;
+        try {
+            for (final String server : servers) {
+                final ServerSocket listener =
+                        new ServerSocket(firstPort + listeners.size(), MAX_LINKS, InetAddress.getLoopbackAddress());
+                listeners.add(listener);
+                threads.execute(() -> accept(listener, server));
+            }
+        } catch (final IOException ex) {
+            close();
+            throw new IOException("STANDBY_POSTGRES_PORT cannot be bound: " + ex.getMessage(), ex);
+        }
+    }
+
+    /** How long ago a replica had last been given all that its server had sent. */
+    synchronized long lagMs() {
+        final long nowNs = System.nanoTime();
+        links.forEach(link -> link.note(nowNs));
+        return TimeUnit.NANOSECONDS.toMillis(nowNs - suppliedNs);
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietCloseAll(listeners);
+        links.forEach(Link::close);
+        threads.shutdownNow();
+    }
+
+    private void accept(final ServerSocket listener, final String server) {
+        while (!listener.isClosed()) {
+            try {
+                final Link link = new Link(listener.accept());
+                if (links.size() < MAX_LINKS && links.add(link)) {
+                    link.start(() -> link.connect(server));
+                } else {
+                    link.close();
+                }
+            } catch (final IOException ex) {
+                LOGGER.debug("event=replica_not_accepted reason={}", ex.toString());
+            }
+        }
+    }
+
+    /** One connection of a replica. */
+    private final class Link {
+        private final Socket replica;
+        private final Socket server = new Socket();
+        private final BlockingQueue<Chunk> held = new ArrayBlockingQueue<>(MAX_CHUNKS);
+        private final List<Future<?>> flows = new CopyOnWriteArrayList<>();
+        private final long beganNs = System.nanoTime();
+        private volatile Chunk next;
+
+        private Link(final Socket replica) {
+            this.replica = replica;
+        }
+
+        private void connect(final String endpoint) throws IOException {
+            final int colon = endpoint.indexOf(':');
+            server.connect(
+                    new InetSocketAddress(
+                            endpoint.substring(0, colon), Integer.parseInt(endpoint.substring(colon + 1))),
+                    CONNECT_TIMEOUT_MS);
+            server.setTcpNoDelay(true);
+            replica.setTcpNoDelay(true);
+            start(this::pass);
+            flows.add(threads.submit(this::hold));
+            replica.getInputStream().transferTo(server.getOutputStream());
+        }
+
+        /** The link ends with the flow. */
+        private void start(final Flow flow) {
+            flows.add(threads.submit(() -> {
+                try {
+                    flow.run();
+                } catch (final IOException | InterruptedException ex) {
+                    LOGGER.debug("event=replica_disconnected reason={}", ex.toString());
+                } finally {
+                    close();
+                }
+            }));
+        }
+
+        private Void hold() throws InterruptedException {
+            final byte[] buffer = new byte[CHUNK_BYTES];
+            try {
+                final InputStream in = server.getInputStream();
+                for (int length = in.read(buffer); length > 0; length = in.read(buffer)) {
+                    held.put(new Chunk(ByteBuffer.wrap(Arrays.copyOf(buffer, length)), System.nanoTime()));
+                }
+            } catch (final IOException ex) {
+                LOGGER.debug("event=server_disconnected reason={}", ex.toString());
+            }
+            held.put(new Chunk(ByteBuffer.allocate(0), System.nanoTime()));
+            return null;
+        }
+
+        private void pass() throws IOException, InterruptedException {
+            for (Chunk chunk = held.take(); chunk.bytes.hasRemaining(); chunk = held.take()) {
+                next = chunk;
+                gate.await(chunk.momentNs);
+                replica.getOutputStream().write(chunk.bytes.array());
+                next = null;
+            }
+        }
+
+        private void note(final long nowNs) {
+            final Chunk waiting = next;
+            final long momentNs = waiting == null ? nowNs : waiting.momentNs;
+            if (nowNs - beganNs > ESTABLISHED_NS && momentNs - suppliedNs > 0) {
+                suppliedNs = momentNs;
+            }
+        }
+
+        private void close() {
+            links.remove(this);
+            CloseHelper.quietCloseAll(replica, server);
+            flows.forEach(flow -> flow.cancel(true));
+        }
+    }
+}

@@ -1,0 +1,262 @@
+package io.unidatum.exchange.node.standby;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.aeron.cluster.RecordingLog;
+import io.unidatum.exchange.node.DataFolder;
+import io.unidatum.exchange.node.ExchangeNodeContext;
+import io.unidatum.exchange.node.NodeStartException;
+import io.unidatum.exchange.node.archive.ArchiveCheck;
+import io.unidatum.exchange.node.archive.CopyArchive;
+import io.unidatum.exchange.node.archive.RecordingCopy;
+import io.unidatum.exchange.node.membership.LocalMember;
+import io.unidatum.exchange.node.membership.MemberState;
+import io.unidatum.exchange.node.membership.PeerStates;
+import io.unidatum.exchange.node.membership.TakeOver;
+import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.FactMetrics;
+import io.unidatum.exchange.runtime.JsonAnswer;
+import io.unidatum.exchange.runtime.JsonRequest;
+import io.unidatum.exchange.runtime.Metrics;
+import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.site.LeaseGrantor;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A node of the second site before it is one: follows the first site into the node's folder, answers at the node's
+ * status port, and grants that site's leases, until a {@link Promotion} releases the folder. Thread safe.
+ */
+public final class Standby implements AutoCloseable {
+    static final String ROLE = "STANDBY";
+    static final String STOP = "/internal/standby/stop";
+    static final String RELEASE = "/internal/standby/release";
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(Standby.class);
+    private static final long MAX_LAG_MS = 1_000;
+    private static final Duration RETRY = Duration.ofMillis(300);
+
+    /** For the last answer to leave before the status port is closed. */
+    private static final long ANSWER_MS = 200;
+
+    private final ExchangeNodeContext ctx;
+    private final StandbyOptions options;
+    private final CountDownLatch stop = new CountDownLatch(1);
+    private final CompletableFuture<Void> released = new CompletableFuture<>();
+    private final Map<String, String> problems = new ConcurrentSkipListMap<>();
+    private final List<Thread> threads = new ArrayList<>();
+    private final Metrics metrics = new Metrics("standby");
+    private DataFolder lock;
+    private StandbyFolder folder;
+    private LeaseGrantor leases;
+    private CopyArchive archive;
+    private PostgresRelay relay;
+    private LogFollower log;
+    private StatusServer server;
+    private CopyEnd end;
+
+    /** Where a copy of the log ends. Of two, the one that Raft would elect is the greater. */
+    record CopyEnd(long term, long position) implements Comparable<CopyEnd> {
+        /** Without a complete copy. */
+        static final CopyEnd NONE = new CopyEnd(-1, 0);
+
+        @Override
+        public int compareTo(final CopyEnd other) {
+            return term == other.term ? Long.compare(position, other.position) : Long.compare(term, other.term);
+        }
+    }
+
+    @FunctionalInterface
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    private Standby(final ExchangeNodeContext ctx, final StandbyOptions options) {
+        this.ctx = ctx;
+        this.options = options;
+    }
+
+    /** Whether a folder has been released: it is for a node to start on. */
+    public static boolean isOver(final Path dataDir) throws IOException {
+        return !Files.exists(dataDir.resolve(TakeOver.STANDBY_FILE))
+                && TakeOver.read(dataDir).isPresent();
+    }
+
+    /**
+     * Starts a standby.
+     *
+     * @param ctx of the node that it is to become; concluded here.
+     * @throws NodeStartException if it cannot start; the message says what to do.
+     */
+    public static Standby launch(final ExchangeNodeContext ctx, final StandbyOptions options) {
+        ctx.conclude();
+        final Standby standby = new Standby(ctx, options);
+        try {
+            standby.start();
+            return standby;
+        } catch (final IOException | RuntimeException ex) {
+            standby.close();
+            throw new NodeStartException(ex.getMessage(), ex);
+        }
+    }
+
+    /** Completes when the node can start, once this is closed; exceptionally if the standby has failed. */
+    public CompletableFuture<Void> released() {
+        return released;
+    }
+
+    /** What {@code /health} answers. */
+    public Map<String, Object> health() {
+        final Map<String, Object> facts = new LinkedHashMap<>();
+        final long lagMs = folder.lagMs();
+        facts.put("status", folder.hasCopy() && lagMs <= MAX_LAG_MS && problems.isEmpty() ? "UP" : "DEGRADED");
+        if (isStopped() || !problems.isEmpty()) {
+            facts.put("problem", isStopped() ? "stopped by exchange promote" : String.join("; ", problems.values()));
+        }
+        facts.put("memberId", ctx.memberId);
+        facts.put("version", ctx.version);
+        facts.put("role", ROLE);
+        facts.put("hasCopy", folder.hasCopy());
+        facts.put("following", log.source() != null);
+        facts.put("commitPosition", folder.committed());
+        facts.put("lagMs", lagMs);
+        if (options.postgres != null) {
+            facts.put("postgresLagMs", relay.lagMs());
+        }
+        facts.put("failing", problems.size());
+        facts.put("leases", leases.state());
+        return facts;
+    }
+
+    @Override
+    public void close() {
+        stopFollowing();
+        CloseHelper.quietCloseAll(server, archive, lock, metrics);
+    }
+
+    private void start() throws IOException {
+        lock = DataFolder.lock(ctx);
+        folder = new StandbyFolder(ctx);
+        final Optional<Path> damaged = ArchiveCheck.run(ctx.archiveDir(), folder.snapshots());
+        if (damaged.isPresent()) {
+            throw new IOException("the file " + damaged.get() + " is damaged: start the standby with an empty folder");
+        }
+        leases = new LeaseGrantor(ctx.dataDir.resolve("leases"));
+        final MemberEndpoints own = ctx.endpoints();
+        archive = new CopyArchive(
+                ctx.aeronDirectoryName, ctx.archiveDir(), own.host(), ctx.archiveSegmentLength, ctx.fileSyncLevel);
+        if (options.postgres != null) {
+            relay = new PostgresRelay(options.postgres.all(), options.postgresPort, folder::awaitComplete);
+        }
+        follow();
+        new FactMetrics(metrics, this::health)
+                .gauge("exchange_standby_lag_ms", "How long ago the copy of the log last lacked nothing", "lagMs")
+                .gauge("exchange_standby_postgres_lag_ms", "The same of what the replica was given", "postgresLagMs")
+                .gauge("exchange_standby_failing", "How many of log and snapshots cannot be copied", "failing");
+        server = StatusServer.launch(own.host(), own.statusPort(), "standby", this::health, metrics)
+                .command(STOP, options.secret, request -> JsonAnswer.ok(copyEnd()))
+                .command(RELEASE, options.secret, this::release);
+        leases.serveAt(server, options.secret);
+    }
+
+    private void follow() {
+        final LocalMember self = ctx.localMember();
+        log = new LogFollower(options.firstSite, self, folder, this::isStopped, () -> mended("log"));
+        final SnapshotFollower snapshots = new SnapshotFollower(options.firstSite, self, folder, this::isStopped);
+        final PeerStates peers = new PeerStates(options.firstSite);
+        repeat("log", RETRY, log::follow);
+        // On a thread of their own: to copy one can take minutes.
+        repeat("snapshots", options.snapshotInterval, () -> {
+            final LogFollower.Source source = log.source();
+            final MemberState member = source == null ? null : peers.ask(source.member());
+            if (member != null) {
+                snapshots.update(member, source.floorPosition());
+                mended("snapshots");
+            }
+        });
+    }
+
+    private void repeat(final String what, final Duration pause, final Step step) {
+        threads.add(Daemons.start("standby-" + what, () -> {
+            try {
+                do {
+                    attempt(what, step);
+                } while (!stop.await(pause.toNanos(), TimeUnit.NANOSECONDS));
+            } catch (final InterruptedException ex) {
+                Thread.currentThread().interrupt();
+            }
+        }));
+    }
+
+    private void attempt(final String what, final Step step) {
+        try {
+            step.run();
+        } catch (final IOException | RuntimeException ex) {
+            final String problem = what + ": " + ex.getMessage();
+            if (!isStopped() && !problem.equals(problems.put(what, problem))) {
+                LOGGER.warn("not copied: {}", problem);
+            }
+        }
+        if (archive.hasEnded()) {
+            released.completeExceptionally(new IllegalStateException("the archive has ended"));
+        }
+    }
+
+    private void mended(final String what) {
+        problems.remove(what);
+    }
+
+    private boolean isStopped() {
+        return stop.getCount() == 0;
+    }
+
+    private synchronized void stopFollowing() {
+        stop.countDown();
+        try {
+            for (final Thread thread : threads) {
+                thread.join();
+            }
+        } catch (final InterruptedException ex) {
+            Thread.currentThread().interrupt();
+        }
+        CloseHelper.quietClose(relay);
+    }
+
+    /** Stops following, and so fixes where the copy ends. */
+    private synchronized CopyEnd copyEnd() {
+        stopFollowing();
+        if (end == null && folder.hasCopy()) {
+            final RecordingLog.Entry term = folder.lastTerm();
+            try (RecordingCopy recordings = archive.client(() -> false)) {
+                end = new CopyEnd(term.leadershipTermId, recordings.stop(term.recordingId));
+            }
+        }
+        return end == null ? CopyEnd.NONE : end;
+    }
+
+    private synchronized JsonAnswer release(final JsonRequest request) throws IOException {
+        final TakeOver planned = new ObjectMapper().readValue(request.body(), TakeOver.class);
+        stopFollowing();
+        if (Files.exists(ctx.dataDir.resolve(TakeOver.STANDBY_FILE))) {
+            archive.close();
+            folder.release(planned, ctx.archiveDir());
+            LOGGER.info("released: term={} logPosition={}", planned.term(), planned.logPosition());
+            released.completeOnTimeout(null, ANSWER_MS, TimeUnit.MILLISECONDS);
+        }
+        return JsonAnswer.ok(Map.of());
+    }
+}

@@ -1,0 +1,126 @@
+package io.unidatum.exchange.node.standby;
+
+import io.aeron.cluster.RecordingLog;
+import io.unidatum.exchange.node.ExchangeNodeContext;
+import io.unidatum.exchange.node.NodeStartException;
+import io.unidatum.exchange.node.archive.SnapshotList;
+import io.unidatum.exchange.node.membership.TakeOver;
+import io.unidatum.exchange.runtime.DurableFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.agrona.IoUtil;
+
+/** A node's folder while it is a standby's: how much of the log in it is certain, and since when. Thread safe. */
+final class StandbyFolder {
+    private static final int FORCE_ALL = 2;
+
+    private final Path clusterDir;
+    private final Path marker;
+    private final long startNs = System.nanoTime();
+    private long committed;
+    private long completeNs = startNs;
+
+    /**
+     * Opens the folder, and marks an empty one.
+     *
+     * @throws NodeStartException if it is a node's.
+     */
+    StandbyFolder(final ExchangeNodeContext ctx) throws IOException {
+        clusterDir = ctx.clusterDir();
+        marker = ctx.dataDir.resolve(TakeOver.STANDBY_FILE);
+        if (!Files.exists(marker)) {
+            if (Files.exists(clusterDir.resolve(RecordingLog.RECORDING_LOG_FILE_NAME))) {
+                throw new NodeStartException(
+                        ctx.dataDir + " has a node's data, but a standby begins with an empty folder: move it away",
+                        null);
+            }
+            DurableFiles.replace(marker, new byte[Long.BYTES]);
+        }
+        committed = ByteBuffer.wrap(Files.readAllBytes(marker)).getLong();
+        if (!hasCopy()) {
+            for (final Path folder : List.of(ctx.archiveDir(), clusterDir)) {
+                IoUtil.delete(folder.toFile(), false);
+                Files.createDirectories(folder);
+            }
+        }
+    }
+
+    Path clusterDir() {
+        return clusterDir;
+    }
+
+    /** Whether the first copy is complete, so that a node could start here. */
+    synchronized boolean hasCopy() {
+        return committed > 0;
+    }
+
+    /** A position up to which the first site had committed the log, and which was copied. */
+    synchronized long committed() {
+        return committed;
+    }
+
+    /** Notes that the copy has reached a position, beyond which nothing was committed at a moment. */
+    synchronized void complete(final long position, final long momentNs) throws IOException {
+        if (position > committed) {
+            try (FileChannel channel = FileChannel.open(marker, StandardOpenOption.WRITE)) {
+                channel.write(ByteBuffer.allocate(Long.BYTES).putLong(0, position));
+                // An earlier position does no harm after a power cut, but none at all would cost the whole copy.
+                if (!hasCopy()) {
+                    channel.force(false);
+                }
+            }
+            committed = position;
+        }
+        completeNs = momentNs - completeNs > 0 ? momentNs : completeNs;
+        notifyAll();
+    }
+
+    /** Waits until the copy has all that was committed at a moment. */
+    synchronized void awaitComplete(final long momentNs) throws InterruptedException {
+        while (momentNs - completeNs > 0) {
+            wait();
+        }
+    }
+
+    /** How long ago the copy was last known to lack nothing; at most since this process began. */
+    synchronized long lagMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - completeNs);
+    }
+
+    synchronized SnapshotList snapshots() {
+        return SnapshotList.read(clusterDir);
+    }
+
+    /** The newest term in the copy. */
+    synchronized RecordingLog.Entry lastTerm() {
+        try (RecordingLog log = new RecordingLog(clusterDir.toFile(), false)) {
+            return log.findLastTerm();
+        }
+    }
+
+    /** Enters terms or snapshots into the recording log. */
+    synchronized void enter(final Consumer<RecordingLog> entries) {
+        try (RecordingLog log = new RecordingLog(clusterDir.toFile(), false)) {
+            entries.accept(log);
+            log.force(FORCE_ALL);
+        }
+    }
+
+    /** Makes it a node's folder. Without a copy it is an empty one, whose node copies from the others. */
+    synchronized void release(final TakeOver takeOver, final Path archiveDir) throws IOException {
+        if (!hasCopy()) {
+            IoUtil.delete(archiveDir.toFile(), false);
+            IoUtil.delete(clusterDir.toFile(), false);
+        }
+        takeOver.write(marker.getParent());
+        Files.delete(marker);
+        DurableFiles.flush(marker.getParent());
+    }
+}

@@ -1,0 +1,30 @@
+package io.unidatum.exchange.node.standby;
+
+import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.settings.Endpoints;
+import io.unidatum.exchange.runtime.settings.Setting;
+import java.time.Duration;
+import java.util.List;
+
+/** What a {@link Standby} needs beyond the settings of its node. */
+public final class StandbyOptions {
+    /** The members of the first site. */
+    public List<MemberEndpoints> firstSite;
+
+    /** Shown by whoever promotes it. */
+    public String secret;
+
+    @Setting(
+            name = "STANDBY_POSTGRES",
+            text = "PostgreSQL servers of the first site, which this site's replica follows through a standby")
+    public Endpoints postgres;
+
+    @Setting(
+            name = "STANDBY_POSTGRES_PORT",
+            text = "Port on 127.0.0.1 at which the replica reaches the first of STANDBY_POSTGRES; the next port leads "
+                    + "to the next one")
+    public int postgresPort = 5_440;
+
+    /** How often to look for a new snapshot. */
+    public Duration snapshotInterval = Duration.ofSeconds(5);
+}

@@ -1,0 +1,49 @@
+package io.unidatum.exchange.node.standby;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.node.FreePorts;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(30)
+class PostgresRelayTest {
+    private final BlockingQueue<Long> held = new LinkedBlockingQueue<>();
+    private final Semaphore logCopied = new Semaphore(0);
+
+    @Test
+    void shouldHoldBackWhatTheServerSendsUntilTheLogHasBeenCopiedUpToThen() throws Exception {
+        final int port = FreePorts.basePort(1);
+        try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                PostgresRelay relay =
+                        new PostgresRelay(List.of("127.0.0.1:" + listener.getLocalPort()), port, momentNs -> {
+                            held.add(momentNs);
+                            logCopied.acquire();
+                        });
+                Socket replica = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            final long sentNs;
+            try (Socket server = listener.accept()) {
+                replica.getOutputStream().write('?');
+                assertThat(server.getInputStream().read()).isEqualTo('?');
+                sentNs = System.nanoTime();
+                server.getOutputStream().write('!');
+            }
+
+            assertThat(held.take() - sentNs).isPositive();
+            assertThat(replica.getInputStream().available()).isZero();
+            logCopied.release();
+
+            assertThat(replica.getInputStream().readAllBytes()).containsExactly('!');
+            final long sinceSentMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sentNs);
+            assertThat(relay.lagMs()).as("without a replica that stays").isGreaterThanOrEqualTo(sinceSentMs);
+        }
+    }
+}

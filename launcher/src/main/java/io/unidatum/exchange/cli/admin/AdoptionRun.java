@@ -1,0 +1,143 @@
+package io.unidatum.exchange.cli.admin;
+
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.settlement.AdoptionOrder;
+import io.unidatum.exchange.cli.settlement.AdoptionOrder.LostPayment;
+import io.unidatum.exchange.cli.settlement.ForgottenPayments;
+import io.unidatum.exchange.cli.settlement.LastIds;
+import io.unidatum.exchange.cli.settlement.PreviousLedger;
+import io.unidatum.exchange.protocol.Decimal8;
+import java.io.PrintWriter;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+
+/** Brings the books of an exchange that has forgotten its last moments up to what the chains know. Not thread safe. */
+final class AdoptionRun {
+    private static final int DIGITS_IN_REASON = 16;
+
+    private final OperatorClient client;
+    private final DataSource database;
+    private final AdoptionOrder order;
+    private final PreviousLedger old;
+    private final boolean hasDecoin;
+    private final PrintWriter out;
+
+    AdoptionRun(
+            final OperatorClient client,
+            final DataSource database,
+            final PreviousLedger old,
+            final boolean hasDecoin,
+            final PrintWriter out) {
+        this.client = client;
+        this.database = database;
+        order = new AdoptionOrder(database);
+        this.old = old;
+        this.hasDecoin = hasDecoin;
+        this.out = out;
+    }
+
+    /**
+     * Carries it out, or only shows what it would do.
+     *
+     * @return false if it has printed something that is left for the operator.
+     * @throws UserError if settlement stays stopped.
+     */
+    boolean run(final boolean dryRun) throws SQLException {
+        final boolean areNetworksDone = takeOffOnNetworks(dryRun);
+        if (!dryRun) {
+            old.skipAccounts(database);
+        }
+        if (!hasDecoin) {
+            return dryRun || raiseIds(old.lastIds()) && areNetworksDone;
+        }
+        if (dryRun && !order.isStopped()) {
+            // To look closer it would have to stop.
+            out.println("Settlement has resumed: the chain has nothing that the records lack.");
+            return true;
+        }
+        final String state = order.give(false, client.balances(0).sequence());
+        order.found().forEach(out::println);
+        if (dryRun) {
+            out.println("Settlement stays stopped: " + state);
+            return true;
+        }
+        final boolean isNumbered = raiseIds(old.lastIds().max(order.lastIds()));
+        // Before settlement goes on, which would find the money missing.
+        final boolean isTakenOff = takeOffOnDecoin();
+        final String obstacle = order.give(true, client.balances(0).sequence());
+        if (obstacle != null) {
+            throw new UserError("settlement stays stopped: " + obstacle);
+        }
+        out.println("Settlement has resumed.");
+        return isTakenOff && isNumbered && areNetworksDone;
+    }
+
+    /** Nodes that were restored do not know which ids the lost ones have given since. */
+    private boolean raiseIds(final LastIds last) {
+        if (last.equals(LastIds.NONE)) {
+            return true;
+        }
+        try {
+            AdminAction.apply(client, Requests.raiseIds(last));
+            return true;
+        } catch (final UserError ex) {
+            out.println("New orders, trades and withdrawals may reuse lost ids: " + ex.getMessage()
+                    + ". Run 'exchange admin encoding-version 4', then adopt again");
+            return false;
+        }
+    }
+
+    /** What left the exchange for withdrawals that it has forgotten leaves their accounts. */
+    private boolean takeOffOnDecoin() throws SQLException {
+        boolean isDone = true;
+        for (final LostPayment payment : order.lostPayments()) {
+            final String reason = "withdrawal " + payment.withdrawalId() + ", paid by "
+                    + payment.transactionId().substring(0, DIGITS_IN_REASON);
+            final Long account = old.accountOf(payment).orElse(null);
+            if (account == null) {
+                out.println("The records do not say whose " + reason
+                        + " was. Find out, and take it off: exchange admin adjust ACCOUNT DEC --reason '" + reason
+                        + "' -- -" + Decimal8.format(payment.total()));
+                isDone = false;
+            } else if (order.isTakenOff(account, reason)
+                    || takeOff(account, order.asset(), "DEC", payment.total(), reason)) {
+                order.tookOff(payment, account);
+            } else {
+                isDone = false;
+            }
+        }
+        return isDone;
+    }
+
+    /** The vault knows whose they were. */
+    private boolean takeOffOnNetworks(final boolean dryRun) throws SQLException {
+        final ForgottenPayments payments = new ForgottenPayments(database);
+        boolean isDone = true;
+        for (final ForgottenPayments.Forgotten each : payments.list()) {
+            if (dryRun) {
+                out.println("Account " + each.account() + " still has " + Decimal8.format(each.amount()) + " "
+                        + each.asset() + " of " + each.reason());
+            } else if (order.isTakenOff(each.account(), each.reason())
+                    || takeOff(each.account(), each.assetId(), each.asset(), each.amount(), each.reason())) {
+                payments.tookOff(each);
+            } else {
+                isDone = false;
+            }
+        }
+        return isDone;
+    }
+
+    private boolean takeOff(
+            final long account, final int assetId, final String asset, final long amount, final String reason) {
+        final String sum = Decimal8.format(amount) + " " + asset;
+        try {
+            AdminAction.apply(client, Requests.adjust(account, assetId, -amount, reason));
+        } catch (final UserError ex) {
+            out.println("Account " + account + " still has " + sum + " of " + reason + ": " + ex.getMessage()
+                    + ". Deposits are credited again once settlement has resumed: then adopt again");
+            return false;
+        }
+        out.println("Account " + account + " is adjusted by -" + sum + ": " + reason);
+        return true;
+    }
+}

@@ -1,0 +1,237 @@
+package io.unidatum.exchange.cli.admin;
+
+import io.unidatum.exchange.cli.backup.LostRecords;
+import io.unidatum.exchange.cli.backup.Replica;
+import io.unidatum.exchange.cli.base.LogConfigurator;
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.settings.ClusterSettings;
+import io.unidatum.exchange.cli.settings.ComponentSettings;
+import io.unidatum.exchange.cli.settings.DataSettings;
+import io.unidatum.exchange.cli.settings.DecoinSettings;
+import io.unidatum.exchange.cli.settings.KeyFile;
+import io.unidatum.exchange.cli.settings.LooksAtRunning;
+import io.unidatum.exchange.cli.settings.NetworkSettings;
+import io.unidatum.exchange.cli.settings.OperatorSettings;
+import io.unidatum.exchange.cli.settings.PostgresSettings;
+import io.unidatum.exchange.cli.settings.PromotionSecretSettings;
+import io.unidatum.exchange.cli.settlement.PreviousLedger;
+import io.unidatum.exchange.node.membership.TakeOver;
+import io.unidatum.exchange.node.standby.Promotion;
+import io.unidatum.exchange.node.standby.StandbyOptions;
+import io.unidatum.exchange.runtime.JsonClient;
+import io.unidatum.exchange.sbe.common.Role;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import javax.sql.DataSource;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code exchange promote}: makes a second site the exchange. */
+@Command(
+        name = "promote",
+        description = {
+            "Makes this site the exchange, in place of the one that it stands by for. There is no way back.",
+            "Stops the first site, starts the nodes, promotes PostgreSQL, compares the chains, opens the gateways, and "
+                    + "says what may be missing. It can be repeated."
+        },
+        footer = {
+            "",
+            "Exit code 0: done; 1: something is left for you to do, and the last lines say what.",
+            "docs/second-site.md has the whole procedure."
+        })
+public final class PromoteCommand implements Callable<Integer>, LooksAtRunning {
+    /** More ids than the first site can have given unseen. */
+    private static final long ID_GAP = 1_000_000_000;
+
+    /** Trading does not wait longer for a chain. Payouts do. */
+    private static final long COMPARISON_S = 15;
+
+    private static final String APPLICATION = "exchange-promote";
+
+    @Mixin
+    private DataSettings data;
+
+    @Mixin
+    private NetworkSettings network;
+
+    @Mixin
+    private ClusterSettings cluster;
+
+    @Mixin
+    private OperatorSettings operator;
+
+    @Mixin
+    private PostgresSettings postgres;
+
+    @Mixin
+    private DecoinSettings decoin;
+
+    @Mixin
+    private final ComponentSettings<StandbyOptions> standby = new ComponentSettings<>(new StandbyOptions());
+
+    @Mixin
+    private PromotionSecretSettings secret;
+
+    @Option(
+            names = "--gateway-key",
+            paramLabel = "HEX",
+            description = "Public key of this site's gateways, which gets its role last; required")
+    private List<String> gatewayKeys;
+
+    @Option(names = "--ask-witness", paramLabel = "HOST:PORT", description = "Have this witness stop the first site")
+    private String witness;
+
+    @Option(
+            names = "--first-site-is-off",
+            description = "Without a witness: you have made sure that the first site is off, and stays off")
+    private boolean isOff;
+
+    @Option(names = "--even-if-behind", description = "Take over although the first site went on without the standbys")
+    private boolean acceptsLag;
+
+    @Option(names = "--list-lost", description = "Afterwards: only list what the first site's database knows beyond")
+    private boolean onlyLists;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        LogConfigurator.level(data.logLevel);
+        // Beside the rest: hosts that are gone take seconds each.
+        final CompletableFuture<Optional<DataSource>> first = Optional.ofNullable(standby.get().postgres)
+                .map(servers -> postgres.connectionsAt(data, APPLICATION, servers))
+                .map(database -> CompletableFuture.supplyAsync(() -> ifAnswering(database)))
+                .orElse(CompletableFuture.completedFuture(Optional.empty()));
+        try {
+            if (!onlyLists) {
+                return promote(first) ? 0 : 1;
+            }
+            final TakeOver takeOver = TakeOver.askForComplete(new JsonClient(Duration.ofSeconds(2)), cluster.members())
+                    .orElseThrow(() -> new UserError("no node of CLUSTER_HOSTS says that it has taken over"));
+            return tellWhatIsLost(first.join(), takeOver) ? 0 : 1;
+        } catch (final IOException ex) {
+            throw new UserError(ex.getMessage());
+        } catch (final SQLException ex) {
+            throw new UserError("PostgreSQL cannot be used: " + ex.getMessage());
+        }
+    }
+
+    private boolean promote(final CompletableFuture<Optional<DataSource>> first)
+            throws IOException, SQLException, InterruptedException {
+        // What can be wrong with the command is found before anything is stopped.
+        if (gatewayKeys == null) {
+            throw new UserError("give the public key of this site's gateways with --gateway-key");
+        }
+        if (witness != null && !witness.matches("[\\w.-]+:\\d{1,5}")) {
+            throw new UserError("--ask-witness must be a host and port");
+        }
+        final List<byte[]> keys =
+                gatewayKeys.stream().map(InitAction::publicKey).toList();
+        KeyFile.load(data.resolve(operator.keyFile), "OPERATOR_KEY_FILE");
+        final DataSource database = postgres.connections(data, APPLICATION);
+        database.getConnection().close();
+        final Promotion promotion = new Promotion(cluster.members(), secret.secret(data), this::say);
+
+        stopFirstSite(promotion);
+        final TakeOver takeOver = promotion.startNodes();
+        say("The nodes run, from sequence " + takeOver.sequence() + ". Orders that were acknowledged after "
+                + Instant.EPOCH.plusNanos(takeOver.timeNs()) + " may be missing.");
+        // In this order, so that no order gets a lost one's id, and nobody trades with DEC that was paid out.
+        try (OperatorClient client = OperatorClient.connect(data, operator, cluster, network)) {
+            AdminAction.apply(
+                    client,
+                    Requests.raiseIds(new PreviousLedger(database).lastIds().plus(ID_GAP)));
+            new Replica(database).promote(takeOver.sequence());
+            say("PostgreSQL is promoted.");
+            final CompletableFuture<Boolean> adopted = first.thenApplyAsync(old -> adopt(
+                    new AdoptionRun(client, database, new PreviousLedger(old.orElse(database)), decoin.isOn(), out())));
+            adopted.copy()
+                    .completeOnTimeout(false, COMPARISON_S, TimeUnit.SECONDS)
+                    .join();
+            keys.forEach(key -> AdminAction.apply(client, Requests.setPrincipal(key, Role.GATEWAY, true)));
+            say("The gateways take orders.");
+            final boolean isAdopted = adopted.join();
+            tellWhatIsLost(first.join(), takeOver);
+            return isAdopted;
+        }
+    }
+
+    private void stopFirstSite(final Promotion promotion) throws IOException, InterruptedException {
+        final boolean isVouchedFor = isOff || promotion.isBegun();
+        final String otherwise = "switch the first site off for good, and confirm that with --first-site-is-off";
+        if (witness == null && !isVouchedFor) {
+            throw new UserError(
+                    "the first site may still be trading: name its witness with --ask-witness, or " + otherwise);
+        }
+        if (witness != null) {
+            try {
+                if (!acceptsLag && !isVouchedFor) {
+                    promotion.requireCaughtUp(witness);
+                }
+                final long leftMs = Math.max(0, promotion.revoke(witness).toMillis());
+                say("The first site's leases are revoked: the last one ends in " + leftMs + " ms.");
+                TimeUnit.MILLISECONDS.sleep(leftMs);
+            } catch (final IOException ex) {
+                if (!isVouchedFor) {
+                    throw new UserError(ex.getMessage() + ". Without the witness, " + otherwise);
+                }
+                say("The witness may still let the first site start: " + ex.getMessage());
+            }
+        }
+        if (!promotion.isBegun()) {
+            promotion.requireOff();
+        }
+    }
+
+    private boolean adopt(final AdoptionRun adoption) {
+        try {
+            return adoption.run(false);
+        } catch (final SQLException | UserError ex) {
+            say("The chain was not compared, so payouts wait: " + ex.getMessage()
+                    + ". Then run 'exchange settlement adopt'.");
+            return false;
+        }
+    }
+
+    private static Optional<DataSource> ifAnswering(final DataSource database) {
+        try {
+            database.getConnection().close();
+            return Optional.of(database);
+        } catch (final SQLException ex) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns whether it can tell. */
+    private boolean tellWhatIsLost(final Optional<DataSource> first, final TakeOver takeOver) throws SQLException {
+        if (first.isEmpty()) {
+            say("STANDBY_POSTGRES does not answer. If it ever does, --list-lost lists what is lost.");
+            return false;
+        }
+        say("What the first site's database knows beyond the take-over:");
+        new LostRecords(first.get(), out()).print(takeOver.sequence());
+        out().flush();
+        return true;
+    }
+
+    private void say(final String line) {
+        out().println(line);
+        out().flush();
+    }
+
+    private PrintWriter out() {
+        return spec.commandLine().getOut();
+    }
+}

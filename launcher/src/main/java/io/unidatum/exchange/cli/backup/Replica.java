@@ -1,0 +1,43 @@
+package io.unidatum.exchange.cli.backup;
+
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.runtime.postgres.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+
+/** A second site's PostgreSQL. */
+public record Replica(DataSource database) {
+    private static final String IS_REPLICA = "SELECT pg_is_in_recovery()";
+    private static final String NOT_PERMITTED = "42501";
+
+    /** More customers than the first site can have signed up unseen: their deposit addresses go by their numbers. */
+    private static final String SKIP_ACCOUNTS =
+            "SELECT setval(numbers, nextval(numbers) + 10000) FROM to_regclass('people.account_number') numbers";
+
+    /** Makes it the primary, unless it is, beside nodes that took over at a sequence. */
+    public void promote(final long sequence) throws SQLException {
+        try (Connection connection = database.getConnection()) {
+            if (is(connection, IS_REPLICA) && Sql.number(connection, LostRecords.POSITION) > sequence) {
+                throw new UserError("this site's PostgreSQL knows more than the nodes: its standby was left out, or it"
+                        + " did not follow through one. Restore a backup of it, then promote again");
+            }
+            if (is(connection, IS_REPLICA) && !is(connection, "SELECT pg_promote()")) {
+                throw new UserError("PostgreSQL has not finished its promotion in a minute: promote again");
+            }
+        } catch (final SQLException ex) {
+            if (NOT_PERMITTED.equals(ex.getSQLState())) {
+                throw new UserError("POSTGRES_USER may not promote this site's PostgreSQL. As its superuser, run"
+                        + " SELECT pg_promote(), then promote again");
+            }
+            throw ex;
+        }
+        try (Connection connection = database.getConnection()) {
+            Sql.execute(connection, SKIP_ACCOUNTS);
+        }
+    }
+
+    private static boolean is(final Connection connection, final String question) throws SQLException {
+        return Sql.find(connection, question, row -> row.getBoolean(1));
+    }
+}

@@ -1,0 +1,54 @@
+package io.unidatum.exchange.cli.component;
+
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.settings.ComponentSettings;
+import io.unidatum.exchange.cli.settings.DataSettings;
+import io.unidatum.exchange.cli.settings.FirstSiteSettings;
+import io.unidatum.exchange.cli.settings.PromotionSecretSettings;
+import io.unidatum.exchange.node.ExchangeNodeContext;
+import io.unidatum.exchange.node.standby.Standby;
+import io.unidatum.exchange.node.standby.StandbyOptions;
+import java.io.IOException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code exchange standby}: a node of a second site. */
+@Command(
+        name = "standby",
+        description = "Runs in place of a node on a second site: follows the first site into the node's folder, and "
+                + "becomes that node after 'exchange promote'.",
+        footer = {"", "docs/second-site.md has the whole procedure."})
+public final class StandbyCommand extends NodeCommand {
+    @Mixin
+    private FirstSiteSettings firstSite;
+
+    @Mixin
+    private final ComponentSettings<StandbyOptions> standby = new ComponentSettings<>(new StandbyOptions());
+
+    @Mixin
+    private PromotionSecretSettings secret;
+
+    @Override
+    public Integer call() {
+        if (site.isSet() && firstSite.isSet()) {
+            throw new UserError("WITNESS is for the first site: here it would end the processes that are to take over");
+        }
+        return super.call();
+    }
+
+    @Override
+    AutoCloseable launch(final Serving serving, final ExchangeNodeContext ctx, final DataSettings data)
+            throws IOException {
+        if (Standby.isOver(ctx.dataDir)) {
+            return super.launch(serving, ctx, data);
+        }
+        final StandbyOptions options = standby.get();
+        options.firstSite = firstSite.members();
+        options.secret = secret.secret(data);
+        if (options.firstSite.contains(ctx.endpoints())) {
+            throw new UserError("STANDBY_OF and CLUSTER_HOSTS are the same: the latter names this site's own hosts");
+        }
+        final Standby running = Standby.launch(ctx, options);
+        return new Succession(serving, running, running.released(), next -> super.launch(next, ctx, data));
+    }
+}

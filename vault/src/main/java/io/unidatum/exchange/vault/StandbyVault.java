@@ -1,0 +1,125 @@
+package io.unidatum.exchange.vault;
+
+import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.DurableFiles;
+import io.unidatum.exchange.runtime.JsonAnswer;
+import io.unidatum.exchange.runtime.JsonRequest;
+import io.unidatum.exchange.runtime.Metrics;
+import io.unidatum.exchange.runtime.StatusServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.agrona.CloseHelper;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A second site's vault until that site takes over: it signs nothing, and keeps a copy of the file of the first site's
+ * vault, which then becomes its own. Thread safe.
+ */
+public final class StandbyVault implements AutoCloseable {
+    static final String PATH = "/internal/signed";
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(StandbyVault.class);
+    private static final String COMPONENT = "vault";
+
+    /** A vault that keeps the copy says so every second. One that was silent for longer may have gone on without. */
+    private static final Duration SILENCE = Duration.ofSeconds(10);
+
+    private final Path file;
+    private final Path copy;
+    private final Metrics metrics = new Metrics(COMPONENT);
+    private final CompletableFuture<Void> released = new CompletableFuture<>();
+    private final ScheduledExecutorService watch =
+            Executors.newSingleThreadScheduledExecutor(Daemons.named("take-over"));
+    private final StatusServer server;
+
+    /**
+     * Starts it, at the vault's port.
+     *
+     * @param takeOver says until when the first site ran, once this one has taken over.
+     * @throws IOException if the port cannot be bound.
+     */
+    public StandbyVault(final VaultContext context, final Supplier<Optional<Instant>> takeOver) throws IOException {
+        context.conclude();
+        file = context.file;
+        copy = file.resolveSibling(file.getFileName() + ".copy");
+        server = StatusServer.launch(context.bindHost, context.port, COMPONENT, this::health, metrics)
+                .command(PATH, context.secret, this::receive);
+        watch.scheduleWithFixedDelay(() -> takeOver.get().ifPresent(this::release), 0, 1, TimeUnit.SECONDS);
+    }
+
+    /** Completes when the vault can start, once this is closed. */
+    public CompletableFuture<Void> released() {
+        return released;
+    }
+
+    int port() {
+        return server.port();
+    }
+
+    @Override
+    public void close() {
+        watch.shutdownNow();
+        CloseHelper.quietCloseAll(server, metrics);
+    }
+
+    private Map<String, Object> health() {
+        return isKeptAt(Instant.now())
+                ? Map.of("status", "UP", "role", "STANDBY")
+                : Map.of("status", "DEGRADED", "role", "STANDBY", "message", "no vault keeps its copy here");
+    }
+
+    private boolean isKeptAt(final Instant time) {
+        return copy.toFile().lastModified() >= time.minus(SILENCE).toEpochMilli();
+    }
+
+    private JsonAnswer receive(final JsonRequest request) throws IOException {
+        return store(
+                request.required("offset", 0, Long.MAX_VALUE), request.body().readAllBytes());
+    }
+
+    private synchronized JsonAnswer store(final long offset, final byte[] bytes) throws IOException {
+        if (released.isDone()) {
+            return JsonAnswer.error(409, "TAKEN_OVER", "the other site has taken over");
+        }
+        if (offset == 0) {
+            DurableFiles.replace(copy, bytes);
+        } else if (offset == copy.toFile().length()) {
+            Files.write(copy, bytes, StandardOpenOption.APPEND);
+            Files.setLastModifiedTime(copy, FileTime.from(Instant.now()));
+            DurableFiles.flush(copy);
+        } else {
+            return JsonAnswer.error(409, "GAP", "the copy does not end where this part begins");
+        }
+        return JsonAnswer.ok(Map.of());
+    }
+
+    private synchronized void release(final Instant firstSiteEnd) {
+        try {
+            if (isKeptAt(firstSiteEnd)) {
+                DurableFiles.move(copy, file);
+            } else {
+                LOGGER.warn(
+                        "event=copy_not_used file={} reason=\"it was not kept to the end, and may lack payments: open"
+                                + " withdrawals have to be ended by hand\"",
+                        copy);
+            }
+            released.complete(null);
+        } catch (final IOException ex) {
+            released.completeExceptionally(ex);
+        }
+        watch.shutdown();
+    }
+}
