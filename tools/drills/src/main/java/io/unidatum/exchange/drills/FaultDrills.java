@@ -79,6 +79,16 @@ public final class FaultDrills implements TaskCatalogue {
                 RestoreDrill::run,
                 DrillSettings.lines()));
         drills.add(drill(
+                "site-loss",
+                "the whole first site is killed, and a second one takes over",
+                name -> SiteDrill.run(name, false),
+                DrillSettings.lines()));
+        drills.add(drill(
+                "site-cut-off",
+                "the first site reaches neither the second nor the witness, and must stop before that takes over",
+                name -> SiteDrill.run(name, true),
+                DrillSettings.lines()));
+        drills.add(drill(
                 "retries",
                 "orders sent again after timeouts under one newClientOrderId while leaders are killed",
                 RetriesDrill::run,

@@ -28,12 +28,6 @@ import java.util.List;
 final class TotalLoss {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
     private static final int PARTS = 3;
-    /** They do nothing but pay in and out. */
-    private static final int FIRST_FUNDS_ACCOUNT = 1_081;
-
-    private static final int FUNDS_ACCOUNTS = 5;
-    private static final long FUNDS_PAUSE_MS = 500;
-
     private final RunningExchange exchange;
     private final Path folder;
     private final Console console;
@@ -42,7 +36,6 @@ final class TotalLoss {
     private final Path history;
     private DatabaseBackup databaseBackup;
     private FundsLoad funds;
-    private long seed;
     private Path backup;
     private Journal restored;
     private long stored;
@@ -62,9 +55,7 @@ final class TotalLoss {
         try (RacingLoad load = new RacingLoad(exchange, settings, history)) {
             console.line("load: " + settings + ", SEED=" + settings.seed());
             load.start();
-            seed = settings.seed();
-            funds = new FundsLoad(exchange, FIRST_FUNDS_ACCOUNT, FUNDS_ACCOUNTS, seed);
-            funds.start(FUNDS_PAUSE_MS);
+            funds = FundsLoad.beside(exchange, settings.seed());
             reach(load, requests / PARTS);
             databaseBackup = DatabaseBackup.take(exchange, folder.resolve("postgres-backup"));
             console.line("PostgreSQL is backed up");
@@ -124,11 +115,9 @@ final class TotalLoss {
 
     /** Adds to a session's verdict and figures what became of what was acknowledged. */
     void judge(final DrillSession session) throws IOException {
-        final LostTimeJudge.Result result =
-                LostTimeJudge.judge(HistoryFile.read(history), restored, stored, list, session.verdict());
-        session.figure("kept", result.kept(), "writes");
-        session.figure("named_as_lost", result.named(), "writes");
-        session.figure("beyond_postgres", result.beyond(), "writes");
+        LostTimeJudge.judge(HistoryFile.read(history), restored, stored, list, session.verdict())
+                .figures()
+                .forEach((figure, writes) -> session.figure(figure, writes, "writes"));
     }
 
     /** The records are from the backup, the chain is not: nothing may be paid until a person has looked. */
@@ -139,17 +128,7 @@ final class TotalLoss {
 
     /** Pays in and out once more, and judges that and what was paid before. */
     void judgeFunds(final DrillSession session) throws SQLException {
-        try (FundsLoad after = new FundsLoad(exchange, FIRST_FUNDS_ACCOUNT, FUNDS_ACCOUNTS, seed + 1)) {
-            after.start(FUNDS_PAUSE_MS);
-            Await.until(
-                    "deposits and withdrawals continue",
-                    PATIENCE,
-                    () -> after.deposits().size() >= 2 && after.withdrawals().size() >= 2);
-            after.stop();
-            final FundsJudge judge = new FundsJudge(exchange, PATIENCE);
-            judge.judge(after, session.verdict());
-            judge.judgeAcrossRestore(funds, after, session.verdict());
-        }
+        new FundsJudge(exchange, PATIENCE).judgeAfter(funds, session.verdict());
     }
 
     private static void reach(final RacingLoad load, final long requests) {

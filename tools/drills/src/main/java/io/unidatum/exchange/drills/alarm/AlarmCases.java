@@ -27,6 +27,7 @@ public final class AlarmCases {
                 NodeCases.deafSession(),
                 LedgerCases.noReconciliation(),
                 LedgerCases.failingBackups(),
+                NodeCases.deadStandby(),
                 EdgeCases.smallHeap(),
                 DiskCases.slowJournals(),
                 DiskCases.waitingSnapshot(),

@@ -10,6 +10,7 @@ import io.unidatum.exchange.drills.fault.Stutter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Nodes that are dead, frozen for moments, wrong about the time, or asked by programs that should not. */
 final class NodeCases {
@@ -49,6 +50,21 @@ final class NodeCases {
                 .flatMap(process -> process.info().startInstant())
                 .filter(start -> start.plus(time).isBefore(Instant.now()))
                 .isPresent();
+    }
+
+    static AlarmCase deadStandby() {
+        final AtomicReference<StandbyHost> standby = new AtomicReference<>();
+        return AlarmCase.when(
+                        "a standby is dead",
+                        target -> {
+                            standby.set(new StandbyHost(target.exchange()));
+                            target.begin(standby.get());
+                            target.awaitSaid(standby.get()::health, "/status", "UP");
+                            standby.get().watch();
+                            standby.get().heal();
+                        },
+                        "SecondSiteBehind")
+                .follow("start what does not run", target -> standby.get().begin());
     }
 
     static AlarmCase withoutMajority() {

@@ -9,6 +9,7 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.UUID;
 
 /** The development DeCoin node, as anybody can use it. */
@@ -21,7 +22,13 @@ public final class DecoinNode {
 
     DecoinNode(final RunningExchange exchange) {
         this.exchange = exchange;
-        url = "http://" + exchange.host() + ":" + exchange.ports().decoin();
+        url = Objects.requireNonNullElse(
+                exchange.setting("DECOIN_NODE_URL"),
+                "http://" + exchange.host() + ":" + exchange.ports().decoin());
+    }
+
+    String url() {
+        return url;
     }
 
     /** An answer's JSON; a missing node if there is none. */

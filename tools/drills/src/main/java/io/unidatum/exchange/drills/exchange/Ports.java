@@ -2,6 +2,7 @@ package io.unidatum.exchange.drills.exchange;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Where the parts of one exchange listen: a run of ports that nobody else uses, with room for several copies of each
@@ -11,6 +12,9 @@ public record Ports(int first) {
     /** How many copies of a part there is room for. */
     public static final int COPIES = 4;
 
+    private static final int RELAYS = 30;
+    private static final int WITNESS = 33;
+    private static final int VAULT = 34;
     private static final int REST = 40;
     private static final int WEB_SOCKET = 44;
     private static final int BINARY = 48;
@@ -32,6 +36,27 @@ public record Ports(int first) {
     /** Finds free ports. */
     public static Ports free() {
         return new Ports(FreePorts.contiguous(COUNT));
+    }
+
+    /** Finds free ports beside these, which may not be in use yet. */
+    Ports others() {
+        return Stream.generate(Ports::free)
+                .filter(other -> Math.abs(other.first - first) >= COUNT)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Where a replica of PostgreSQL follows through a standby. */
+    int relay(final int member) {
+        return first + RELAYS + member;
+    }
+
+    int witness() {
+        return first + WITNESS;
+    }
+
+    int vault() {
+        return first + VAULT;
     }
 
     /** The port of a gateway's REST interface. */

@@ -41,7 +41,7 @@ public final class RunningExchange implements AutoCloseable {
     private final Path launcherFile;
     private Path operatorsFile;
     private final Path dataFolder;
-    private final Ports ports = Ports.free();
+    private final Ports ports;
     private final List<String> hosts;
     private final Processes processes;
     private final Cluster cluster = new Cluster(this);
@@ -55,6 +55,12 @@ public final class RunningExchange implements AutoCloseable {
      * @param launcherFile the distribution's {@code bin/exchange}.
      */
     public RunningExchange(final Path launcherFile, final Path dataFolder, final Map<String, String> settings) {
+        this(launcherFile, dataFolder, settings, Ports.free());
+    }
+
+    RunningExchange(
+            final Path launcherFile, final Path dataFolder, final Map<String, String> settings, final Ports ports) {
+        this.ports = ports;
         this.launcherFile = launcherFile.toAbsolutePath().normalize();
         operatorsFile = this.launcherFile;
         this.dataFolder = dataFolder.toAbsolutePath();
@@ -105,6 +111,12 @@ public final class RunningExchange implements AutoCloseable {
     /** The value of a setting; null if it was not given. */
     public String setting(final String name) {
         return environment.get(name);
+    }
+
+    /** Gives it a further setting before it starts. */
+    RunningExchange set(final String name, final Object value) {
+        environment.put(name, value.toString());
+        return this;
     }
 
     /** Where each member of the cluster listens, in order. */
@@ -161,7 +173,7 @@ public final class RunningExchange implements AutoCloseable {
 
     /** Where the development Ethereum node is described, if its program is installed. */
     public Path networksFile() {
-        return dataFolder().resolve("ethereum-devnet/networks.json");
+        return dataFolder().resolve(environment.getOrDefault("NETWORKS_FILE", "ethereum-devnet/networks.json"));
     }
 
     /** The folder that holds its state. */
@@ -369,8 +381,17 @@ public final class RunningExchange implements AutoCloseable {
 
     /** What the launcher has printed so far. */
     public String consoleText() {
+        return text(console());
+    }
+
+    /** What a process has logged so far. */
+    public String log(final String process) {
+        return text(dataFolder.resolve("logs").resolve(process + ".log"));
+    }
+
+    private static String text(final Path file) {
         try {
-            return Files.exists(console()) ? Files.readString(console()) : "";
+            return Files.exists(file) ? Files.readString(file) : "";
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
         }

@@ -25,7 +25,7 @@ public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration
             SELECT coalesce(n.transaction_id, encode(deposit_id, 'hex')),
               d.account_id || ' ' || a.name || ' ' || d.amount
             FROM deposits d JOIN assets a USING (asset_id) LEFT JOIN network_deposits n USING (deposit_id)
-            WHERE d.sequence >\s""";
+            WHERE a.name <> 'DEC' AND d.sequence >\s""";
 
     /**
      * Judges a load that has ended.

@@ -40,12 +40,24 @@ public final class FundsJudge {
     }
 
     /**
-     * Judges what was sent before an exchange was restored to an earlier time: it may have forgotten withdrawals, but
-     * has paid none twice, and gives none of their numbers to others.
+     * Pays in and out once more at an exchange that went back to an earlier time, and judges that and what was sent
+     * before: it may have forgotten withdrawals, but has paid none twice, and gives none of their numbers to others.
      *
      * @param before load that had stopped before.
      */
-    public void judgeAcrossRestore(final FundsLoad before, final FundsLoad after, final Verdict verdict)
+    public void judgeAfter(final FundsLoad before, final Verdict verdict) throws SQLException {
+        try (FundsLoad after = FundsLoad.beside(exchange, before.seed() + 1)) {
+            Await.until(
+                    "deposits and withdrawals continue",
+                    timeout,
+                    () -> after.deposits().size() >= 2 && after.withdrawals().size() >= 2);
+            after.stop();
+            judge(after, verdict);
+            judgeAcrossRestore(before, after, verdict);
+        }
+    }
+
+    private void judgeAcrossRestore(final FundsLoad before, final FundsLoad after, final Verdict verdict)
             throws SQLException {
         final List<FundsLoad.Deposit> onChain = before.deposits().values().stream()
                 .filter(deposit -> "confirmed".equals(transaction(deposit.transactionId())))

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Holds what was acknowledged before all nodes were lost against an exchange that was restored from a backup: up to the
@@ -23,7 +24,12 @@ public final class LostTimeJudge {
      * @param named are not, but on the list of what was lost.
      * @param beyond were acknowledged, and had not reached PostgreSQL yet.
      */
-    public record Result(long kept, long named, long beyond) {}
+    public record Result(long kept, long named, long beyond) {
+        /** Each as a figure, by its name. */
+        public Map<String, Long> figures() {
+            return new TreeMap<>(Map.of("kept", kept, "named_as_lost", named, "beyond_postgres", beyond));
+        }
+    }
 
     private LostTimeJudge() {}
 

@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.drills.exchange.Await;
+import io.unidatum.exchange.drills.exchange.Database;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.exchange.Trader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,11 +35,12 @@ public final class ChainLoad implements Callable<Void> {
     private static final long PAUSE_MS = 200;
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
-    private final RunningExchange exchange;
     private final EthereumDevnet node;
     private final List<Transfer> transfers = new ArrayList<>();
     private final Map<String, Transfer> deposits = new HashMap<>();
     private final Map<Long, String> addresses = new HashMap<>();
+    private RunningExchange exchange;
+    private int sent;
 
     /**
      * What an account deposits, and withdraws to an address that nobody else uses.
@@ -86,12 +89,28 @@ public final class ChainLoad implements Callable<Void> {
 
     @Override
     public Void call() throws IOException, InterruptedException {
-        for (final Transfer transfer : transfers) {
-            deposit(transfer);
-            withdraw(transfer);
-            TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
-        }
+        send(transfers.size());
         return null;
+    }
+
+    /** Deposits and withdraws until so many of each have been sent. */
+    public void send(final int count) throws IOException, InterruptedException {
+        for (; sent < count; sent++) {
+            TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
+            deposit(transfers.get(sent));
+            withdraw(transfers.get(sent));
+        }
+    }
+
+    /** Asks a site that has taken over for the withdrawals that it lacks, as customers would, and sends the rest. */
+    public void goOnAt(final RunningExchange site) throws IOException, InterruptedException, SQLException {
+        exchange = site;
+        final Map<String, String> known = new Database(site).pairs("SELECT lower(address), state FROM withdrawals");
+        transfers.stream()
+                .limit(sent)
+                .filter(each -> !known.containsKey(each.outside()))
+                .forEach(this::withdraw);
+        send(transfers.size());
     }
 
     /** Sends a deposit, for the first time or because the chain has dropped it. */

@@ -24,6 +24,9 @@ public final class FundsLoad implements AutoCloseable {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final int OK = 200;
     private static final int CREATED = 201;
+    private static final int FIRST_SPARE_ACCOUNT = 1_081;
+    private static final int SPARE_ACCOUNTS = 5;
+    private static final long SLOW_PAUSE_MS = 500;
     /** After which the same key makes another withdrawal: docs/rest-api.md. */
     private static final long REMEMBERED_NS = TimeUnit.SECONDS.toNanos(25);
 
@@ -45,6 +48,7 @@ public final class FundsLoad implements AutoCloseable {
     private final RunningExchange exchange;
     private final int firstAccount;
     private final int accounts;
+    private final long seed;
     private final Random random;
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
     private final Map<Long, String> addresses = new HashMap<>();
@@ -62,7 +66,19 @@ public final class FundsLoad implements AutoCloseable {
         this.exchange = exchange;
         this.firstAccount = firstAccount;
         this.accounts = accounts;
+        this.seed = seed;
         random = new Random(seed);
+    }
+
+    /** Starts a slow one, on accounts that do not trade. */
+    public static FundsLoad beside(final RunningExchange exchange, final long seed) {
+        final FundsLoad load = new FundsLoad(exchange, FIRST_SPARE_ACCOUNT, SPARE_ACCOUNTS, seed);
+        load.start(SLOW_PAUSE_MS);
+        return load;
+    }
+
+    public long seed() {
+        return seed;
     }
 
     /** Begins: one deposit or withdrawal after each pause. */

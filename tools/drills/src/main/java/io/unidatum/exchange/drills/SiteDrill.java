@@ -1,0 +1,277 @@
+package io.unidatum.exchange.drills;
+
+import io.unidatum.exchange.drills.exchange.Await;
+import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.drills.exchange.SecondSite;
+import io.unidatum.exchange.drills.fault.Kill;
+import io.unidatum.exchange.drills.history.HistoryFile;
+import io.unidatum.exchange.drills.history.Operation;
+import io.unidatum.exchange.drills.judge.ChainJudge;
+import io.unidatum.exchange.drills.judge.FundsJudge;
+import io.unidatum.exchange.drills.judge.JournalDump;
+import io.unidatum.exchange.drills.judge.LostTimeJudge;
+import io.unidatum.exchange.drills.judge.Verdict;
+import io.unidatum.exchange.drills.load.ChainLoad;
+import io.unidatum.exchange.drills.load.FundsLoad;
+import io.unidatum.exchange.drills.load.LoadSettings;
+import io.unidatum.exchange.drills.load.RacingLoad;
+import io.unidatum.exchange.runtime.site.SiteLease;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.agrona.CloseHelper;
+
+/**
+ * The first site is lost under load, burnt down or cut off, and the second takes over: it has what it says it has, the
+ * first does not go on beside it, and nobody is credited or paid twice. Used by one thread.
+ */
+final class SiteDrill implements AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofSeconds(120);
+    private static final long TRADING_WITHIN_MS = 60_000;
+    private static final long LOST_AT_MOST_MS = 1_000;
+    private static final int FIRST_ACCOUNT_AFTERWARDS = 1_051;
+    private static final long SAMPLE_MS = 500;
+    private static final int PAYMENTS = 20;
+    private static final Pattern STATEMENT =
+            Pattern.compile("from sequence (\\d+)\\. Orders that were acknowledged after (\\S+) may be missing");
+
+    private final boolean isCutOff;
+    private final Map<String, Long> figures = new LinkedHashMap<>();
+    private RunningExchange first;
+    private SecondSite site;
+    private Console console;
+    private FundsLoad funds;
+    private ChainLoad payments;
+    private long faultMs;
+
+    private SiteDrill(final boolean isCutOff) {
+        this.isCutOff = isCutOff;
+    }
+
+    static int run(final String name, final boolean isCutOff) throws Exception {
+        final SiteDrill drill = new SiteDrill(isCutOff);
+        return new DrillRun(name, Map.of("SNAPSHOT_INTERVAL_S", "20", "RECONCILE_INTERVAL_S", "0"))
+                .prepare(drill::prepare)
+                .play((targets, folder, console) -> {
+                    try (drill) {
+                        drill.console = console;
+                        return drill.play(name, targets.seed(), folder);
+                    }
+                });
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(funds, site);
+    }
+
+    private void prepare(final RunningExchange exchange) {
+        first = exchange;
+        try {
+            site = new SecondSite(exchange, DrillSettings.launcher());
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    private boolean play(final String name, final long seed, final Path folder) throws Exception {
+        site.start();
+        console.line("the second site follows");
+        final long firstSequence = new Database(first).sequence();
+        final List<Operation> before = loadAndLose(seed, folder.resolve("history-before.jsonl"));
+
+        final RunningExchange second = site.exchange();
+        final long beginNs = System.nanoTime();
+        final String said = site.promote(0, true);
+        Await.until("the second site is healthy", TIMEOUT, second::isHealthy);
+        figures.put("trading_after", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs));
+        Files.writeString(folder.resolve("promote.txt"), said);
+        said.lines().filter(line -> !line.isBlank() && !line.startsWith("  ")).forEach(console::plain);
+        final List<String> beside = isCutOff ? reconnectFirst() : List.of();
+
+        final LoadSettings after = DrillSettings.load("after", seed).from(FIRST_ACCOUNT_AFTERWARDS);
+        try (DrillSession session = new DrillSession(second, after, folder, console)) {
+            session.withCustody();
+            if (isCutOff) {
+                session.verdict().check("the first site stays down once it is connected again", beside);
+            }
+            judgeLoss(before, said, session);
+            session.reach(DrillSettings.operations() / 2);
+            new FundsJudge(second, TIMEOUT).judgeAfter(funds, session.verdict());
+            if (payments != null) {
+                payments.goOnAt(second);
+                new ChainJudge(second, second.ethereum().orElseThrow(), TIMEOUT)
+                        .judge(payments, firstSequence, session.verdict());
+            }
+            session.judge();
+            figures.forEach((figure, ms) -> session.figure(figure, ms, "ms"));
+            return Summary.print(name, session, console);
+        }
+    }
+
+    /** Returns what was asked of the first site, and what it answered. */
+    private List<Operation> loadAndLose(final long seed, final Path history) throws IOException, InterruptedException {
+        try (RacingLoad load = new RacingLoad(first, DrillSettings.load("before", seed), history)) {
+            load.start();
+            funds = FundsLoad.beside(first, seed);
+            site.promote(1, false);
+            final Kill leader =
+                    new Kill(first, "leader", List.of(first.cluster().leader(TIMEOUT)));
+            leader.begin();
+            leader.heal();
+            first.cluster().awaitWhole(TIMEOUT);
+            site.awaitFollowing();
+            console.line("the second site has followed through an election");
+            final long requests = load.counts().requests() + DrillSettings.operations() / 2;
+            do {
+                site.standbys()
+                        .forEach(health ->
+                                figures.merge("lag_worst", health.path("lagMs").asLong(), Math::max));
+                TimeUnit.MILLISECONDS.sleep(SAMPLE_MS);
+            } while (load.counts().requests() < requests);
+            if (first.ethereum().isPresent()) {
+                payments = new ChainLoad(first, first.ethereum().get(), PAYMENTS);
+                payments.send(PAYMENTS / 2);
+            }
+            if (isCutOff) {
+                cutOff();
+            } else {
+                burn();
+            }
+            load.stop();
+            load.awaitAnswers(TIMEOUT);
+            console.line("the load has stopped: " + load.counts());
+        }
+        return HistoryFile.read(history);
+    }
+
+    private void burn() {
+        funds.stop();
+        final List<String> all = new ArrayList<>(first.processes().all().keySet());
+        all.removeIf(process -> process.equals("run") || process.endsWith("-devnet"));
+        all.forEach(first.processes()::hold);
+        faultMs = System.currentTimeMillis();
+        first.processes().killWithChildren(all, () -> {});
+        console.line("kill -9 of the whole first site: " + String.join(", ", all));
+    }
+
+    /** To the first site, processes that are dead look the same as those that it cannot reach. */
+    private void cutOff() throws InterruptedException {
+        final List<String> leased = leased(first);
+        final List<ProcessHandle> handles = leased.stream()
+                .flatMap(process -> ProcessHandle.of(first.processes().pid(process)).stream())
+                .toList();
+        leased.forEach(first.processes()::hold);
+        final List<String> reached = leased(site.exchange());
+        reached.remove("ledger");
+        final Kill others = new Kill(site.exchange(), "what the first site talks to", reached);
+        others.begin();
+        site.killWitness();
+        faultMs = System.currentTimeMillis();
+        console.line("the first site reaches neither the second nor the witness");
+        // Long enough to pay out what the second site will never hear of.
+        TimeUnit.MILLISECONDS.sleep(SiteLease.LENGTH.toMillis() / 2);
+        funds.stop();
+        Await.until("the first site stops by itself", TIMEOUT, () -> handles.stream()
+                .noneMatch(ProcessHandle::isAlive));
+        figures.put("first_site_stopped_after", System.currentTimeMillis() - faultMs);
+        others.heal();
+        site.startWitness();
+        Await.until("the standbys answer", TIMEOUT, () -> site.standbys().allMatch(health -> health.has("role")));
+    }
+
+    /** Returns the processes that run again nevertheless. */
+    private List<String> reconnectFirst() {
+        final List<String> leased = leased(first);
+        final Map<String, Integer> logged = new HashMap<>();
+        leased.forEach(process -> logged.put(process, first.log(process).length()));
+        leased.forEach(first.processes()::release);
+        final Function<String, String> news = process -> first.log(process).substring(logged.get(process));
+        Await.until("the first site asks for leases", TIMEOUT, () -> leased.stream()
+                .map(news)
+                .allMatch(log -> log.contains("has taken over") || log.contains("state=started")));
+        final List<String> started = leased.stream()
+                .filter(process -> news.apply(process).contains("state=started"))
+                .toList();
+        leased.forEach(first.processes()::hold);
+        first.processes().kill(leased);
+        return started;
+    }
+
+    private static List<String> leased(final RunningExchange exchange) {
+        final List<String> names = new ArrayList<>(exchange.processes().all().keySet());
+        names.removeIf(name -> !name.matches("node-.*|ledger|vault"));
+        return names;
+    }
+
+    private void judgeLoss(final List<Operation> before, final String said, final DrillSession session)
+            throws IOException, SQLException {
+        final Matcher statement = STATEMENT.matcher(said);
+        if (!statement.find()) {
+            throw new IllegalStateException("promote does not say what may be missing: " + said);
+        }
+        final long sequence = Long.parseLong(statement.group(1));
+        final long statedMs = Instant.parse(statement.group(2)).toEpochMilli();
+        final Verdict verdict = session.verdict();
+        LostTimeJudge.judge(
+                        before,
+                        JournalDump.read(site.exchange(), sequence),
+                        isCutOff ? new Database(first).sequence() : sequence,
+                        said,
+                        verdict)
+                .figures()
+                .forEach((figure, writes) -> session.figure(figure, writes, "writes"));
+        final List<Operation> acknowledged =
+                before.stream().filter(Operation::isAcknowledgedWrite).toList();
+        final List<Operation> lost = acknowledged.stream()
+                .filter(operation -> operation.answer().sequence() > sequence)
+                .toList();
+        verdict.check("nothing is missing from before the moment that promote names", before(lost, statedMs));
+        if (isCutOff) {
+            final long endMs = faultMs + SiteLease.LENGTH.plusSeconds(1).toMillis();
+            verdict.check(
+                    "the first site acknowledged nothing after its lease",
+                    describe(acknowledged.stream().filter(operation -> operation.sentAtMs() > endMs)));
+        } else {
+            verdict.check("at most the last second is missing", before(lost, faultMs - LOST_AT_MOST_MS));
+        }
+        final long lastId = acknowledged.stream()
+                .mapToLong(operation -> operation.answer().order().orderId())
+                .max()
+                .orElseThrow();
+        final long reused = new Database(site.exchange())
+                .number("SELECT count(*) FROM orders WHERE order_id <= " + lastId + " AND accepted_sequence > "
+                        + sequence);
+        verdict.check("no new order has the id of an earlier one", reused == 0 ? List.of() : List.of(reused + " have"));
+        final long tookMs = figures.get("trading_after");
+        verdict.check(
+                "the second site trades within 60 s of the command",
+                tookMs <= TRADING_WITHIN_MS ? List.of() : List.of(tookMs + " ms"));
+    }
+
+    private static List<String> before(final List<Operation> operations, final long momentMs) {
+        return describe(operations.stream()
+                .filter(each ->
+                        each.sentAtMs() + TimeUnit.NANOSECONDS.toMillis(each.completedNs() - each.invokedNs()) + 1
+                                < momentMs));
+    }
+
+    private static List<String> describe(final Stream<Operation> operations) {
+        return operations.map(Operation::describe).toList();
+    }
+}

@@ -1,0 +1,62 @@
+package io.unidatum.exchange.drills.alarm;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.drills.exchange.FreePorts;
+import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.drills.fault.Fault;
+import io.unidatum.exchange.protocol.MemberEndpoints;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** A standby follows the exchange, as on another site, until it is no longer needed. */
+final class StandbyHost implements Fault {
+    private final RunningExchange exchange;
+    private final Path folder;
+    private final MemberEndpoints own;
+    private Process standby;
+
+    StandbyHost(final RunningExchange exchange) throws IOException {
+        this.exchange = exchange;
+        folder = exchange.dataFolder().resolveSibling("standby");
+        own = new MemberEndpoints(0, exchange.host(), FreePorts.contiguous(MemberEndpoints.PORTS_PER_MEMBER));
+        Files.createDirectories(folder.resolve("secrets"));
+        Files.writeString(
+                folder.resolve("secrets/promotion.secret"), UUID.randomUUID().toString());
+    }
+
+    JsonNode health() {
+        return exchange.getJson("http://" + own.status() + "/health");
+    }
+
+    /** Has Prometheus watch it from now on. */
+    void watch() throws IOException {
+        Files.writeString(
+                folder.resolveSibling("prometheus/targets/exchange-standby.yml"),
+                "- labels: {job: standby}\n  targets: ['" + own.status() + "']\n");
+    }
+
+    @Override
+    public String description() {
+        return "a standby follows";
+    }
+
+    @Override
+    public void begin() {
+        standby = exchange.launch(
+                exchange.dataFolder().resolve("logs/standby.txt"),
+                "standby",
+                "--data-dir=" + folder,
+                "--cluster-base-port=" + own.firstPort(),
+                "--standby-of="
+                        + exchange.members().stream().map(MemberEndpoints::host).collect(Collectors.joining(",")),
+                "--standby-of-base-port=" + exchange.ports().first());
+    }
+
+    @Override
+    public void heal() {
+        standby.destroyForcibly().onExit().join();
+    }
+}

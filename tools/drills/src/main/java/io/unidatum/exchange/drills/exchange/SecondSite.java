@@ -1,0 +1,149 @@
+package io.unidatum.exchange.drills.exchange;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.Ed25519Key;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A second site and a witness for an exchange, set up as docs/second-site.md says. The chains' nodes stand for the
+ * world outside: they belong to neither site. Used by one thread.
+ */
+public final class SecondSite implements AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofSeconds(120);
+    private static final String HOST = "127.0.0.1";
+    private static final String GATEWAY_KEY = "gateway.key";
+
+    /** Without it {@code run} takes no folder that has other files. */
+    private static final String FOLDER_MARK = ".exchange-data";
+
+    private final RunningExchange first;
+    private final RunningExchange second;
+    private final Path secrets;
+    private final String witnessAddress;
+    private Process witness;
+
+    /** Starts the witness, and gives the first site, which does not run yet, its settings. */
+    public SecondSite(final RunningExchange first, final Path launcher) throws IOException {
+        this.first = first;
+        final Ports ports = first.ports().others();
+        second = new RunningExchange(launcher, first.dataFolder().resolveSibling("second"), Map.of(), ports);
+        witnessAddress = HOST + ":" + ports.witness();
+        secrets = Files.createDirectories(second.dataFolder().resolve("secrets"));
+        Files.writeString(secrets.resolve("promotion.secret"), UUID.randomUUID().toString());
+        first.set("WITNESS", witnessAddress)
+                .set(
+                        "STANDBYS",
+                        second.members().stream().map(MemberEndpoints::status).collect(Collectors.joining(",")));
+        second.set("STANDBY_OF", String.join(",", HOST, HOST, HOST))
+                .set("STANDBY_OF_BASE_PORT", first.ports().first())
+                .set("STANDBY_POSTGRES", HOST + ":" + first.ports().postgres())
+                .set("WITNESS_PORT", ports.witness())
+                .set("VAULT_PORT", ports.vault())
+                .set("DECOIN_NODE_URL", first.decoin().url())
+                .set("DECOIN_DEVELOPMENT_FUNDING", true)
+                .set("DEPOSIT_CONFIRMATIONS", 1)
+                .set("RECONCILE_INTERVAL_S", 0);
+        for (int member = 0; member < RunningExchange.NODES.size(); member++) {
+            // On hosts of their own they would all have the same.
+            second.processes()
+                    .addSettings(
+                            RunningExchange.NODES.get(member),
+                            Map.of("STANDBY_POSTGRES_PORT", Integer.toString(ports.relay(member))));
+        }
+        startWitness();
+    }
+
+    public RunningExchange exchange() {
+        return second;
+    }
+
+    /** Starts the site, once the first runs, and waits until it follows. */
+    public void start() throws IOException, SQLException {
+        try (DirectoryStream<Path> files =
+                Files.newDirectoryStream(first.dataFolder().resolve("secrets"))) {
+            for (final Path file : files) {
+                if (!file.endsWith(GATEWAY_KEY)) {
+                    Files.copy(file, secrets.resolve(file.getFileName()));
+                }
+            }
+        }
+        if (first.ethereum().isPresent()) {
+            second.set("NETWORKS_FILE", first.networksFile());
+        }
+        Files.copy(first.dataFolder().resolve(FOLDER_MARK), second.dataFolder().resolve(FOLDER_MARK));
+        final Path replica = second.dataFolder().resolve("postgres");
+        DatabaseBackup.take(first, replica);
+        Files.createFile(replica.resolve("standby.signal"));
+        Files.writeString(
+                replica.resolve("postgresql.auto.conf"),
+                "primary_conninfo = 'host=%s port=%d user=exchange password=%s'%n"
+                        .formatted(HOST, second.ports().relay(0), first.secret("postgres.password")));
+        second.start();
+        if (first.ethereum().isPresent()) {
+            final String vault = HOST + ":" + second.ports().vault();
+            first.processes().addSettings("vault", Map.of("VAULT_STANDBY", vault));
+            first.processes().terminate("vault");
+            Await.until("the vault keeps a copy", TIMEOUT, () -> "UP"
+                    .equals(second.getJson("http://" + vault + "/health")
+                            .path("status")
+                            .asText()));
+        }
+        awaitFollowing();
+    }
+
+    /** Waits until each standby, and the replica, is less than a second behind. */
+    public void awaitFollowing() {
+        Await.until(
+                "the second site follows",
+                TIMEOUT,
+                () -> standbys().allMatch(health -> "UP"
+                                .equals(health.path("status").asText()))
+                        && second.nodeHealth(0).path("postgresLagMs").asLong(Long.MAX_VALUE) < 1_000);
+    }
+
+    /** What each standby says of itself. */
+    public Stream<JsonNode> standbys() {
+        return IntStream.range(0, RunningExchange.NODES.size()).mapToObj(second::nodeHealth);
+    }
+
+    /** Runs {@code exchange promote} and returns what it printed. */
+    public String promote(final int expectedExit, final boolean asksWitness) throws IOException {
+        final List<String> words = new ArrayList<>(List.of(
+                "promote",
+                "--gateway-key",
+                Ed25519Key.load(secrets.resolve(GATEWAY_KEY)).publicKeyHex()));
+        if (asksWitness) {
+            words.addAll(List.of("--ask-witness", witnessAddress));
+        }
+        return second.run(expectedExit, words.toArray(String[]::new));
+    }
+
+    public void startWitness() {
+        witness = second.launch(second.dataFolder().resolveSibling("witness.txt"), "witness");
+        Await.until("the witness answers", TIMEOUT, () -> second.getJson("http://" + witnessAddress + "/health")
+                .has("leases"));
+    }
+
+    public void killWitness() {
+        Processes.awaitEnd(witness.destroyForcibly().toHandle());
+    }
+
+    @Override
+    public void close() {
+        second.close();
+        killWitness();
+    }
+}
