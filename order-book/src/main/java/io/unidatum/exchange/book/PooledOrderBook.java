@@ -158,6 +158,17 @@ public final class PooledOrderBook implements OrderBook {
         return book.worse(side, (PriceLevel) level);
     }
 
+    /**
+     * The level at a price.
+     *
+     * @param side of the book.
+     * @param price to look up.
+     * @return null if nothing rests there; not to be kept over a call.
+     */
+    public BookLevel level(final BookSide side, final long price) {
+        return book.level(side, price);
+    }
+
     /** Number of resting orders on both sides. */
     public int orderCount() {
         return ids.size();

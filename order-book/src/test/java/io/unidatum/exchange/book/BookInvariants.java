@@ -29,6 +29,7 @@ final class BookInvariants {
                 assertThat(level.price() < lastPrice).as("order of levels").isEqualTo(side == BookSide.BUY);
             }
             lastPrice = level.price();
+            assertThat(book.level(side, lastPrice)).isSameAs(level);
             orders.check(level);
             count += level.orderCount();
         }

@@ -13,15 +13,15 @@ final class Allocation {
     static long ofSteadyState(final Flow flow) {
         final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         final PooledEngine engine = new PooledEngine();
-        final TradeDigest digest = new TradeDigest();
+        final Reports reports = new Reports();
         long allocated = 0;
         for (int round = 0; round < ROUNDS; round++) {
-            engine.run(flow, 0, flow.fill(), digest);
+            engine.run(flow, 0, flow.fill(), reports);
             final long before = threads.getCurrentThreadAllocatedBytes();
-            engine.run(flow, flow.fill(), flow.messages(), digest);
+            engine.run(flow, flow.fill(), flow.messages(), reports);
             allocated = threads.getCurrentThreadAllocatedBytes() - before;
-            engine.sweep(true, Integer.MAX_VALUE - 1, digest);
-            engine.sweep(false, Integer.MAX_VALUE, digest);
+            engine.sweep(true, Integer.MAX_VALUE - 1, reports);
+            engine.sweep(false, Integer.MAX_VALUE, reports);
         }
         return allocated;
     }

@@ -5,9 +5,9 @@ interface BookEngine {
     /** Name in the table. */
     String name();
 
-    /** Takes messages of a flow, and adds what they trade to the digest. */
-    void run(Flow flow, int from, int to, TradeDigest digest);
+    /** Takes messages of a flow, and reports what comes of them. */
+    void run(Flow flow, int from, int to, Reports reports);
 
-    /** Sells or buys all that is open, so that the digest tells the whole book. */
-    void sweep(boolean sell, long orderId, TradeDigest digest);
+    /** Sells or buys all that is open, so that the digest of trades tells the whole book. */
+    void sweep(boolean sell, long orderId, Reports reports);
 }

@@ -6,15 +6,12 @@ import io.unidatum.exchange.benchmarks.Settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Supplier;
 import org.HdrHistogram.Histogram;
 
 /** Runs in the benchmark's own JVM. */
 public final class BookProgram {
     private static final int WARM_UPS = 3;
     private static final double P999 = 99.9;
-    private static final List<Supplier<BookEngine>> ENGINES =
-            List.of(PooledEngine::new, ExchangeCoreEngine::new, MatchingEngine::new);
 
     private final List<String> problems = new ArrayList<>();
     private final List<Runnable> figures = new ArrayList<>();
@@ -32,12 +29,8 @@ public final class BookProgram {
         final Settings settings = Settings.ofEnvironment();
         final BookProgram program = new BookProgram(settings);
         Machine.print();
-        System.out.println("Ours       PooledOrderBook, the library; MatchingBook, which the exchange runs");
-        System.out.println(
-                "Peers      exchange.core2:exchange-core:0.5.3 (OrderBookDirectImpl); CoralME is left out: it"
-                        + " is not on Maven Central");
-        program.run(
-                List.of(settings.word("FLOWS", String.join(",", Flows.NAMES)).split(",")));
+        System.out.println("Peer       exchange.core2:exchange-core:0.5.3 (OrderBookDirectImpl)");
+        program.run(settings.words("FLOWS", String.join(",", Flows.NAMES)));
         if (!"no".equals(settings.word("SCALING", "yes"))) {
             program.scaling();
         }
@@ -53,11 +46,11 @@ public final class BookProgram {
                 "flow", "engine", "ns", "least..most", "ratio", "p50 ns", "p99.9 ns", "trades/msg", "bytes/msg");
         for (final String name : names) {
             final Flow flow = Flows.generate(name, messages, seed);
-            final List<Contest.Result> results = new Contest(ENGINES, turns, WARM_UPS).run(flow);
+            final List<Contest.Result> results = new Contest(Contest.ENGINES, turns, WARM_UPS).run(flow, new Reports());
             final double ours = results.get(0).median();
             for (int i = 0; i < results.size(); i++) {
                 final Contest.Result result = results.get(i);
-                final Histogram latency = Latency.of(ENGINES.get(i).get(), flow);
+                final Histogram latency = Latency.of(Contest.ENGINES.get(i).get(), flow);
                 print(
                         "%-8s%-16s%9.1f%19s%8.3f%11d%11d%12.3f%12.1f",
                         name,
@@ -67,7 +60,7 @@ public final class BookProgram {
                         ours / result.median(),
                         latency.getValueAtPercentile(50),
                         latency.getValueAtPercentile(P999),
-                        flow.trades() / (double) flow.measured(),
+                        result.tradesPerMessage(),
                         result.bytesPerMessage());
                 if (i == 0) {
                     figures.add(
@@ -79,10 +72,6 @@ public final class BookProgram {
                     "book." + name + ".ratio_to_exchange_core",
                     ours / results.get(1).median(),
                     "x"));
-            figures.add(() -> Figures.print(
-                    "book." + name + ".state_machine_ns_per_message",
-                    results.get(2).median(),
-                    "ns"));
             final long allocated = Allocation.ofSteadyState(flow);
             if (allocated != 0) {
                 problems.add("flow " + name + " allocates " + allocated + " bytes in steady state");

@@ -3,6 +3,7 @@ package io.unidatum.exchange.benchmarks.book;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -12,6 +13,9 @@ import java.util.function.Supplier;
  * whether the engines had the same orders in the same order, too.
  */
 final class Contest {
+    /** Ours first. */
+    static final List<Supplier<BookEngine>> ENGINES = List.of(PooledEngine::new, ExchangeCoreEngine::new);
+
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private final List<Supplier<BookEngine>> engines;
     private final int turns;
@@ -29,7 +33,7 @@ final class Contest {
      * @return one result an engine, in their order.
      * @throws IllegalStateException if their trades differ.
      */
-    List<Result> run(final Flow flow) {
+    List<Result> run(final Flow flow, final Reports reports) {
         final List<Result> results = new ArrayList<>();
         for (final Supplier<BookEngine> engine : engines) {
             results.add(new Result(engine.get().name()));
@@ -39,7 +43,7 @@ final class Contest {
                 // Who is first changes from turn to turn.
                 final int engine = (turn & 1) == 0 ? i : engines.size() - 1 - i;
                 final Result result = results.get(engine);
-                final double nanos = turn(engines.get(engine).get(), flow, result);
+                final double nanos = turn(engines.get(engine).get(), flow, reports, result);
                 if (turn >= 0) {
                     result.turns.add(nanos);
                 }
@@ -49,19 +53,26 @@ final class Contest {
         return results;
     }
 
-    private double turn(final BookEngine engine, final Flow flow, final Result result) {
-        final TradeDigest digest = new TradeDigest();
+    static double median(final List<Double> values) {
+        final List<Double> sorted = values.stream().sorted().toList();
+        return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
+    }
+
+    private double turn(final BookEngine engine, final Flow flow, final Reports reports, final Result result) {
+        reports.clear();
         System.gc();
-        engine.run(flow, 0, flow.fill(), digest);
+        engine.run(flow, 0, flow.fill(), reports);
+        final long tradesBefore = reports.trades;
         final long bytesBefore = threads.getCurrentThreadAllocatedBytes();
         final long before = threads.getCurrentThreadCpuTime();
-        engine.run(flow, flow.fill(), flow.messages(), digest);
+        engine.run(flow, flow.fill(), flow.messages(), reports);
         final long nanos = threads.getCurrentThreadCpuTime() - before;
         result.bytesPerMessage = (threads.getCurrentThreadAllocatedBytes() - bytesBefore) / (double) flow.measured();
-        engine.sweep(true, Integer.MAX_VALUE - 1, digest);
-        engine.sweep(false, Integer.MAX_VALUE, digest);
-        result.digest = digest.value;
-        result.trades = digest.trades;
+        result.tradesPerMessage = (reports.trades - tradesBefore) / (double) flow.measured();
+        engine.sweep(true, Integer.MAX_VALUE - 1, reports);
+        engine.sweep(false, Integer.MAX_VALUE, reports);
+        result.digest = reports.digest;
+        result.trades = reports.trades;
         return nanos / (double) flow.measured();
     }
 
@@ -82,6 +93,7 @@ final class Contest {
         private final String name;
         private final List<Double> turns = new ArrayList<>();
         private double bytesPerMessage;
+        private double tradesPerMessage;
         private long digest;
         private long trades;
 
@@ -101,23 +113,21 @@ final class Contest {
             return bytesPerMessage;
         }
 
+        double tradesPerMessage() {
+            return tradesPerMessage;
+        }
+
         /** CPU time a message of the median turn, in nanoseconds. */
         double median() {
-            final List<Double> sorted = sorted();
-            final int middle = sorted.size() / 2;
-            return sorted.size() % 2 == 1 ? sorted.get(middle) : (sorted.get(middle - 1) + sorted.get(middle)) / 2;
+            return Contest.median(turns);
         }
 
         double least() {
-            return sorted().get(0);
+            return Collections.min(turns);
         }
 
         double most() {
-            return sorted().get(turns.size() - 1);
-        }
-
-        private List<Double> sorted() {
-            return turns.stream().sorted().toList();
+            return Collections.max(turns);
         }
     }
 }

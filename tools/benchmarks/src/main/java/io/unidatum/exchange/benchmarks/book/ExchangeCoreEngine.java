@@ -47,7 +47,7 @@ final class ExchangeCoreEngine implements BookEngine {
     }
 
     @Override
-    public void run(final Flow flow, final int from, final int to, final TradeDigest digest) {
+    public void run(final Flow flow, final int from, final int to, final Reports reports) {
         final long[] words = flow.words();
         for (int at = from * Flow.STRIDE, end = to * Flow.STRIDE; at < end; at += Flow.STRIDE) {
             final long head = words[at];
@@ -57,43 +57,58 @@ final class ExchangeCoreEngine implements BookEngine {
             command.size = words[at + 3];
             command.uid = Flow.user(head);
             command.resultCode = CommandResultCode.VALID_FOR_MATCHING_ENGINE;
+            reports.message(at / Flow.STRIDE, head);
             switch (Flow.kind(head)) {
-                case Flow.NEW_GTC -> place(OrderType.GTC, Flow.isSell(head));
-                case Flow.NEW_IOC -> place(OrderType.IOC, Flow.isSell(head));
-                case Flow.CANCEL -> command.command = OrderCommandType.CANCEL_ORDER;
-                case Flow.REDUCE -> command.command = OrderCommandType.REDUCE_ORDER;
-                default -> command.command = OrderCommandType.MOVE_ORDER;
+                case Flow.NEW_GTC, Flow.NEW_IOC -> {
+                    reports.accepted(command.orderId, command.price, command.size);
+                    place(Flow.kind(head) == Flow.NEW_GTC ? OrderType.GTC : OrderType.IOC, Flow.isSell(head), reports);
+                }
+                case Flow.CANCEL -> process(OrderCommandType.CANCEL_ORDER, reports);
+                case Flow.REDUCE -> process(OrderCommandType.REDUCE_ORDER, reports);
+                case Flow.MOVE -> process(OrderCommandType.MOVE_ORDER, reports);
+                default -> replace(Flow.isSell(head), reports);
             }
-            process(digest);
         }
     }
 
     @Override
-    public void sweep(final boolean sell, final long orderId, final TradeDigest digest) {
+    public void sweep(final boolean sell, final long orderId, final Reports reports) {
         command.orderId = orderId;
         command.price = sell ? 1 : Long.MAX_VALUE;
         command.reserveBidPrice = command.price;
         command.size = Long.MAX_VALUE;
         command.uid = Integer.MAX_VALUE;
         command.resultCode = CommandResultCode.VALID_FOR_MATCHING_ENGINE;
-        place(OrderType.IOC, sell);
-        process(digest);
+        place(OrderType.IOC, sell, reports);
     }
 
-    private void place(final OrderType type, final boolean sell) {
-        command.command = OrderCommandType.PLACE_ORDER;
+    /** It cannot make an order larger, so this is a cancel and a new order. */
+    private void replace(final boolean sell, final Reports reports) {
+        if (book.cancelOrder(command) == CommandResultCode.SUCCESS) {
+            command.matcherEvent = null;
+            reports.replaced(command.orderId, command.price, command.size);
+            place(OrderType.GTC, sell, reports);
+        } else {
+            reports.rejected(command.orderId);
+        }
+    }
+
+    private void place(final OrderType type, final boolean sell, final Reports reports) {
         command.orderType = type;
         command.action = sell ? OrderAction.ASK : OrderAction.BID;
+        process(OrderCommandType.PLACE_ORDER, reports);
     }
 
-    private void process(final TradeDigest digest) {
-        final CommandResultCode result = IOrderBook.processCommand(book, command);
-        if (result != CommandResultCode.SUCCESS) {
-            throw new IllegalStateException("order " + command.orderId + " of the flow: " + result);
+    private void process(final OrderCommandType type, final Reports reports) {
+        command.command = type;
+        if (IOrderBook.processCommand(book, command) != CommandResultCode.SUCCESS) {
+            reports.rejected(command.orderId);
         }
         for (MatcherTradeEvent event = command.matcherEvent; event != null; event = event.nextEvent) {
             if (event.eventType == MatcherEventType.TRADE) {
-                digest.add(event.matchedOrderId, command.orderId, event.price, event.size);
+                reports.traded(event.matchedOrderId, command.orderId, event.price, event.size);
+            } else if (event.activeOrderCompleted) {
+                reports.cancelled(command.orderId, command.action == OrderAction.ASK, event.price);
             }
         }
         command.matcherEvent = null;

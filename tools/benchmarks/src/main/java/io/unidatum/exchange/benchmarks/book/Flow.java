@@ -4,7 +4,7 @@ package io.unidatum.exchange.benchmarks.book;
  * Messages to a book, four words each: kind, side and user; order id; price; quantity. The first ones fill the book and
  * are not measured.
  */
-record Flow(String name, long[] words, int fill, int messages, long trades) {
+record Flow(String name, long[] words, int fill, int messages) {
     static final int STRIDE = 4;
     static final int NEW_GTC = 0;
     static final int NEW_IOC = 1;
@@ -13,6 +13,8 @@ record Flow(String name, long[] words, int fill, int messages, long trades) {
     static final int REDUCE = 3;
     /** Its quantity is what the order has left. */
     static final int MOVE = 4;
+    /** To the back of the queue, with a new price and quantity. */
+    static final int REPLACE = 5;
 
     private static final int KIND_MASK = 7;
     private static final int SELL_BIT = 8;

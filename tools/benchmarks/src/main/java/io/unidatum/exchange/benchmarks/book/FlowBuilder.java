@@ -4,7 +4,6 @@ import io.unidatum.exchange.book.BookLevel;
 import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.book.PooledOrderBook;
 import io.unidatum.exchange.book.TimeInForce;
-import java.util.Arrays;
 import java.util.Random;
 
 /**
@@ -17,10 +16,8 @@ final class FlowBuilder {
     final Random random;
     private final OpenOrders open;
     private final PooledOrderBook book;
-    private long[] words = new long[Flow.STRIDE << 16];
-    private int messages;
+    private final FlowWriter writer = new FlowWriter();
     private int fill;
-    private long tradesOfFill;
     private int nextId = 1;
 
     FlowBuilder(final long seed) {
@@ -34,7 +31,7 @@ final class FlowBuilder {
     }
 
     int messages() {
-        return messages;
+        return writer.messages();
     }
 
     /** Best price of a side, or the other value if it is empty. */
@@ -76,13 +73,11 @@ final class FlowBuilder {
 
     /** What comes from now on is measured. */
     void measureFromHere() {
-        fill = messages;
-        tradesOfFill = open.trades();
+        fill = writer.messages();
     }
 
     Flow build(final String name) {
-        return new Flow(
-                name, Arrays.copyOf(words, messages * Flow.STRIDE), fill, messages, open.trades() - tradesOfFill);
+        return writer.build(name, fill);
     }
 
     private void submit(
@@ -94,15 +89,8 @@ final class FlowBuilder {
     }
 
     private long write(final int kind, final boolean sell, final int id, final long price, final long quantity) {
-        final int at = messages++ * Flow.STRIDE;
-        if (at == words.length) {
-            words = Arrays.copyOf(words, words.length * 2);
-        }
         final long user = kind <= Flow.NEW_IOC ? 1 + random.nextInt(USERS) + (sell ? USERS : 0) : open.user(id);
-        words[at] = Flow.head(kind, sell, user);
-        words[at + 1] = id;
-        words[at + 2] = price;
-        words[at + 3] = quantity;
+        writer.write(Flow.head(kind, sell, user), id, price, quantity);
         if (kind <= Flow.NEW_IOC) {
             open.expect(id, user, price);
         }

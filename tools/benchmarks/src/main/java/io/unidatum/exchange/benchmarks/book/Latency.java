@@ -11,11 +11,11 @@ final class Latency {
     /** Nanoseconds a message. */
     static Histogram of(final BookEngine engine, final Flow flow) {
         final Histogram histogram = new Histogram(HIGHEST_NS, 3);
-        final TradeDigest digest = new TradeDigest();
-        engine.run(flow, 0, flow.fill(), digest);
+        final Reports reports = new Reports();
+        engine.run(flow, 0, flow.fill(), reports);
         for (int i = flow.fill(); i < flow.messages(); i++) {
             final long before = System.nanoTime();
-            engine.run(flow, i, i + 1, digest);
+            engine.run(flow, i, i + 1, reports);
             histogram.recordValue(Math.min(System.nanoTime() - before, HIGHEST_NS));
         }
         return histogram;

@@ -17,8 +17,6 @@ final class OpenOrders implements OrderBookListener {
     private int[] ids = new int[1 << 16];
     private int count;
     private int sellCount;
-    private long trades;
-    private long lastPrice;
 
     int count() {
         return count;
@@ -26,15 +24,6 @@ final class OpenOrders implements OrderBookListener {
 
     int count(final BookSide side) {
         return side == BookSide.SELL ? sellCount : count - sellCount;
-    }
-
-    long trades() {
-        return trades;
-    }
-
-    /** 0: there was no trade. */
-    long lastPrice() {
-        return lastPrice;
     }
 
     int any(final Random random) {
@@ -89,8 +78,6 @@ final class OpenOrders implements OrderBookListener {
             final long quantity,
             final long makerLeaves,
             final long takerLeaves) {
-        trades++;
-        lastPrice = price;
         set(makerId, makerLeaves);
         set(takerId, takerLeaves);
     }

@@ -1,15 +1,14 @@
 package io.unidatum.exchange.benchmarks.book;
 
 import io.unidatum.exchange.book.BookSide;
-import io.unidatum.exchange.book.OrderBook;
 import io.unidatum.exchange.book.OrderBookListener;
 import io.unidatum.exchange.book.PooledOrderBook;
 import io.unidatum.exchange.book.TimeInForce;
 
-/** The library's book, as a user of it has it. */
+/** The exchange's book behind the library's index of ids. */
 final class PooledEngine implements BookEngine {
-    private final Trades trades = new Trades();
-    private final OrderBook book = new PooledOrderBook(trades);
+    private final Events events = new Events();
+    private final PooledOrderBook book = new PooledOrderBook(events);
 
     @Override
     public String name() {
@@ -17,19 +16,20 @@ final class PooledEngine implements BookEngine {
     }
 
     /** The book itself, to be measured. */
-    OrderBook book() {
+    PooledOrderBook book() {
         return book;
     }
 
     @Override
-    public void run(final Flow flow, final int from, final int to, final TradeDigest digest) {
-        trades.digest = digest;
+    public void run(final Flow flow, final int from, final int to, final Reports reports) {
+        events.reports = reports;
         final long[] words = flow.words();
         for (int at = from * Flow.STRIDE, end = to * Flow.STRIDE; at < end; at += Flow.STRIDE) {
             final long head = words[at];
             final long id = words[at + 1];
             final long price = words[at + 2];
             final long quantity = words[at + 3];
+            reports.message(at / Flow.STRIDE, head);
             switch (Flow.kind(head)) {
                 case Flow.NEW_GTC ->
                     book.submitLimit(id, side(head), price, quantity, TimeInForce.GTC, Flow.user(head));
@@ -43,8 +43,8 @@ final class PooledEngine implements BookEngine {
     }
 
     @Override
-    public void sweep(final boolean sell, final long orderId, final TradeDigest digest) {
-        trades.digest = digest;
+    public void sweep(final boolean sell, final long orderId, final Reports reports) {
+        events.reports = reports;
         book.submitLimit(
                 orderId,
                 sell ? BookSide.SELL : BookSide.BUY,
@@ -58,8 +58,24 @@ final class PooledEngine implements BookEngine {
         return Flow.isSell(head) ? BookSide.SELL : BookSide.BUY;
     }
 
-    private static final class Trades implements OrderBookListener {
-        private TradeDigest digest = new TradeDigest();
+    private static final class Events implements OrderBookListener {
+        private Reports reports = new Reports();
+
+        @Override
+        public void accepted(final long orderId, final BookSide side, final long price, final long quantity) {
+            reports.accepted(orderId, price, quantity);
+        }
+
+        @Override
+        public void cancelled(
+                final long orderId, final BookSide side, final long price, final long leaves, final CancelCause cause) {
+            reports.cancelled(orderId, side == BookSide.SELL, price);
+        }
+
+        @Override
+        public void replaced(final long orderId, final long newPrice, final long newLeaves) {
+            reports.replaced(orderId, newPrice, newLeaves);
+        }
 
         @Override
         public void traded(
@@ -69,12 +85,12 @@ final class PooledEngine implements BookEngine {
                 final long quantity,
                 final long makerLeaves,
                 final long takerLeaves) {
-            digest.add(makerId, takerId, price, quantity);
+            reports.traded(makerId, takerId, price, quantity);
         }
 
         @Override
         public void rejected(final long orderId, final RejectCause cause) {
-            throw new IllegalStateException("order " + orderId + " of the flow is rejected: " + cause);
+            reports.rejected(orderId);
         }
     }
 }

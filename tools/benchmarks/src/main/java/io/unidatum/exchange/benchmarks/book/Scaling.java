@@ -39,15 +39,14 @@ final class Scaling {
         flows.forEach(flow -> times.add(new ArrayList<>()));
         for (int turn = -warmUps; turn < turns; turn++) {
             for (int i = 0; i < flows.size(); i++) {
-                final double nanos = contest.run(flows.get(i)).get(0).median();
+                final double nanos =
+                        contest.run(flows.get(i), new Reports()).get(0).median();
                 if (turn >= 0) {
                     times.get(i).add(nanos);
                 }
             }
         }
-        return times.stream()
-                .map(turnsOfSize -> turnsOfSize.stream().sorted().toList().get(turnsOfSize.size() / 2))
-                .toList();
+        return times.stream().map(Contest::median).toList();
     }
 
     static List<Size> sizes() {

@@ -2,6 +2,7 @@ package io.unidatum.exchange.benchmarks.catalogue;
 
 import io.unidatum.exchange.benchmarks.Settings;
 import io.unidatum.exchange.benchmarks.book.BookProgram;
+import io.unidatum.exchange.benchmarks.book.FlowsProgram;
 import io.unidatum.exchange.benchmarks.cluster.ClusterProgram;
 import io.unidatum.exchange.benchmarks.engine.EngineProgram;
 import io.unidatum.exchange.benchmarks.ledger.LedgerProgram;
@@ -40,6 +41,16 @@ public final class Benchmarks implements TaskCatalogue {
                                 + "-Djol.magicFieldOffset=true -Djol.skipHotspotSAAttach=true "
                                 + "-XX:+IgnoreUnrecognizedVMOptions -XX:+EnableDynamicAgentLoading "
                                 + "-Djdk.attach.allowAttachSelf=true"),
+                forked(
+                        "flows",
+                        "The order book on the five flows of a public benchmark, checked by its hashes",
+                        """
+                        PART     static, normal, swing_25, swing_40, flash_crash or all; default: all
+                        TURNS    measured turns per engine and flow; default: 5
+                        HARNESS  folder with that benchmark's harness: also run it on each adapter built there
+                        """,
+                        FlowsProgram.class,
+                        "-Xms2g -Xmx2g -XX:+UseParallelGC -XX:+AlwaysPreTouch -XX:+UseTransparentHugePages"),
                 forked(
                         "engine",
                         "The whole state machine, from SBE command to journal frame, on one core",

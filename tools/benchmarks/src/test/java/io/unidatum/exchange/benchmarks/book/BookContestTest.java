@@ -15,8 +15,7 @@ class BookContestTest {
     void shouldMakeTheSameTradesInAllEngines(final String name) {
         final Flow flow = Flows.generate(name, MESSAGES, 7);
 
-        final List<Contest.Result> results =
-                new Contest(List.of(PooledEngine::new, ExchangeCoreEngine::new, MatchingEngine::new), 1, 0).run(flow);
+        final List<Contest.Result> results = new Contest(Contest.ENGINES, 1, 0).run(flow, new Reports());
 
         assertThat(flow.measured()).isEqualTo(MESSAGES);
         assertThat(results).extracting(Contest.Result::digest).doesNotContain(0L);

@@ -1,0 +1,60 @@
+package io.unidatum.exchange.benchmarks.book;
+
+import io.unidatum.exchange.book.BookLevel;
+import io.unidatum.exchange.book.BookSide;
+import io.unidatum.exchange.book.PooledOrderBook;
+
+/** The Java half of {@code tools/flows-adapter}, which calls it through JNI. */
+final class HarnessAdapter {
+    private static final int WARM_UP_ORDERS = 20_000;
+
+    private final ReportLog log = new ReportLog();
+    private final Flow batch;
+    private PooledEngine engine;
+
+    /**
+     * Has the JIT compile the book, as the benchmark's adapters for Java do: on short flows of other seeds, in books
+     * that are thrown away.
+     *
+     * @param messages where the caller puts each batch, laid out as in a {@link Flow}.
+     */
+    HarnessAdapter(final long[] messages, final int warmUps) {
+        batch = new Flow("batch", messages, 0, messages.length / Flow.STRIDE);
+        for (int round = 0; round < warmUps; round++) {
+            for (final PublicFlow kind : PublicFlow.values()) {
+                final Flow flow = kind.generate(WARM_UP_ORDERS, round);
+                engine = new PooledEngine();
+                for (int first = 0; first < flow.messages(); first += batch.messages()) {
+                    final int count = Math.min(batch.messages(), flow.messages() - first);
+                    System.arraycopy(flow.words(), first * Flow.STRIDE, messages, 0, count * Flow.STRIDE);
+                    play(count);
+                }
+            }
+        }
+        engine = new PooledEngine();
+        System.gc();
+    }
+
+    /** Plays the first messages of the batch, and returns how many reports answer them. */
+    int play(final int count) {
+        log.clear();
+        engine.run(batch, 0, count, log);
+        return log.size();
+    }
+
+    long[] reports() {
+        return log.words();
+    }
+
+    long bestPrice(final boolean sell) {
+        final BookLevel best = engine.book().best(sell ? BookSide.SELL : BookSide.BUY);
+        final long none = sell ? Long.MAX_VALUE : Long.MIN_VALUE;
+        return best == null ? none : best.price();
+    }
+
+    long quantityAt(final boolean sell, final long price) {
+        final PooledOrderBook book = engine.book();
+        final BookLevel level = book.level(sell ? BookSide.SELL : BookSide.BUY, price);
+        return level == null ? 0 : level.quantity();
+    }
+}
