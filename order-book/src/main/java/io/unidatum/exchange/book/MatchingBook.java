@@ -49,7 +49,7 @@ public final class MatchingBook<T extends BookOrder> {
      * @return why it stopped.
      */
     public Placement match(final T taker, final long worstPrice) {
-        final PriceLadder<T> makers = ladders[1 - taker.side.ordinal()];
+        final PriceLadder<T> makers = opposite(taker.side);
         while (makers.reaches(worstPrice)) {
             final T maker = makers.first();
             if (maker.owner == taker.owner && taker.owner != 0) {
@@ -233,6 +233,10 @@ public final class MatchingBook<T extends BookOrder> {
 
     PriceLadder<T> ladder(final BookSide side) {
         return ladders[side.ordinal()];
+    }
+
+    PriceLadder<T> opposite(final BookSide side) {
+        return ladders[1 - side.ordinal()];
     }
 
     /** The level knows, so that nothing is asked of the order's side. */

@@ -11,9 +11,16 @@ final class OrderIds {
     private static final int BLOCK_BITS = 8;
 
     private static final int BLOCK_MASK = (1 << BLOCK_BITS) - 1;
+    private static final int MARK_SHIFT = Long.SIZE - 3;
     private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
 
     private PooledOrder[] buckets = new PooledOrder[INITIAL_CAPACITY];
+    /**
+     * A filter for each bucket: every id in it has set one of eight bits. So a new id is nearly always known to be new
+     * without reading an order, and without a branch that the processor guesses wrong.
+     */
+    private byte[] marks = new byte[INITIAL_CAPACITY];
+
     private int shift = shiftFor(INITIAL_CAPACITY);
     private int size;
     /** Of all ids that were ever used: one above it need not be looked for. */
@@ -35,7 +42,7 @@ final class OrderIds {
 
     /** Whether an order has an id. */
     boolean contains(final long id) {
-        return id <= highest && find(id) != null;
+        return id <= highest && (marks[bucket(id)] & mark(id)) != 0 && find(id) != null;
     }
 
     /** Adds an order whose id is not in use. */
@@ -48,30 +55,40 @@ final class OrderIds {
         link(order);
     }
 
-    /** Removes an order that is there. */
-    void remove(final PooledOrder order) {
-        final int bucket = bucket(order.id);
-        PooledOrder before = buckets[bucket];
-        if (before == order) {
-            buckets[bucket] = order.nextInBucket;
-        } else {
-            while (before.nextInBucket != order) {
-                before = before.nextInBucket;
-            }
-            before.nextInBucket = order.nextInBucket;
+    /** Removes the order with an id and returns it; null if there is none. */
+    PooledOrder take(final long id) {
+        final int bucket = bucket(id);
+        final PooledOrder first = buckets[bucket];
+        if (first != null && first.id == id) {
+            buckets[bucket] = first.nextInBucket;
+            marks[bucket] = first.marksBehind;
+            size--;
+            return first;
         }
-        size--;
+        for (PooledOrder before = first; before != null; before = before.nextInBucket) {
+            final PooledOrder order = before.nextInBucket;
+            if (order != null && order.id == id) {
+                before.nextInBucket = order.nextInBucket;
+                before.marksBehind = order.marksBehind;
+                size--;
+                return order;
+            }
+        }
+        return null;
     }
 
     private void link(final PooledOrder order) {
         final int bucket = bucket(order.id);
         order.nextInBucket = buckets[bucket];
         buckets[bucket] = order;
+        order.marksBehind = marks[bucket];
+        marks[bucket] |= mark(order.id);
     }
 
     private void grow() {
         final PooledOrder[] old = buckets;
         buckets = new PooledOrder[old.length * 2];
+        marks = new byte[buckets.length];
         shift = shiftFor(buckets.length);
         for (final PooledOrder first : old) {
             PooledOrder order = first;
@@ -90,6 +107,10 @@ final class OrderIds {
     private int bucket(final long id) {
         final int block = (int) ((id >>> BLOCK_BITS) * GOLDEN_RATIO >>> shift);
         return block ^ (int) id & BLOCK_MASK;
+    }
+
+    private static byte mark(final long id) {
+        return (byte) (1 << (id * GOLDEN_RATIO >>> MARK_SHIFT));
     }
 
     private static int shiftFor(final int capacity) {

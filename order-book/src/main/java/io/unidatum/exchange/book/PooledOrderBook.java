@@ -52,18 +52,26 @@ public final class PooledOrderBook implements OrderBook {
             listener.rejected(orderId, cause);
             return;
         }
-        place(accept(orderId, side, price, quantity, owner), timeInForce, false);
+        if (wouldTake(side, price) && !collecting || timeInForce == TimeInForce.FOK) {
+            place(accept(orderId, side, price, quantity, owner), timeInForce, false);
+        } else if (timeInForce == TimeInForce.GTC) {
+            rest(accept(orderId, side, price, quantity, owner));
+        } else {
+            // It neither trades nor rests, so it needs no order.
+            listener.accepted(orderId, side, price, quantity);
+            listener.cancelled(orderId, side, price, quantity, CancelCause.IMMEDIATE_OR_CANCEL);
+        }
     }
 
     @Override
     public void cancel(final long orderId) {
-        final PooledOrder order = ids.find(orderId);
+        final PooledOrder order = ids.take(orderId);
         if (order == null) {
             listener.rejected(orderId, RejectCause.UNKNOWN_ORDER);
             return;
         }
         book.remove(order);
-        forget(order);
+        release(order);
         cancelled(order, CancelCause.REQUESTED);
     }
 
@@ -97,7 +105,7 @@ public final class PooledOrderBook implements OrderBook {
         order.leaves = newLeaves;
         order.iceberg(order.display);
         if (wouldTake(order.side, newPrice)) {
-            ids.remove(order);
+            ids.take(order.id);
             listener.replaced(orderId, newPrice, newLeaves);
             place(order, TimeInForce.GTC, false);
         } else {
@@ -228,7 +236,7 @@ public final class PooledOrderBook implements OrderBook {
     }
 
     private boolean wouldTake(final BookSide side, final long price) {
-        return book.ladder(side.opposite()).reaches(price);
+        return book.opposite(side).reaches(price);
     }
 
     private PooledOrder accept(
@@ -303,7 +311,7 @@ public final class PooledOrderBook implements OrderBook {
 
     /** It has left the book. */
     private void forget(final PooledOrder order) {
-        ids.remove(order);
+        ids.take(order.id);
         release(order);
     }
 

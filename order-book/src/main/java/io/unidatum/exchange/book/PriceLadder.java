@@ -10,13 +10,15 @@ final class PriceLadder<T extends BookOrder> {
     /** Rank of an empty side's best price. The highest price of all has it, too. */
     private static final long NONE = Long.MAX_VALUE;
 
-    private final PriceTrie trie = new PriceTrie();
-    private final boolean highestIsBest;
+    private final PriceTrie trie;
     /** Turns a price into its rank, of which the lowest is the best on either side, without a branch. */
     private final long turn;
 
     private PriceLevel levelPool;
     private PriceLevel best;
+    /** The level that the best one displaced, until any other comes or goes: a new best price is often short-lived. */
+    private PriceLevel displaced;
+
     private PriceLevel walk;
     private long bestRank = NONE;
     private long quantity;
@@ -24,8 +26,8 @@ final class PriceLadder<T extends BookOrder> {
     private int guardedOrders;
 
     PriceLadder(final BookSide side) {
-        highestIsBest = side == BookSide.BUY;
-        turn = highestIsBest ? -1 : 0;
+        trie = new PriceTrie(side == BookSide.BUY);
+        turn = side == BookSide.BUY ? -1 : 0;
     }
 
     PriceLevel best() {
@@ -37,12 +39,12 @@ final class PriceLadder<T extends BookOrder> {
     }
 
     PriceLevel worse(final PriceLevel level) {
-        return highestIsBest ? lower(level) : higher(level);
+        return found(trie.after(level.leaf, level.price));
     }
 
     PriceLevel level(final long price) {
         final TrieLeaf leaf = trie.find(price);
-        return leaf == null ? null : leaf.levels[PriceTrie.index(price)];
+        return leaf == null ? null : leaf.levels[trie.index(price)];
     }
 
     boolean isEmpty() {
@@ -61,6 +63,7 @@ final class PriceLadder<T extends BookOrder> {
         if (rank != bestRank || level == null) {
             level = getOrAdd(order.price);
             if (rank < bestRank || best == null) {
+                displaced = best;
                 best = level;
                 bestRank = rank;
             }
@@ -81,7 +84,7 @@ final class PriceLadder<T extends BookOrder> {
         }
         if (level.unlink(order)) {
             if (level == best) {
-                best = worse(level);
+                best = displaced == null ? worse(level) : displaced;
                 bestRank = best == null ? NONE : best.price ^ turn;
             }
             release(level);
@@ -138,7 +141,7 @@ final class PriceLadder<T extends BookOrder> {
 
     /** Walks to the next better level; returns whether there is one; if not, the walk stays. */
     boolean toBetter() {
-        return walkTo(highestIsBest ? higher(walk) : lower(walk));
+        return walkTo(found(trie.before(walk.leaf, walk.price)));
     }
 
     /** Of the level the walk is at. */
@@ -208,19 +211,13 @@ final class PriceLadder<T extends BookOrder> {
         return level != null;
     }
 
-    private PriceLevel higher(final PriceLevel level) {
-        final TrieLeaf leaf = trie.higher(level.leaf, level.price);
-        return leaf == null ? null : leaf.levels[trie.found()];
-    }
-
-    private PriceLevel lower(final PriceLevel level) {
-        final TrieLeaf leaf = trie.lower(level.leaf, level.price);
+    private PriceLevel found(final TrieLeaf leaf) {
         return leaf == null ? null : leaf.levels[trie.found()];
     }
 
     private PriceLevel getOrAdd(final long price) {
         final TrieLeaf leaf = trie.leaf(price);
-        final PriceLevel level = leaf.levels[PriceTrie.index(price)];
+        final PriceLevel level = leaf.levels[trie.index(price)];
         return level == null ? addLevel(leaf, price) : level;
     }
 
@@ -233,17 +230,19 @@ final class PriceLadder<T extends BookOrder> {
         }
         level.price = price;
         level.leaf = leaf;
-        leaf.levels[PriceTrie.index(price)] = level;
+        displaced = null;
+        leaf.levels[trie.index(price)] = level;
         trie.add(leaf, price);
         return level;
     }
 
     private void release(final PriceLevel level) {
         final TrieLeaf leaf = level.leaf;
-        leaf.levels[PriceTrie.index(level.price)] = null;
+        leaf.levels[trie.index(level.price)] = null;
         trie.remove(leaf, level.price);
         level.nextInPool = levelPool;
         levelPool = level;
+        displaced = null;
     }
 
     @SuppressWarnings("unchecked")

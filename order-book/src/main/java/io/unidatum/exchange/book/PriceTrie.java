@@ -14,15 +14,22 @@ final class PriceTrie {
     private static final int RECENT = 512;
 
     private final TrieLeaf[] recent = new TrieLeaf[RECENT];
+    /** Mirrors each node's children on the side whose highest price is first, so that both sides share their code. */
+    private final int turn;
+
     private TrieBranch root = new TrieBranch();
     private int rootShift = BITS;
     private TrieBranch branchPool;
     private TrieLeaf leafPool;
     private int found;
 
+    PriceTrie(final boolean descending) {
+        turn = descending ? MASK : 0;
+    }
+
     /** Where a leaf has a price. */
-    static int index(final long price) {
-        return (int) price & MASK;
+    int index(final long price) {
+        return (int) price & MASK ^ turn;
     }
 
     /** The leaf of a price that is in the set; null if it is not. */
@@ -32,12 +39,12 @@ final class PriceTrie {
         }
         TrieNode node = root;
         for (int shift = rootShift; shift > 0; shift -= BITS) {
-            node = ((TrieBranch) node).children[(int) (price >>> shift) & MASK];
+            node = ((TrieBranch) node).children[index(price >>> shift)];
             if (node == null) {
                 return null;
             }
         }
-        return (node.bitmap >>> price & 1) == 0 ? null : (TrieLeaf) node;
+        return (node.bitmap >>> index(price) & 1) == 0 ? null : (TrieLeaf) node;
     }
 
     /** Where {@link #leaf} looks first; a leaf that need not be the price's, or null. */
@@ -59,19 +66,19 @@ final class PriceTrie {
 
     /** Adds a price. */
     void add(final TrieLeaf leaf, final long price) {
-        leaf.bitmap |= 1L << price;
+        leaf.bitmap |= 1L << index(price);
     }
 
     /** Takes out a price that is there. Its leaf may be used for others at any time. */
     void remove(final TrieLeaf leaf, final long price) {
-        leaf.bitmap &= ~(1L << price);
+        leaf.bitmap &= ~(1L << index(price));
         if (leaf.bitmap == 0) {
             release(leaf);
         }
     }
 
-    /** The leaf of the next higher price, which is at {@link #found} there; null if there is none. */
-    TrieLeaf higher(final TrieLeaf leaf, final long price) {
+    /** The leaf of the next price, which is at {@link #found} there; null if there is none. */
+    TrieLeaf after(final TrieLeaf leaf, final long price) {
         TrieNode node = leaf;
         long above = node.above(index(price));
         int height = 0;
@@ -91,8 +98,8 @@ final class PriceTrie {
         return (TrieLeaf) node;
     }
 
-    /** The leaf of the next lower price, which is at {@link #found} there; null if there is none. */
-    TrieLeaf lower(final TrieLeaf leaf, final long price) {
+    /** The leaf of the previous price, which is at {@link #found} there; null if there is none. */
+    TrieLeaf before(final TrieLeaf leaf, final long price) {
         TrieNode node = leaf;
         long below = node.below(index(price));
         int height = 0;
@@ -123,11 +130,11 @@ final class PriceTrie {
         TrieBranch branch = root;
         int shift = rootShift;
         for (; shift > BITS; shift -= BITS) {
-            final int index = (int) (price >>> shift) & MASK;
+            final int index = index(price >>> shift);
             final TrieBranch child = (TrieBranch) branch.children[index];
             branch = child == null ? addBranch(branch, index) : child;
         }
-        final int index = (int) (price >>> BITS) & MASK;
+        final int index = index(price >>> BITS);
         final TrieLeaf child = (TrieLeaf) branch.children[index];
         return child == null ? addLeaf(branch, index) : child;
     }
@@ -141,7 +148,7 @@ final class PriceTrie {
         if (root.bitmap != 0) {
             final TrieBranch old = root;
             root = acquireBranch();
-            root.put(0, old);
+            root.put(index(0), old);
         }
         rootShift += BITS;
     }

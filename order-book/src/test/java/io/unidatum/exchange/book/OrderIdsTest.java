@@ -24,7 +24,8 @@ class OrderIdsTest {
         for (int i = 0; i < 20_000; i++) {
             if (open.size() > 3_000 || !open.isEmpty() && random.nextInt(5) < 2) {
                 final long id = open.remove(random.nextInt(open.size()));
-                ids.remove(expected.remove(id));
+                assertThat(ids.take(id)).isSameAs(expected.remove(id));
+                assertThat(ids.take(id)).isNull();
                 assertThat(ids.find(id)).isNull();
                 assertThat(ids.contains(id)).isFalse();
             } else {
