@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntConsumer;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -82,11 +83,24 @@ class ClusterClientFailoverTest {
 
     @Test
     void shouldTellEachCommandsTrueOutcomeOnceWhenTheLeaderDies() {
+        tradeThrough(cluster::abort);
+    }
+
+    @Test
+    void shouldKeepItsSessionAndTellEachOutcomeOnceWhenTheLeaderHandsOver() {
+        final long session = client.clusterSessionId();
+
+        tradeThrough(cluster::stop);
+
+        assertThat(client.clusterSessionId()).isEqualTo(session);
+    }
+
+    private void tradeThrough(final IntConsumer endOfLeader) {
         final List<Told> told = new ArrayList<>();
         final int leader = cluster.awaitLeader();
         for (int i = 0; i < COMMANDS; i++) {
             if (i == COMMANDS / 3) {
-                cluster.abort(leader);
+                endOfLeader.accept(leader);
             }
             told.add(submit(i));
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(2));

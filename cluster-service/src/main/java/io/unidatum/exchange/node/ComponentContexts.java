@@ -1,5 +1,7 @@
 package io.unidatum.exchange.node;
 
+import io.aeron.Aeron;
+import io.aeron.RethrowingErrorHandler;
 import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
@@ -12,7 +14,7 @@ import io.unidatum.exchange.node.election.ClusterTime;
 import io.unidatum.exchange.node.election.LogInvitation;
 import io.unidatum.exchange.node.election.LogPace;
 import io.unidatum.exchange.node.election.LogReceiver;
-import io.unidatum.exchange.node.election.NominationOrder;
+import io.unidatum.exchange.node.election.ServiceClient;
 import io.unidatum.exchange.node.service.OperatorAuthorisation;
 import io.unidatum.exchange.node.service.OperatorKeys;
 import io.unidatum.exchange.node.service.SessionAuthenticator;
@@ -119,7 +121,6 @@ final class ComponentContexts {
                 .electionStatusIntervalNs(ctx.election.electionStatusIntervalNs)
                 .startupCanvassTimeoutNs(ctx.election.startupCanvassTimeoutNs)
                 .fileSyncLevel(ctx.fileSyncLevel)
-                .random(new NominationOrder(ctx.memberId, ctx.members.size()))
                 .authenticatorSupplier(SessionAuthenticator::new)
                 .authorisationServiceSupplier(() -> new OperatorAuthorisation(operators, hasSnapshotRoom))
                 .totalSnapshotDurationTracker(pause)
@@ -127,8 +128,16 @@ final class ComponentContexts {
     }
 
     ClusteredServiceContainer.Context serviceContainer(
-            final ClusteredService service, final IdleStrategy idleStrategy) {
+            final ClusteredService service, final IdleStrategy idleStrategy, final Runnable wakeDriver) {
+        final Aeron.Context client = new Aeron.Context()
+                .epochClock(ProcessClock.INSTANCE)
+                .aeronDirectoryName(ctx.aeronDirectoryName)
+                .clientName("exchange")
+                .errorHandler(errors.of("service"))
+                .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE);
         return new ClusteredServiceContainer.Context()
+                .aeron(ServiceClient.connect(client, wakeDriver))
+                .ownsAeronClient(true)
                 .epochClock(ProcessClock.INSTANCE)
                 .aeronDirectoryName(ctx.aeronDirectoryName)
                 .clusterDir(ctx.clusterDir().toFile())

@@ -11,8 +11,7 @@ import io.unidatum.exchange.node.disk.Housekeeping;
 import io.unidatum.exchange.node.disk.HousekeepingFacts;
 import io.unidatum.exchange.node.election.ElectionTrace;
 import io.unidatum.exchange.node.election.LateLeader;
-import io.unidatum.exchange.node.election.LeaderLog;
-import io.unidatum.exchange.node.election.LogEnd;
+import io.unidatum.exchange.node.election.LeaderChange;
 import io.unidatum.exchange.node.election.PeerWatch;
 import io.unidatum.exchange.node.election.StuckElection;
 import io.unidatum.exchange.node.journal.JournalFlush;
@@ -68,18 +67,17 @@ public final class ExchangeNode implements AutoCloseable {
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private final NodeErrors errors = new NodeErrors(this::onFailure);
     private final ElectionTrace electionTrace = new ElectionTrace();
+    private final LeaderChange leaderChange = new LeaderChange(this::hurry);
     private final NodeHealth health;
-    private final LogEnd logEnd;
     private final ExchangeNodeContext ctx;
     private final ComponentContexts contexts;
     private DataFolder dataFolder;
-    private NodeThreads threads;
+    private volatile NodeThreads threads;
     private MediaDriver mediaDriver;
     private volatile Archive archive;
     private volatile CompletableFuture<ConsensusModule> consensusModule;
     private volatile ClusteredServiceContainer container;
     private final Metrics metrics = NodeMetrics.of(this::health);
-    private final LeaderLog leaderLog = new LeaderLog();
     private boolean wasStandby;
     private StatusServer statusServer;
     private Admission admission;
@@ -90,7 +88,6 @@ public final class ExchangeNode implements AutoCloseable {
         this.ctx = ctx;
         contexts = new ComponentContexts(ctx, errors);
         health = new NodeHealth(ctx.memberId, ctx.version, electionTrace);
-        logEnd = new LogEnd(ctx.aeronDirectoryName, ctx.endpoints().log());
     }
 
     /**
@@ -161,10 +158,10 @@ public final class ExchangeNode implements AutoCloseable {
         final boolean handsOver = ctx.members.size() > 1 && health.facts().role() == Cluster.Role.LEADER;
         // The consensus module before everything that takes time: from here on nobody leads.
         CloseHelper.quietClose(admission);
-        closeConsensusModule();
-        if (handsOver && peerWatch != null) {
-            peerWatch.leave();
+        if (handsOver) {
+            leaderChange.drain();
         }
+        closeConsensusModule(handsOver && peerWatch != null ? peerWatch::leave : () -> {});
         CloseHelper.quietCloseAll(statusServer, housekeeping);
         if (handsOver) {
             // Without a watch the driver tells the others that the log has ended: with its next heartbeat, so later.
@@ -186,7 +183,7 @@ public final class ExchangeNode implements AutoCloseable {
             // outlives it unmaps its counters in the midst of a step, and the next read of one ends the whole JVM.
             contexts.mute();
             CloseHelper.quietCloseAll(peerWatch, statusServer, admission, housekeeping);
-            closeConsensusModule();
+            closeConsensusModule(() -> {});
             CloseHelper.quietClose(container);
             closeOnItsThread(archive);
             closeOnItsThread(mediaDriver);
@@ -230,7 +227,7 @@ public final class ExchangeNode implements AutoCloseable {
                     ex);
         }
         if (ctx.election.peerWatch && ctx.members.size() > 1) {
-            peerWatch = PeerWatch.launch(ctx.endpoints(), ctx.members, this::onProcessEnded);
+            peerWatch = PeerWatch.launch(ctx.endpoints(), ctx.members, leaderChange::onProcessEnded);
         }
         statusServer.serve(PeerStates.PATH, new MemberStateEndpoint(self, this::health));
         if (wasStandby) {
@@ -251,11 +248,14 @@ public final class ExchangeNode implements AutoCloseable {
         }
     }
 
-    private void closeConsensusModule() {
+    private void closeConsensusModule(final Runnable lastWord) {
         final CompletableFuture<ConsensusModule> module = consensusModule;
         if (module != null) {
             // By then it has started, or has been told to give up.
-            threads.close(() -> CloseHelper.close(module.getNow(null)));
+            threads.close(() -> {
+                lastWord.run();
+                CloseHelper.close(module.getNow(null));
+            });
         }
     }
 
@@ -264,21 +264,21 @@ public final class ExchangeNode implements AutoCloseable {
         final SnapshotPause pause = new SnapshotPause();
         final ClusteredService service = ctx.service.apply(new ServiceContext(
                 operators,
-                leaderLog,
                 this::onNewTerm,
                 pause,
                 health::onFacts,
                 this::onFailure,
                 new JournalFlush(archive),
                 ctx.journalAwaitTimeoutNs));
-        consensusModule = threads.launch(contexts.consensusModule(
-                operators, pause, () -> health.housekeeping().snapshotRoom()));
-        consensusModule.whenComplete((module, failure) -> {
+        consensusModule = threads.launch(leaderChange.prepare(contexts.consensusModule(
+                operators, pause, () -> health.housekeeping().snapshotRoom())));
+        consensusModule.thenAccept(leaderChange::onStarted).whenComplete((module, failure) -> {
             if (failure != null) {
-                onFailure(failure);
+                onFailure(failure.getCause());
             }
         });
-        container = ClusteredServiceContainer.launch(contexts.serviceContainer(service, threads.service()));
+        container =
+                ClusteredServiceContainer.launch(contexts.serviceContainer(service, threads.service(), this::hurry));
         housekeeping = new AgentRunner(
                 new SleepingMillisIdleStrategy(HOUSEKEEPING_STEP_MS),
                 errors.of("housekeeping"),
@@ -299,20 +299,9 @@ public final class ExchangeNode implements AutoCloseable {
         }
     }
 
-    /** Nobody else can end the log of a leader whose process is gone: so that the election begins at once. */
-    private void onProcessEnded(final int memberId) {
-        final LeaderLog.Leader leader = leaderLog.leader();
-        if (leader.memberId() != memberId || isClosed.get()) {
-            return;
-        }
-        try {
-            final long position = logEnd.announce(leader.logSessionId());
-            LOGGER.info("action=end-leaders-log leader={} position={}", memberId, position);
-        } catch (final IOException | RuntimeException ex) {
-            LOGGER.warn(
-                    "action=end-leaders-log leader={} failed: the election begins once heartbeats time out",
-                    memberId,
-                    ex);
+    private void hurry() {
+        if (threads != null) {
+            threads.hurry();
         }
     }
 

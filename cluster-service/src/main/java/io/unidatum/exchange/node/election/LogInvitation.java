@@ -25,9 +25,9 @@ import org.agrona.concurrent.status.AtomicCounter;
  * ask for what they lack.
  */
 public final class LogInvitation extends WatchedSendEndpoint {
-    private static final long INTERVAL_MS = 10;
+    private static final long INTERVAL_MS = 2;
     /** Until Aeron's second setup frame, after 100 ms. */
-    private static final int INVITATIONS = 10;
+    private static final int INVITATIONS = 50;
 
     private static final long FRESH_NS = TimeUnit.MILLISECONDS.toNanos(INVITATIONS * INTERVAL_MS);
     /** A follower that comes later was restarted, and may have all of the log: it has to join where the log ends. */

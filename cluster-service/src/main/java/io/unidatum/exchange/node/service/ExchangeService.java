@@ -191,7 +191,6 @@ public final class ExchangeService implements ClusteredService {
             final int appVersion) {
         leaderId = leaderMemberId;
         term = leadershipTermId;
-        ctx.leaderLog().onNewTerm(leaderMemberId, logSessionId);
         try {
             ctx.terms().onNewTerm(leadershipTermId, termBaseLogPosition, machine.lastSequence(), machine.time());
             machine.onNewTerm(timestamp);

@@ -1,19 +1,16 @@
 package io.unidatum.exchange.node.service;
 
-import io.unidatum.exchange.node.election.LeaderLog;
 import io.unidatum.exchange.node.journal.JournalFlush;
 import java.util.function.Consumer;
 
 /**
  * What the service needs of the node.
  *
- * @param leaderLog to be told of each leader.
  * @param onFacts takes the service's facts some times a second, on the service's thread.
  * @param onFailure takes what the service cannot go on after, on the service's thread.
  */
 public record ServiceContext(
         OperatorKeys operators,
-        LeaderLog leaderLog,
         TermListener terms,
         SnapshotPause snapshotPause,
         Consumer<ServiceFacts> onFacts,

@@ -44,6 +44,9 @@ final class FewThreads implements NodeThreads {
     private AgentInvoker archiveProxy;
     private volatile boolean isLeader;
 
+    /** A copy, since the counter's memory goes with the consensus module. */
+    private volatile long commitPosition;
+
     FewThreads(final NodeErrors errors, final ElectionTrace electionTrace, final boolean isArchiveInLoop) {
         this.errors = errors;
         this.electionTrace = electionTrace;
@@ -111,7 +114,12 @@ final class FewThreads implements NodeThreads {
     @Override
     public IdleStrategy service() {
         // Nobody waits for what a follower's service does.
-        return logJoin.service(loop.group().newMember(() -> isLeader ? 0 : FOLLOWER_REST_NS));
+        return logJoin.service(loop.group().newMember(() -> isLeader ? 0 : FOLLOWER_REST_NS, () -> commitPosition));
+    }
+
+    @Override
+    public void hurry() {
+        loop.group().hurry();
     }
 
     @Override
@@ -156,7 +164,11 @@ final class FewThreads implements NodeThreads {
         loop.add(() -> {
             electionTrace.look(context.electionStateCounter());
             lookAtRole(context.clusterNodeRoleCounter());
-            return module.conductorAgentInvoker().invoke();
+            final int work = module.conductorAgentInvoker().invoke();
+            if (work > 0 && !context.commitPositionCounter().isClosed()) {
+                commitPosition = context.commitPositionCounter().get();
+            }
+            return work;
         });
         return module;
     }

@@ -44,6 +44,9 @@ public interface NodeThreads extends AutoCloseable {
     /** The idle strategy of the service's thread, which is always its own: large commands and snapshots take time. */
     IdleStrategy service();
 
+    /** Wakes threads that sleep, and keeps their sleeps short for a moment. Any thread. */
+    default void hurry() {}
+
     /** Closes a component on the thread that it may be closed on; null is nothing to close. */
     void close(AutoCloseable component);
 

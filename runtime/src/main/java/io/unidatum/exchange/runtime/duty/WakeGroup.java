@@ -1,6 +1,7 @@
 package io.unidatum.exchange.runtime.duty;
 
 import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -9,7 +10,10 @@ import org.agrona.concurrent.IdleStrategy;
  * whoever has worked wakes those that wait. Thread safe.
  */
 public final class WakeGroup {
+    private static final long HURRY_NS = TimeUnit.MILLISECONDS.toNanos(50);
+
     private volatile WakingIdle[] members = {};
+    private volatile long hurriedUntilNs = System.nanoTime();
 
     /**
      * Makes the strategy of one more thread.
@@ -28,6 +32,28 @@ public final class WakeGroup {
      */
     public IdleStrategy newMember(final LongSupplier restNs) {
         return add(new ParkingIdle(this, restNs));
+    }
+
+    /**
+     * Makes the strategy of one more thread, whose work comes with a position that moves. Between two duty cycles it is
+     * woken only if that has moved, or in a {@link #hurry}: anything else it finds when its wait ends, within 10 ms.
+     *
+     * @param restNs as for {@link #newMember(LongSupplier)}.
+     * @param position asked by any thread of the group.
+     * @return a strategy for that thread alone.
+     */
+    public IdleStrategy newMember(final LongSupplier restNs, final LongSupplier position) {
+        return add(new ParkingIdle(this, restNs).following(position));
+    }
+
+    /** Wakes all threads and keeps their waits short for a moment: for steps of which nobody tells them. */
+    public void hurry() {
+        hurriedUntilNs = System.nanoTime() + HURRY_NS;
+        wakeOthers(null);
+    }
+
+    boolean isHurried(final long nowNs) {
+        return nowNs - hurriedUntilNs < 0;
     }
 
     <T extends WakingIdle> T add(final T member) {

@@ -25,6 +25,9 @@ abstract class WakingIdle implements IdleStrategy {
     private boolean mayOthersWait;
     private long workedNs;
     private volatile boolean isWaiting;
+    private volatile boolean isAmidWork;
+    private LongSupplier progress;
+    private volatile long wokenAt;
 
     /**
      * Constructs a strategy.
@@ -37,6 +40,12 @@ abstract class WakingIdle implements IdleStrategy {
         this.restNs = restNs;
     }
 
+    /** See {@link WakeGroup#newMember(LongSupplier, LongSupplier)}; to be called before it joins the group. */
+    final WakingIdle following(final LongSupplier position) {
+        progress = position;
+        return this;
+    }
+
     /** Waits until somebody signals, for a time at most. */
     abstract void await(long timeoutMs);
 
@@ -45,6 +54,9 @@ abstract class WakingIdle implements IdleStrategy {
 
     @Override
     public final void idle(final int workCount) {
+        if (isAmidWork) {
+            isAmidWork = false;
+        }
         if (workCount > 0) {
             reset();
             wakeOthers();
@@ -56,6 +68,7 @@ abstract class WakingIdle implements IdleStrategy {
     /** For who waits in the midst of its work: what it has done so far may be what the others wait for. */
     @Override
     public final void idle() {
+        isAmidWork = true;
         if (mayOthersWait) {
             wakeOthers();
         }
@@ -79,10 +92,22 @@ abstract class WakingIdle implements IdleStrategy {
     final void wake() {
         // What there is to do must be visible before the flag is read: the waiting thread looks in the other order.
         VarHandle.fullFence();
-        if (isWaiting) {
+        if (isWaiting && hasNews()) {
             isWaiting = false;
             signal();
         }
+    }
+
+    private boolean hasNews() {
+        if (progress == null || isAmidWork) {
+            return true;
+        }
+        final long position = progress.getAsLong();
+        if (position == wokenAt) {
+            return group.isHurried(System.nanoTime());
+        }
+        wokenAt = position;
+        return true;
     }
 
     private void wakeOthers() {
@@ -104,6 +129,6 @@ abstract class WakingIdle implements IdleStrategy {
             hasWorked = false;
             workedNs = nowNs;
         }
-        await(nowNs - workedNs < RECENT_NS ? RECENT_WAIT_MS : CALM_WAIT_MS);
+        await(nowNs - workedNs < RECENT_NS || group.isHurried(nowNs) ? RECENT_WAIT_MS : CALM_WAIT_MS);
     }
 }

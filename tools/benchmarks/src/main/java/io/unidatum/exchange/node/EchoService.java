@@ -100,9 +100,7 @@ final class EchoService implements ClusteredService {
             final int leaderMemberId,
             final int logSessionId,
             final TimeUnit timeUnit,
-            final int appVersion) {
-        ctx.leaderLog().onNewTerm(leaderMemberId, logSessionId);
-    }
+            final int appVersion) {}
 
     @Override
     public int doBackgroundWork(final long nowNs) {

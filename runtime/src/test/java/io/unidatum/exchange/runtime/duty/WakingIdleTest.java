@@ -1,0 +1,44 @@
+package io.unidatum.exchange.runtime.duty;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** A thread that follows a position. */
+class WakingIdleTest {
+    private final WakeGroup group = new WakeGroup();
+    private long position;
+    private int signals;
+
+    private final WakingIdle idle = group.add(
+            new WakingIdle(group, () -> 0) {
+                @Override
+                void await(final long timeoutMs) {}
+
+                @Override
+                void signal() {
+                    signals++;
+                }
+            }.following(() -> position));
+
+    @Test
+    void shouldBeWokenOnceForEachMove() {
+        assertThat(isWokenAfter(() -> idle.idle(0))).isFalse();
+        position++;
+        assertThat(isWokenAfter(() -> idle.idle(0))).isTrue();
+        assertThat(isWokenAfter(() -> idle.idle(0))).isFalse();
+    }
+
+    @Test
+    void shouldBeWokenByAnyWorkWhileItWaitsAmidItsOwn() {
+        assertThat(isWokenAfter(idle::idle)).isTrue();
+        assertThat(isWokenAfter(() -> idle.idle(0))).isFalse();
+    }
+
+    private boolean isWokenAfter(final Runnable wait) {
+        final int before = signals;
+        wait.run();
+        group.newMember().idle(1);
+        return signals > before;
+    }
+}
