@@ -8,7 +8,6 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -40,7 +39,8 @@ final class PostgresRelay implements AutoCloseable {
     private static final long ESTABLISHED_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final Gate gate;
-    private final List<ServerSocket> listeners = new ArrayList<>();
+    private final List<String> servers;
+    private final ServerSocket listener;
     private final Set<Link> links = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newCachedThreadPool(Daemons.named("postgres-relay"));
     private long suppliedNs = System.nanoTime();
@@ -63,21 +63,17 @@ final class PostgresRelay implements AutoCloseable {
     /**
      * Listens on the loopback address.
      *
-     * @param servers as host:port; the first is reached at the first port, the next at the next.
+     * @param servers as host:port; a replica is connected to the first that answers.
      */
-    PostgresRelay(final List<String> servers, final int firstPort, final Gate gate) throws IOException {
+    PostgresRelay(final List<String> servers, final int port, final Gate gate) throws IOException {
+        this.servers = servers;
         this.gate = gate;
         try {
-            for (final String server : servers) {
-                final ServerSocket listener =
-                        new ServerSocket(firstPort + listeners.size(), MAX_LINKS, InetAddress.getLoopbackAddress());
-                listeners.add(listener);
-                threads.execute(() -> accept(listener, server));
-            }
+            listener = new ServerSocket(port, MAX_LINKS, InetAddress.getLoopbackAddress());
         } catch (final IOException ex) {
-            close();
             throw new IOException("STANDBY_POSTGRES_PORT cannot be bound: " + ex.getMessage(), ex);
         }
+        threads.execute(this::accept);
     }
 
     /** How long ago a replica had last been given all that its server had sent. */
@@ -89,17 +85,17 @@ final class PostgresRelay implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(listeners);
+        CloseHelper.quietClose(listener);
         links.forEach(Link::close);
         threads.shutdownNow();
     }
 
-    private void accept(final ServerSocket listener, final String server) {
+    private void accept() {
         while (!listener.isClosed()) {
             try {
                 final Link link = new Link(listener.accept());
                 if (links.size() < MAX_LINKS && links.add(link)) {
-                    link.start(() -> link.connect(server));
+                    link.start(link::connect);
                 } else {
                     link.close();
                 }
@@ -109,25 +105,36 @@ final class PostgresRelay implements AutoCloseable {
         }
     }
 
+    private Socket firstThatAnswers() throws IOException {
+        for (final String server : servers) {
+            final String[] hostAndPort = server.split(":");
+            final Socket socket = new Socket();
+            try {
+                socket.connect(
+                        new InetSocketAddress(hostAndPort[0], Integer.parseInt(hostAndPort[1])), CONNECT_TIMEOUT_MS);
+                return socket;
+            } catch (final IOException ex) {
+                socket.close();
+            }
+        }
+        throw new IOException("none of " + servers + " answers");
+    }
+
     /** One connection of a replica. */
     private final class Link {
         private final Socket replica;
-        private final Socket server = new Socket();
         private final BlockingQueue<Chunk> held = new ArrayBlockingQueue<>(MAX_CHUNKS);
         private final List<Future<?>> flows = new CopyOnWriteArrayList<>();
         private final long beganNs = System.nanoTime();
+        private volatile Socket server;
         private volatile Chunk next;
 
         private Link(final Socket replica) {
             this.replica = replica;
         }
 
-        private void connect(final String endpoint) throws IOException {
-            final int colon = endpoint.indexOf(':');
-            server.connect(
-                    new InetSocketAddress(
-                            endpoint.substring(0, colon), Integer.parseInt(endpoint.substring(colon + 1))),
-                    CONNECT_TIMEOUT_MS);
+        private void connect() throws IOException {
+            server = firstThatAnswers();
             server.setTcpNoDelay(true);
             replica.setTcpNoDelay(true);
             start(this::pass);

@@ -21,8 +21,7 @@ public final class StandbyOptions {
 
     @Setting(
             name = "STANDBY_POSTGRES_PORT",
-            text = "Port on 127.0.0.1 at which the replica reaches the first of STANDBY_POSTGRES; the next port leads "
-                    + "to the next one")
+            text = "Port on 127.0.0.1 at which the replica reaches the first of STANDBY_POSTGRES that answers")
     public int postgresPort = 5_440;
 
     /** How often to look for a new snapshot. */

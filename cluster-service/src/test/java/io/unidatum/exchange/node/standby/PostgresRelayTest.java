@@ -22,9 +22,10 @@ class PostgresRelayTest {
     @Test
     void shouldHoldBackWhatTheServerSendsUntilTheLogHasBeenCopiedUpToThen() throws Exception {
         final int port = FreePorts.basePort(1);
+        final String dead = "127.0.0.1:" + (port + 1);
         try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 PostgresRelay relay =
-                        new PostgresRelay(List.of("127.0.0.1:" + listener.getLocalPort()), port, momentNs -> {
+                        new PostgresRelay(List.of(dead, "127.0.0.1:" + listener.getLocalPort()), port, momentNs -> {
                             held.add(momentNs);
                             logCopied.acquire();
                         });
