@@ -263,6 +263,9 @@ tests:
       - {series: 'up{job="decoin-gate", instance="a"}', values: '0x20'}
       - {series: 'up{job="accounts", instance="a"}', values: '0x20'}
       - {series: 'up{job="backups", instance="a"}', values: '0x20'}
+      - {series: 'up{job="witness", instance="a"}', values: '0x20'}
+      - {series: 'exchange_standby_lag_ms{job="standby", instance="a"}', values: '1500x20'}
+      - {series: 'exchange_standby_lag_ms{job="standby", instance="b"}', values: '300x20'}
     promql_expr_test:
       - expr: count by (job, alertname) (ALERTS{alertstate="firing", job!=""})
         eval_time: 90s
@@ -274,6 +277,8 @@ tests:
           - {labels: '{job="decoin-gate", alertname="AdapterDown"}', value: 1}
           - {labels: '{job="accounts", alertname="AccountsDown"}', value: 1}
           - {labels: '{job="backups", alertname="BackupTooOld"}', value: 1}
+          - {labels: '{job="witness", alertname="SecondSiteBehind"}', value: 1}
+          - {labels: '{job="standby", alertname="SecondSiteBehind"}', value: 1}
     alert_rule_test:
       - alertname: BackupTooOld
         eval_time: 90s
