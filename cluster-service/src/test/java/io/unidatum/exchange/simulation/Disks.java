@@ -11,6 +11,7 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.util.Set;
+import org.agrona.BufferUtil;
 import org.agrona.IoUtil;
 
 /** Files are real. These stand-ins let a disk hang or fill, and note what a process leaves open when it is killed. */
@@ -72,6 +73,13 @@ public final class Disks {
     public static MappedByteBuffer mapNewFile(final File file, final long length) {
         return IoUtil.mapNewFile(file, length, false);
     }
+
+    /**
+     * Mappings stay until their process ends. An archive whose client has timed out touches its counters once more
+     * while it closes: that ends a real node a moment earlier, but here it would end them all.
+     */
+    @Replaces(BufferUtil.class)
+    public static void free(final ByteBuffer buffer) {}
 
     private static FileChannel noted(final FileChannel file) {
         World.host().files.removeIf(other -> !other.isOpen());

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.IntConsumer;
 import org.agrona.CloseHelper;
-import org.agrona.IoUtil;
+import org.agrona.UnsafeApi;
 
 /** A simulated process. */
 public final class Host {
@@ -69,7 +69,7 @@ public final class Host {
     void release() {
         kill();
         CloseHelper.quietCloseAll(files);
-        mappings.forEach(IoUtil::unmap);
+        mappings.forEach(UnsafeApi::invokeCleaner);
         files.clear();
         mappings.clear();
     }
