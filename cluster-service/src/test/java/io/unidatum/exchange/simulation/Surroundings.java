@@ -18,8 +18,10 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
@@ -34,6 +36,7 @@ public final class Surroundings {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final long ROUND_TRIP_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int SHORTEST_SEGMENT = 64 * 1024;
 
     private Surroundings() {}
@@ -77,7 +80,7 @@ public final class Surroundings {
                 .findFirst()
                 .orElseThrow(ConnectException::new);
         if (!areConnected(World.host(), server) || server.pausedUntilNs > world.scheduler.nowNs()) {
-            world.scheduler.sleep(request.timeout().orElseThrow().toNanos());
+            world.scheduler.sleep(request.timeout().map(Duration::toNanos).orElse(TIMEOUT_NS));
             throw new HttpTimeoutException("request timed out");
         }
         final String body = JSON.writeValueAsString(
@@ -86,6 +89,17 @@ public final class Surroundings {
                 Surroundings.class.getClassLoader(),
                 new Class<?>[] {HttpResponse.class},
                 (proxy, method, arguments) -> method.getName().equals("body") ? body : 200);
+    }
+
+    /** Its callers wait for the answer at once, so this may as well. */
+    @Replaces(HttpClient.class)
+    public static CompletableFuture<HttpResponse<?>> sendAsync(
+            final HttpClient client, final HttpRequest request, final HttpResponse.BodyHandler<?> handler) {
+        try {
+            return CompletableFuture.completedFuture(send(client, request, handler));
+        } catch (final Exception ex) {
+            return CompletableFuture.failedFuture(ex);
+        }
     }
 
     @Replaces(PeerWatch.class)
