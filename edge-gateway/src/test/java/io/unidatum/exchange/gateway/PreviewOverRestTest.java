@@ -36,6 +36,12 @@ class PreviewOverRestTest {
 
     @Test
     void shouldSayWhatHappensThen() {
+        // Other tests leave last prices at which the stop order would trigger, and take what the later orders need.
+        final String first =
+                "{\"symbol\":\"ETH/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":100}";
+        assertThat(trader(1012).post("/api/v1/orders", first).status()).isEqualTo(201);
+        quote();
+
         for (final String order : List.of(
                 "\"side\":\"buy\",\"type\":\"limit\",\"quantity\":2,\"price\":80",
                 "\"side\":\"buy\",\"type\":\"stop\",\"quantity\":2,\"stop_price\":120",
