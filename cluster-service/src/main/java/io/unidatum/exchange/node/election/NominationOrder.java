@@ -1,13 +1,16 @@
 package io.unidatum.exchange.node.election;
 
+import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusterMember;
 import java.util.Random;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Aeron draws from this how long a member waits before it stands for election. Two that stand at the same moment vote
- * for themselves and lose a round; so of those whose logs are equal each draws from a part of the time of its own, in
- * the order of their numbers. A member with a shorter log does not stand, and nobody waits for it.
+ * for themselves and lose a round; so each member draws from a part of the time of its own, by its number, as older
+ * builds do. Only the first that is there need not wait for those before it. Logs are not compared: after a broken-off
+ * election, each of two members can take its own for the better one.
  */
 final class NominationOrder extends Random {
     private static final long serialVersionUID = 1L;
@@ -31,13 +34,8 @@ final class NominationOrder extends Random {
     @Override
     public double nextDouble() {
         final ClusterMember[] all = members.get();
-        final ClusterMember self = all[memberId];
-        int rivals = 0;
-        for (int i = 0; i < memberId; i++) {
-            if (all[i].leadershipTermId() == self.leadershipTermId() && all[i].logPosition() == self.logPosition()) {
-                rivals++;
-            }
-        }
-        return (rivals + SPREAD * super.nextDouble()) / all.length;
+        final boolean isFirst =
+                Stream.of(all).limit(memberId).allMatch(other -> other.logPosition() == AeronArchive.NULL_POSITION);
+        return ((isFirst ? 0 : memberId) + SPREAD * super.nextDouble()) / all.length;
     }
 }

@@ -22,16 +22,16 @@ class NominationOrderTest {
         members[1].leadershipTermId(4).logPosition(640);
         members[2].leadershipTermId(4).logPosition(640);
 
-        assertThat(new int[] {turn(1), turn(2)}).containsExactly(0, 1);
+        assertThat(new int[] {turn(1), turn(2)}).containsExactly(0, 2);
     }
 
     @Test
-    void shouldWaitForNoMemberThatIsBehind() {
+    void shouldKeepMembersApartWhateverTheirLogs() {
         members[0].leadershipTermId(3).logPosition(640);
         members[1].leadershipTermId(4).logPosition(320);
         members[2].leadershipTermId(4).logPosition(640);
 
-        assertThat(turn(2)).isZero();
+        assertThat(new int[] {turn(0), turn(1), turn(2)}).containsExactly(0, 1, 2);
     }
 
     private int turn(final int memberId) {
