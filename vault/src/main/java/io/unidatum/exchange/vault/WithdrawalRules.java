@@ -21,6 +21,12 @@ record WithdrawalRules(
     private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
     private static final int SCALE = 8;
 
+    /** Not the generated one: the networks' URLs can hold passwords. */
+    @Override
+    public String toString() {
+        return "WithdrawalRules";
+    }
+
     boolean isOpen(final Payment.Withdrawal withdrawal) {
         final OpenWithdrawal open = journal.get(withdrawal.id());
         return open != null && open.withdrawal().equals(withdrawal);

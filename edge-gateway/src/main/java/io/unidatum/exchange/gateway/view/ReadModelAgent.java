@@ -182,7 +182,7 @@ public final class ReadModelAgent implements Agent {
         final CompletableFuture<T> answer = new CompletableFuture<>();
         answer.whenComplete((value, failure) -> queries.decrementAndGet());
         queue.offer(new Query<>(minSequence, System.nanoTime() + wait.toNanos(), question, answer));
-        // What waits for the journal is looked at when that arrives, which wakes the thread anyway.
+        // What waits for the journal is looked at when that is read, at worst after the thread's short rest.
         if (minSequence <= sequence) {
             LockSupport.unpark(thread);
         }
