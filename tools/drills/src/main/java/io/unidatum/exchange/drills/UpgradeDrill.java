@@ -45,6 +45,8 @@ final class UpgradeDrill {
 
     /** The launcher starts a process by its own program's path, which another one's takes the place of. */
     private static String swapTo(final Path launcher) {
-        return "sh -c 'shift; exec \"" + launcher + "\" \"$@\"' sh";
+        // The launcher need not be the first word: some processes are started by nice.
+        return "sh -c 'for word; do shift; case $word in */bin/exchange) word=\"" + launcher
+                + "\";; esac; set -- \"$@\" \"$word\"; done; exec \"$@\"' sh";
     }
 }
