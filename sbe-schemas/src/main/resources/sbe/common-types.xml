@@ -7,7 +7,7 @@
     quantity  int64, base units, 8 decimals. Never negative.
     amount    int64, units of the named asset, 8 decimals. Signed where the field says so.
     time      int64, nanoseconds since 1970-01-01T00:00:00Z, the cluster's clock (never goes backwards).
-    rate      int32, parts per million: 1000 is 0.1 %.
+    rate      int32, parts per million: 1000 is 0.1 %. A negative maker rate is a rebate.
   Enumerations travel as uint8 or uint16. Values are never reused; a receiver answers a value it does not know with a
   reject (commands) or ignores the message's unknown aspect (feeds). The null value (255 or 65535) means "not given".
 -->
@@ -60,6 +60,8 @@
     <type name="consumerName" primitiveType="char" length="16" characterEncoding="US-ASCII"
           description="A consumer of the journal: lower-case letters, digits and hyphens, zero padded: ledger"/>
 
+    <type name="accountName" primitiveType="char" length="64" characterEncoding="US-ASCII"
+          description="A sub-account's name: printable ASCII, zero padded"/>
     <type name="networkList" primitiveType="char" length="64" characterEncoding="US-ASCII"
           description="Addresses and networks, separated by commas, zero padded: 203.0.113.7,2001:db8::/48; all zeros for all"/>
 
@@ -84,7 +86,7 @@
         <validValue name="DAY" description="Open until the end of the UTC day">5</validValue>
     </enum>
     <enum name="SelfTradePrevention" encodingType="uint8"
-          description="What happens when an order would trade with one of its own account">
+          description="What happens when an order would trade with one of its own firm">
         <validValue name="CANCEL_NEWEST" description="The default: the incoming remainder is cancelled">1</validValue>
         <validValue name="CANCEL_OLDEST" description="The resting order is cancelled; the incoming one goes on">2</validValue>
         <validValue name="CANCEL_BOTH" description="The resting order and the incoming remainder are cancelled">3</validValue>
@@ -125,6 +127,7 @@
         <validValue name="MASS_QUOTE" description="Replaced by a later mass quote">16</validValue>
         <validValue name="MASS_CANCEL">17</validValue>
         <validValue name="OTO" description="Its entry ended without waking it; or, of an entry, its exit traded, was triggered or ended">18</validValue>
+        <validValue name="MAKER_PROTECTION" description="The account's quotes were filled faster than its protection allows">19</validValue>
     </enum>
     <enum name="InstrumentStatus" encodingType="uint8">
         <validValue name="OPEN">1</validValue>
@@ -153,6 +156,7 @@
         <validValue name="DEPOSIT">1</validValue>
         <validValue name="ADJUSTMENT" description="An operator's audited correction, either sign">2</validValue>
         <validValue name="WITHDRAWAL" description="Never written: WithdrawalEnded says it all">3</validValue>
+        <validValue name="TRANSFER" description="Within a firm: two events of one command, the debit first">4</validValue>
     </enum>
     <enum name="TradeKind" encodingType="uint8">
         <validValue name="CONTINUOUS">1</validValue>

@@ -13,16 +13,16 @@
   Fields and messages of schema version 1 are written only where they say something: an event whose new fields would all be
   null is written in its block of version 0, so that what version 0 knows is encoded as it always was. They appear once
   encoding version 2 is switched on; those of schema version 2 with encoding version 3, of version 3 with encoding version 5,
-  of version 4 with encoding version 7.
+  of version 4 with encoding version 7, of version 5 with encoding version 8.
 
   What the exchange does by itself because a time has come (expiry, dead-man timer, end of a halt) stands in frames of its
   own before those of the command that the time came with; origins in them are zeros.
 
   Balances in events are what they are after the event: a reader needs no arithmetic to be right. Only the fee account (1)
-  is implied: each Trade credits makerFee + takerFee to it in the quote asset.
+  is implied: each Trade credits makerFee + takerFee, which is never negative, to it in the quote asset.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.unidatum.exchange.sbe.event" id="2" version="4" semanticVersion="1.4"
+                   package="io.unidatum.exchange.sbe.event" id="2" version="5" semanticVersion="1.5"
                    description="Event journal" byteOrder="littleEndian" headerType="messageHeader">
     <xi:include href="common-types.xml"/>
     <types>
@@ -215,6 +215,8 @@
         <field name="held" id="8" type="int64" description="After"/>
         <field name="depositId" id="9" type="hash256" description="Deposits; zeros otherwise"/>
         <field name="reason" id="10" type="reasonText" description="Adjustments; zeros otherwise"/>
+        <field name="counterAccount" id="11" type="uint64" sinceVersion="5" presence="optional" description="Transfers: the other account"/>
+        <field name="transferId" id="12" type="uint64" sinceVersion="5" presence="optional" description="Transfers: the debit's global sequence"/>
     </sbe:message>
 
     <sbe:message name="WithdrawalRequested" id="31" sinceVersion="2" description="Amount and fee are held">
@@ -301,7 +303,7 @@
         <field name="makerAccount" id="7" type="uint64"/>
         <field name="makerAccountSequence" id="8" type="int64"/>
         <field name="makerLeaves" id="9" type="int64" description="Maker order's open quantity after"/>
-        <field name="makerFee" id="10" type="int64" description="Quote amount, this fill's share"/>
+        <field name="makerFee" id="10" type="int64" description="Quote amount, this fill's share; negative: a rebate, at most takerFee"/>
         <field name="makerBaseAvailable" id="11" type="int64"/>
         <field name="makerBaseHeld" id="12" type="int64"/>
         <field name="makerQuoteAvailable" id="13" type="int64"/>
@@ -319,6 +321,8 @@
         <field name="takerSide" id="25" type="Side" description="The maker's side is the other one"/>
         <field name="kind" id="26" type="TradeKind" sinceVersion="1" presence="optional" description="Null: CONTINUOUS. AUCTION:
             price is the auction's, both orders lose quantity from their levels, the older order is called the maker"/>
+        <field name="volume" id="27" type="int64" sinceVersion="5" presence="optional"
+               description="What it adds to the volume of both firms, in the asset of VolumeTierChanged; null: nothing"/>
     </sbe:message>
     <sbe:message name="OrderCancelled" id="43" description="The order's last event: what was open is open no more">
         <field name="origin" id="1" type="origin" description="Of the command that cancelled it"/>
@@ -425,5 +429,44 @@
         <field name="volume" id="3" type="int64"/>
         <field name="surplus" id="4" type="int64" description="Buy quantity less sell quantity at that price"/>
         <field name="instrumentId" id="5" type="uint32"/>
+    </sbe:message>
+
+    <!-- 60 to 69: firms, fees and market makers -->
+    <sbe:message name="SubAccountChanged" id="60" sinceVersion="5" description="Renamed, or created: then right behind its first
+        AccountChanged">
+        <field name="origin" id="1" type="origin"/>
+        <field name="account" id="2" type="uint64"/>
+        <field name="masterAccount" id="3" type="uint64"/>
+        <field name="name" id="4" type="accountName"/>
+    </sbe:message>
+    <sbe:message name="VolumeTierChanged" id="61" sinceVersion="5">
+        <field name="origin" id="1" type="origin"/>
+        <field name="minVolume" id="2" type="int64" description="0: the tier is not earned by volume"/>
+        <field name="assetId" id="3" type="uint16" description="Another than before: all volumes begin anew"/>
+        <field name="feeTier" id="4" type="uint8"/>
+    </sbe:message>
+    <sbe:message name="MarketFeesChanged" id="62" sinceVersion="5">
+        <field name="origin" id="1" type="origin"/>
+        <field name="instrumentId" id="2" type="uint32"/>
+        <field name="makerRate" id="3" type="int32" description="Parts per million"/>
+        <field name="takerRate" id="4" type="int32" description="Parts per million"/>
+        <field name="feeTier" id="5" type="uint8"/>
+        <field name="enabled" id="6" type="BooleanType" description="FALSE: removed, and the rates are 0"/>
+    </sbe:message>
+    <sbe:message name="FeeTierEarned" id="63" sinceVersion="5" description="The daily review has given a firm another tier">
+        <field name="account" id="1" type="uint64" description="The master account"/>
+        <field name="volume" id="2" type="int64" description="Of the 30 UTC days before this one"/>
+        <field name="feeTier" id="3" type="uint8" description="255: none"/>
+    </sbe:message>
+    <sbe:message name="MakerProtectionChanged" id="64" sinceVersion="5" description="It was set, or it has fired: then the cancels of
+        the quotes follow">
+        <field name="origin" id="1" type="origin" description="Zeros if it has fired"/>
+        <field name="account" id="2" type="uint64"/>
+        <field name="accountSequence" id="3" type="int64"/>
+        <field name="quantity" id="4" type="int64" description="0: off"/>
+        <field name="windowNs" id="5" type="int64"/>
+        <field name="freezeNs" id="6" type="int64"/>
+        <field name="frozenUntil" id="7" type="int64" description="0: it was set. Else cluster time, ns; 2^63 - 1: until it is set again"/>
+        <field name="instrumentId" id="8" type="uint32"/>
     </sbe:message>
 </sbe:messageSchema>

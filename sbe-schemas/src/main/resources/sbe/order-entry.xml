@@ -17,10 +17,10 @@
 
   Schema version 1 needs encoding version 2 to be switched on (SetEncodingVersion): until then its commands, order types,
   times in force, flags and fields are UNSUPPORTED. Schema version 2 needs encoding version 3 in the same way, schema
-  version 4 encoding version 5, and schema version 5 encoding version 7.
+  version 4 encoding version 5, schema version 5 encoding version 7, and schema version 6 encoding version 8.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.unidatum.exchange.sbe.order" id="1" version="5" semanticVersion="1.5"
+                   package="io.unidatum.exchange.sbe.order" id="1" version="6" semanticVersion="1.6"
                    description="Order entry" byteOrder="littleEndian" headerType="messageHeader">
     <xi:include href="common-types.xml"/>
     <types>
@@ -51,6 +51,7 @@
             <validValue name="UNKNOWN_WITHDRAWAL" description="No open withdrawal with this id belongs to the account">108</validValue>
             <validValue name="UNKNOWN_CONSUMER" description="No consumer of the journal is registered under this name">109</validValue>
             <validValue name="UNKNOWN_API_KEY" description="The account has no API key with this id">110</validValue>
+            <validValue name="UNKNOWN_SUB_ACCOUNT" description="No account of the firm has this id">111</validValue>
             <!-- 200 to 299: an order's values -->
             <validValue name="INVALID_PRICE" description="Missing, not positive, or given where there must be none">200</validValue>
             <validValue name="PRICE_NOT_ON_TICK" description="Not a multiple of the instrument's tick">201</validValue>
@@ -99,10 +100,13 @@
             <validValue name="WITHDRAWAL_FEE_TOO_HIGH" description="The fee is above the most that the request allows">320</validValue>
             <validValue name="TOO_MANY_WITHDRAWALS" description="The account has as many open withdrawals as it may">321</validValue>
             <validValue name="SPENDING_LIMIT" description="More than the API key may still spend of this asset">322</validValue>
+            <validValue name="MASTER_ACCOUNT_ONLY" description="A sub-account cannot do or have this">323</validValue>
+            <validValue name="TOO_MANY_SUB_ACCOUNTS">324</validValue>
+            <validValue name="MAKER_PROTECTION" description="The account's quotes in this instrument are frozen">325</validValue>
             <!-- 400 to 499: administration -->
             <validValue name="INVALID_NAME">400</validValue>
             <validValue name="INVALID_TICK_OR_LOT" description="Tick times lot is not a whole number of quote base units">401</validValue>
-            <validValue name="INVALID_RATE" description="A fee rate outside 0 to 100000 parts per million">402</validValue>
+            <validValue name="INVALID_RATE" description="A fee rate beyond 100000 parts per million, or a negative taker rate">402</validValue>
             <validValue name="INVALID_AMOUNT">403</validValue>
             <validValue name="INVALID_LIMIT">404</validValue>
             <validValue name="LAST_OPERATOR" description="The last enabled operator key cannot be taken away">405</validValue>
@@ -283,6 +287,29 @@
             <field name="trailingRate" id="26" type="int32"/>
         </group>
     </sbe:message>
+    <sbe:message name="Transfer" id="22" sinceVersion="6" description="Moves available funds between two accounts of the firm whose
+        master account is header.account. It counts against the key's spending limit. The outcome's firstSequence is its id.">
+        <field name="header" id="1" type="commandHeader"/>
+        <field name="fromAccount" id="2" type="uint64"/>
+        <field name="toAccount" id="3" type="uint64"/>
+        <field name="amount" id="4" type="int64" description="Above 0"/>
+        <field name="assetId" id="5" type="uint16"/>
+    </sbe:message>
+    <sbe:message name="SetMakerProtection" id="23" sinceVersion="6" description="Market-maker protection of header.account in one
+        instrument. Once its quotes (mass quotes and post-only limit orders) have been filled for quantity within windowNs, all are
+        cancelled and new ones refused. Each command forgets the fills so far and ends a freeze.">
+        <field name="header" id="1" type="commandHeader"/>
+        <field name="quantity" id="2" type="int64" description="Base, bought and sold together; 0 switches it off"/>
+        <field name="windowNs" id="3" type="int64" description="1 ms to 1 hour; ignored when switching off"/>
+        <field name="freezeNs" id="4" type="int64" description="How long new quotes are refused, up to 1 hour; 0: until it is set again"/>
+        <field name="instrumentId" id="5" type="uint32"/>
+    </sbe:message>
+    <sbe:message name="SetSubAccount" id="24" sinceVersion="6" description="Creates or renames a sub-account of header.account; role
+        gateway or operator. The outcome's orderId is the sub-account's id.">
+        <field name="header" id="1" type="commandHeader"/>
+        <field name="subAccount" id="2" type="uint64" description="0: a new one"/>
+        <field name="name" id="3" type="accountName" description="Not empty; unique within the firm"/>
+    </sbe:message>
 
     <!-- 30 to 59: administration; role operator unless stated -->
     <sbe:message name="CreateAsset" id="30">
@@ -325,7 +352,7 @@
     <sbe:message name="SetFeeTier" id="35" description="Creates or changes a tier; open orders keep their rates">
         <field name="header" id="1" type="commandHeader"/>
         <field name="feeTier" id="2" type="uint8"/>
-        <field name="makerRate" id="3" type="int32" description="Parts per million, 0 to 100000"/>
+        <field name="makerRate" id="3" type="int32" description="Parts per million, up to 100000; from -100000 with encoding version 8"/>
         <field name="takerRate" id="4" type="int32" description="Parts per million, 0 to 100000"/>
     </sbe:message>
     <sbe:message name="SetApiKey" id="36" description="Creates or changes an API key of header.account. The secret is not
@@ -364,7 +391,7 @@
         <field name="encodingVersion" id="2" type="uint16" description="One that this build knows; never back"/>
     </sbe:message>
     <sbe:message name="SetAccountLimits" id="42" sinceVersion="1" description="Replaces the risk limits of header.account in one
-        instrument, or those that hold wherever it has none of its own. Open orders stay.">
+        instrument, or those that hold wherever it has none of its own. Open orders stay. Role operator, or gateway for a sub-account.">
         <field name="header" id="1" type="commandHeader"/>
         <field name="instrumentId" id="2" type="uint32" description="0: every instrument without limits of its own"/>
         <field name="maxOrderQuantity" id="3" type="int64" description="Base; 0: no limit"/>
@@ -443,6 +470,23 @@
         <field name="asset" id="4" type="assetName" description="All zeros: lifts all limits of the key"/>
         <field name="period" id="5" type="SpendingPeriod"/>
     </sbe:message>
+    <sbe:message name="SetVolumeTier" id="51" sinceVersion="6" description="Sets the volume of 30 days with which a firm earns a fee
+        tier. Volumes are counted from the first such command on.">
+        <field name="header" id="1" type="commandHeader"/>
+        <field name="minVolume" id="2" type="int64" description="0: the tier is not earned by volume"/>
+        <field name="assetId" id="3" type="uint16" description="In which volumes are counted. Another than before is refused while
+            another tier has a volume, and begins all volumes anew"/>
+        <field name="feeTier" id="4" type="uint8"/>
+    </sbe:message>
+    <sbe:message name="SetMarketFees" id="52" sinceVersion="6" description="Sets or removes an instrument's own rates for a tier. They
+        also hold for higher tiers that have none of their own there. Open orders keep their rates.">
+        <field name="header" id="1" type="commandHeader"/>
+        <field name="instrumentId" id="2" type="uint32"/>
+        <field name="makerRate" id="3" type="int32" description="Parts per million, -100000 to 100000"/>
+        <field name="takerRate" id="4" type="int32" description="Parts per million, 0 to 100000"/>
+        <field name="feeTier" id="5" type="uint8"/>
+        <field name="enabled" id="6" type="BooleanType" description="FALSE: removes them"/>
+    </sbe:message>
 
     <!-- 100 and above: answers, by egress to the session that asked -->
     <sbe:message name="CommandOutcome" id="100" description="The answer to every command but ClusterTimeQuery">
@@ -458,7 +502,7 @@
         <field name="filledQuantity" id="10" type="int64" description="Filled so far over the order's whole life"/>
         <field name="leavesQuantity" id="11" type="int64" description="Still open after this command"/>
         <field name="filledNotional" id="12" type="int64" description="Quote amount of all fills so far"/>
-        <field name="fee" id="13" type="int64" description="Quote amount charged so far"/>
+        <field name="fee" id="13" type="int64" description="Quote amount charged so far, less rebates; signed"/>
         <field name="firstSequence" id="14" type="int64" description="First event of this command in the journal; 0 if none"/>
         <field name="lastSequence" id="15" type="int64" description="Last event of this command; 0 if none"/>
         <field name="time" id="16" type="int64" description="Cluster time at which the command was carried out, ns"/>

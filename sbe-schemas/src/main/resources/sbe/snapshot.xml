@@ -10,20 +10,22 @@
   makes anew), PositionState (by account, instrument), OpenConnectionState (by account, id), WithdrawalRulesState (by asset),
   WithdrawalCounterState, OpenWithdrawalState (by id), WithdrawalDayState (by account, asset), RetentionState, ConsumerState
   (by name), JournalCheckpointState (oldest first), JournalSpaceState (by member), SpendingLimitState (by key, asset),
-  ChargedOrderState, ListedOrderState (both by account, order); SnapshotEnd. One message is one Aeron
+  ChargedOrderState, ListedOrderState (both by account, order), VolumeTierState (by tier), MarketFeesState (by instrument,
+  tier), FirmVolumeState (by account), VolumeDayState (by account, day), MakerProtectionState (by account, instrument),
+  MakerFillState (by account, instrument, slot); SnapshotEnd. One message is one Aeron
   fragment; all are fixed blocks.
   Until encoding version 3 is switched on, snapshots are written as version 2: without what schema version 2 added. Version 4,
-  with what schema version 3 added, comes with encoding version 5; version 5 with encoding version 7.
+  with what schema version 3 added, comes with encoding version 5; version 5 with encoding version 7, and 6 with 8.
   The state hash, algorithm 1, is ChainHash over all messages from SnapshotHeader up to SnapshotEnd, not included, starting
   from 0; SnapshotEnd carries it as the checksum.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.unidatum.exchange.sbe.snapshot" id="4" version="4" semanticVersion="1.4"
+                   package="io.unidatum.exchange.sbe.snapshot" id="4" version="5" semanticVersion="1.5"
                    description="Snapshot" byteOrder="littleEndian" headerType="messageHeader">
     <xi:include href="common-types.xml"/>
 
     <sbe:message name="SnapshotHeader" id="1">
-        <field name="snapshotVersion" id="1" type="uint16" description="2 to 5; 1 is read, too"/>
+        <field name="snapshotVersion" id="1" type="uint16" description="2 to 6; 1 is read, too"/>
         <field name="encodingVersion" id="2" type="uint16" description="In which events are written now"/>
         <field name="initialised" id="3" type="BooleanType" description="Genesis has been applied"/>
         <field name="lastSequence" id="4" type="int64" description="Last event of the journal that is part of this state"/>
@@ -79,6 +81,8 @@
         <field name="maxPosition" id="11" type="int64" sinceVersion="1"/>
         <field name="deadManTimeout" id="12" type="int64" sinceVersion="1" description="ns; 0: off"/>
         <field name="deadManDeadline" id="13" type="int64" sinceVersion="1" description="Cluster time, ns; 0: off"/>
+        <field name="masterAccount" id="14" type="uint64" sinceVersion="5" description="0: it is no sub-account"/>
+        <field name="name" id="15" type="accountName" sinceVersion="5"/>
     </sbe:message>
     <sbe:message name="ApiKeyState" id="7">
         <field name="apiKeyId" id="1" type="uint64"/>
@@ -111,7 +115,7 @@
         <field name="takerRate" id="13" type="int32"/>
         <field name="makerNotional" id="14" type="int64" description="Quote amount filled as maker so far"/>
         <field name="takerNotional" id="15" type="int64" description="Quote amount filled as taker so far"/>
-        <field name="fee" id="16" type="int64" description="Quote amount charged so far"/>
+        <field name="fee" id="16" type="int64" description="Quote amount charged so far, less rebates; signed"/>
         <field name="hold" id="17" type="int64" description="Part of the account's held balance that is this order's"/>
         <field name="acceptedTime" id="18" type="int64" description="Cluster time, ns"/>
         <field name="clientOrderId" id="19" type="clientOrderId"/>
@@ -232,6 +236,41 @@
         <field name="listType" id="4" type="ListType"/>
         <field name="listSize" id="5" type="uint8"/>
         <field name="clientListId" id="6" type="clientOrderId"/>
+    </sbe:message>
+    <sbe:message name="VolumeTierState" id="26" sinceVersion="5" description="One for each tier, once volumes are counted">
+        <field name="minVolume" id="1" type="int64" description="0: not earned by volume"/>
+        <field name="assetId" id="2" type="uint16"/>
+        <field name="feeTier" id="3" type="uint8"/>
+    </sbe:message>
+    <sbe:message name="MarketFeesState" id="27" sinceVersion="5">
+        <field name="instrumentId" id="1" type="uint32"/>
+        <field name="makerRate" id="2" type="int32"/>
+        <field name="takerRate" id="3" type="int32"/>
+        <field name="feeTier" id="4" type="uint8"/>
+    </sbe:message>
+    <sbe:message name="FirmVolumeState" id="28" sinceVersion="5" description="A firm that has a volume, or a tier to lose">
+        <field name="account" id="1" type="uint64"/>
+        <field name="reviewTime" id="2" type="int64" description="Cluster time (ns) of its next daily review"/>
+        <field name="earnedTier" id="3" type="uint8" description="255: none"/>
+    </sbe:message>
+    <sbe:message name="VolumeDayState" id="29" sinceVersion="5">
+        <field name="account" id="1" type="uint64"/>
+        <field name="day" id="2" type="int64" description="Days since 1970-01-01"/>
+        <field name="volume" id="3" type="int64"/>
+    </sbe:message>
+    <sbe:message name="MakerProtectionState" id="30" sinceVersion="5">
+        <field name="account" id="1" type="uint64"/>
+        <field name="quantity" id="2" type="int64"/>
+        <field name="windowNs" id="3" type="int64"/>
+        <field name="freezeNs" id="4" type="int64"/>
+        <field name="frozenUntil" id="5" type="int64" description="0: it has not fired"/>
+        <field name="instrumentId" id="6" type="uint32"/>
+    </sbe:message>
+    <sbe:message name="MakerFillState" id="31" sinceVersion="5" description="What quotes were filled for in a sixteenth of the window">
+        <field name="account" id="1" type="uint64"/>
+        <field name="slot" id="2" type="int64" description="Cluster time divided by that sixteenth, rounded up to whole ns"/>
+        <field name="quantity" id="3" type="int64"/>
+        <field name="instrumentId" id="4" type="uint32"/>
     </sbe:message>
     <sbe:message name="SnapshotEnd" id="20">
         <field name="messageCount" id="1" type="int64" description="Messages before this one"/>

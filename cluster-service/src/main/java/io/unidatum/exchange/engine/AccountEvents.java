@@ -73,7 +73,8 @@ final class AccountEvents {
             final PrincipalKey depositId,
             final FixedText reason) {
         balanceChanged
-                .wrapAndApplyHeader(framer.buffer(), framer.next(BalanceChangedEncoder.BLOCK_LENGTH), header)
+                .wrapAndApplyHeader(
+                        framer.buffer(), framer.next(BalanceChangedEncoder.counterAccountEncodingOffset()), header)
                 .account(account.id)
                 .accountSequence(account.nextSequence())
                 .assetId(asset.id)

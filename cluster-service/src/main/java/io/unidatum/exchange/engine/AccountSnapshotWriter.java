@@ -32,7 +32,9 @@ final class AccountSnapshotWriter {
                 .maxPosition(limits == null ? 0 : limits.maxPosition())
                 .deadManTimeout(account.deadManTimeoutNs)
                 .deadManDeadline(deadManDeadline == Deadlines.NEVER ? 0 : deadManDeadline);
-        output.emit(AccountStateEncoder.maxOrderQuantityEncodingOffset(), AccountStateEncoder.BLOCK_LENGTH);
+        output.emit(
+                AccountStateEncoder.maxOrderQuantityEncodingOffset(),
+                AccountStateEncoder.masterAccountEncodingOffset());
     }
 
     void balances(final Account account, final AssetRegistry assets) {

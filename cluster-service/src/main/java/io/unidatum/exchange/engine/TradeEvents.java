@@ -36,7 +36,7 @@ final class TradeEvents {
         final int takerBase = takerAccount.find(instrument.base);
         final int takerQuote = takerAccount.find(instrument.quote);
         final int at = auction
-                ? framer.event(TradeEncoder.TEMPLATE_ID, TradeEncoder.BLOCK_LENGTH, JournalFramer.VERSION_1)
+                ? framer.event(TradeEncoder.TEMPLATE_ID, TradeEncoder.volumeEncodingOffset(), JournalFramer.VERSION_1)
                 : framer.event(TradeEncoder.TEMPLATE_ID, TRADE_LENGTH_0);
         final byte[] to = framer.bytes();
         putLong(to, at + TradeEncoder.tradeIdEncodingOffset(), tradeId);

@@ -37,10 +37,15 @@ import io.unidatum.exchange.sbe.order.SetEncodingVersionEncoder;
 import io.unidatum.exchange.sbe.order.SetFeeTierEncoder;
 import io.unidatum.exchange.sbe.order.SetInstrumentRulesEncoder;
 import io.unidatum.exchange.sbe.order.SetInstrumentStatusEncoder;
+import io.unidatum.exchange.sbe.order.SetMakerProtectionEncoder;
+import io.unidatum.exchange.sbe.order.SetMarketFeesEncoder;
 import io.unidatum.exchange.sbe.order.SetPrincipalEncoder;
 import io.unidatum.exchange.sbe.order.SetRetentionEncoder;
 import io.unidatum.exchange.sbe.order.SetSpendingLimitEncoder;
+import io.unidatum.exchange.sbe.order.SetSubAccountEncoder;
+import io.unidatum.exchange.sbe.order.SetVolumeTierEncoder;
 import io.unidatum.exchange.sbe.order.SetWithdrawalRulesEncoder;
+import io.unidatum.exchange.sbe.order.TransferEncoder;
 import java.nio.ByteOrder;
 import java.util.concurrent.ThreadLocalRandom;
 import org.agrona.MutableDirectBuffer;
@@ -226,6 +231,18 @@ public final class CommandEncoder {
         return begin(new RequestWithdrawalEncoder());
     }
 
+    public TransferEncoder transfer() {
+        return begin(new TransferEncoder());
+    }
+
+    public SetMakerProtectionEncoder setMakerProtection() {
+        return begin(new SetMakerProtectionEncoder());
+    }
+
+    public SetSubAccountEncoder setSubAccount() {
+        return begin(new SetSubAccountEncoder());
+    }
+
     public CreateAssetEncoder createAsset() {
         return begin(new CreateAssetEncoder());
     }
@@ -248,6 +265,14 @@ public final class CommandEncoder {
 
     public SetFeeTierEncoder setFeeTier() {
         return begin(new SetFeeTierEncoder());
+    }
+
+    public SetVolumeTierEncoder setVolumeTier() {
+        return begin(new SetVolumeTierEncoder());
+    }
+
+    public SetMarketFeesEncoder setMarketFees() {
+        return begin(new SetMarketFeesEncoder());
     }
 
     public SetApiKeyEncoder setApiKey() {
@@ -335,6 +360,11 @@ public final class CommandEncoder {
     private static int versionOf(final int templateId) {
         return switch (templateId) {
             case NewOrderListEncoder.TEMPLATE_ID, SetSpendingLimitEncoder.TEMPLATE_ID -> 5;
+            case TransferEncoder.TEMPLATE_ID,
+                    SetMakerProtectionEncoder.TEMPLATE_ID,
+                    SetSubAccountEncoder.TEMPLATE_ID,
+                    SetVolumeTierEncoder.TEMPLATE_ID,
+                    SetMarketFeesEncoder.TEMPLATE_ID -> 6;
             default -> 4;
         };
     }

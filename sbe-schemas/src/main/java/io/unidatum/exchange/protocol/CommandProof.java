@@ -15,6 +15,8 @@ import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderListDecoder;
 import io.unidatum.exchange.sbe.order.SetConnectionDecoder;
 import io.unidatum.exchange.sbe.order.SetDeadManTimerDecoder;
+import io.unidatum.exchange.sbe.order.SetMakerProtectionDecoder;
+import io.unidatum.exchange.sbe.order.TransferDecoder;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.function.UnaryOperator;
@@ -47,6 +49,8 @@ public final class CommandProof {
             | 1L << KillSwitchDecoder.TEMPLATE_ID
             | 1L << MassQuoteDecoder.TEMPLATE_ID
             | 1L << BatchDecoder.TEMPLATE_ID
+            | 1L << TransferDecoder.TEMPLATE_ID
+            | 1L << SetMakerProtectionDecoder.TEMPLATE_ID
             | 1L << SetConnectionDecoder.TEMPLATE_ID
             | 1L << SetDeadManTimerDecoder.TEMPLATE_ID;
 

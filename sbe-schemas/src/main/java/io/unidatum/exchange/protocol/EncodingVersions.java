@@ -23,6 +23,9 @@ public final class EncodingVersions {
     /** The first with spending limits of API keys, order lists, and stops that refuse to trigger at once. */
     public static final int LISTS_AND_LIMITS = 7;
 
+    /** The first with sub-accounts, tiers by volume, rebates, fees of a market's own, and market-maker protection. */
+    public static final int FIRMS = 8;
+
     /** The last version of snapshots; each begins with the switch to a version of the events' encoding. */
     public static final int LAST_SNAPSHOT = 5;
 

@@ -11,12 +11,15 @@ import io.unidatum.exchange.sbe.event.ConsumerChangedDecoder;
 import io.unidatum.exchange.sbe.event.DeadManTimerSetDecoder;
 import io.unidatum.exchange.sbe.event.EncodingVersionChangedDecoder;
 import io.unidatum.exchange.sbe.event.FeeTierChangedDecoder;
+import io.unidatum.exchange.sbe.event.FeeTierEarnedDecoder;
 import io.unidatum.exchange.sbe.event.GenesisAppliedDecoder;
 import io.unidatum.exchange.sbe.event.InstrumentCreatedDecoder;
 import io.unidatum.exchange.sbe.event.InstrumentRulesChangedDecoder;
 import io.unidatum.exchange.sbe.event.InstrumentStatusChangedDecoder;
 import io.unidatum.exchange.sbe.event.JournalAcknowledgedDecoder;
 import io.unidatum.exchange.sbe.event.JournalSpaceChangedDecoder;
+import io.unidatum.exchange.sbe.event.MakerProtectionChangedDecoder;
+import io.unidatum.exchange.sbe.event.MarketFeesChangedDecoder;
 import io.unidatum.exchange.sbe.event.OrderAcceptedDecoder;
 import io.unidatum.exchange.sbe.event.OrderAmendedDecoder;
 import io.unidatum.exchange.sbe.event.OrderCancelledDecoder;
@@ -30,7 +33,9 @@ import io.unidatum.exchange.sbe.event.RetentionChangedDecoder;
 import io.unidatum.exchange.sbe.event.SpendingChangedDecoder;
 import io.unidatum.exchange.sbe.event.SpendingLimitChangedDecoder;
 import io.unidatum.exchange.sbe.event.StateHashRecordedDecoder;
+import io.unidatum.exchange.sbe.event.SubAccountChangedDecoder;
 import io.unidatum.exchange.sbe.event.TradeDecoder;
+import io.unidatum.exchange.sbe.event.VolumeTierChangedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalEndedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedDecoder;
@@ -88,6 +93,10 @@ public interface EventListener {
         onOther(event);
     }
 
+    default void onFeeTierEarned(final FeeTierEarnedDecoder event) {
+        onOther(event);
+    }
+
     default void onGenesisApplied(final GenesisAppliedDecoder event) {
         onOther(event);
     }
@@ -109,6 +118,14 @@ public interface EventListener {
     }
 
     default void onJournalSpaceChanged(final JournalSpaceChangedDecoder event) {
+        onOther(event);
+    }
+
+    default void onMakerProtectionChanged(final MakerProtectionChangedDecoder event) {
+        onOther(event);
+    }
+
+    default void onMarketFeesChanged(final MarketFeesChangedDecoder event) {
         onOther(event);
     }
 
@@ -164,7 +181,15 @@ public interface EventListener {
         onOther(event);
     }
 
+    default void onSubAccountChanged(final SubAccountChangedDecoder event) {
+        onOther(event);
+    }
+
     default void onTrade(final TradeDecoder event) {
+        onOther(event);
+    }
+
+    default void onVolumeTierChanged(final VolumeTierChangedDecoder event) {
         onOther(event);
     }
 

@@ -11,12 +11,15 @@ import io.unidatum.exchange.sbe.event.ConsumerChangedDecoder;
 import io.unidatum.exchange.sbe.event.DeadManTimerSetDecoder;
 import io.unidatum.exchange.sbe.event.EncodingVersionChangedDecoder;
 import io.unidatum.exchange.sbe.event.FeeTierChangedDecoder;
+import io.unidatum.exchange.sbe.event.FeeTierEarnedDecoder;
 import io.unidatum.exchange.sbe.event.GenesisAppliedDecoder;
 import io.unidatum.exchange.sbe.event.InstrumentCreatedDecoder;
 import io.unidatum.exchange.sbe.event.InstrumentRulesChangedDecoder;
 import io.unidatum.exchange.sbe.event.InstrumentStatusChangedDecoder;
 import io.unidatum.exchange.sbe.event.JournalAcknowledgedDecoder;
 import io.unidatum.exchange.sbe.event.JournalSpaceChangedDecoder;
+import io.unidatum.exchange.sbe.event.MakerProtectionChangedDecoder;
+import io.unidatum.exchange.sbe.event.MarketFeesChangedDecoder;
 import io.unidatum.exchange.sbe.event.OrderAcceptedDecoder;
 import io.unidatum.exchange.sbe.event.OrderAmendedDecoder;
 import io.unidatum.exchange.sbe.event.OrderCancelledDecoder;
@@ -30,7 +33,9 @@ import io.unidatum.exchange.sbe.event.RetentionChangedDecoder;
 import io.unidatum.exchange.sbe.event.SpendingChangedDecoder;
 import io.unidatum.exchange.sbe.event.SpendingLimitChangedDecoder;
 import io.unidatum.exchange.sbe.event.StateHashRecordedDecoder;
+import io.unidatum.exchange.sbe.event.SubAccountChangedDecoder;
 import io.unidatum.exchange.sbe.event.TradeDecoder;
+import io.unidatum.exchange.sbe.event.VolumeTierChangedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalEndedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedDecoder;
@@ -51,12 +56,15 @@ public final class EventReader {
     private final DeadManTimerSetDecoder deadManTimerSet = new DeadManTimerSetDecoder();
     private final EncodingVersionChangedDecoder encodingVersionChanged = new EncodingVersionChangedDecoder();
     private final FeeTierChangedDecoder feeTierChanged = new FeeTierChangedDecoder();
+    private final FeeTierEarnedDecoder feeTierEarned = new FeeTierEarnedDecoder();
     private final GenesisAppliedDecoder genesisApplied = new GenesisAppliedDecoder();
     private final InstrumentCreatedDecoder instrumentCreated = new InstrumentCreatedDecoder();
     private final InstrumentRulesChangedDecoder instrumentRulesChanged = new InstrumentRulesChangedDecoder();
     private final InstrumentStatusChangedDecoder instrumentStatusChanged = new InstrumentStatusChangedDecoder();
     private final JournalAcknowledgedDecoder journalAcknowledged = new JournalAcknowledgedDecoder();
     private final JournalSpaceChangedDecoder journalSpaceChanged = new JournalSpaceChangedDecoder();
+    private final MakerProtectionChangedDecoder makerProtectionChanged = new MakerProtectionChangedDecoder();
+    private final MarketFeesChangedDecoder marketFeesChanged = new MarketFeesChangedDecoder();
     private final OrderAcceptedDecoder orderAccepted = new OrderAcceptedDecoder();
     private final OrderAmendedDecoder orderAmended = new OrderAmendedDecoder();
     private final OrderCancelledDecoder orderCancelled = new OrderCancelledDecoder();
@@ -70,7 +78,9 @@ public final class EventReader {
     private final SpendingChangedDecoder spendingChanged = new SpendingChangedDecoder();
     private final SpendingLimitChangedDecoder spendingLimitChanged = new SpendingLimitChangedDecoder();
     private final StateHashRecordedDecoder stateHashRecorded = new StateHashRecordedDecoder();
+    private final SubAccountChangedDecoder subAccountChanged = new SubAccountChangedDecoder();
     private final TradeDecoder trade = new TradeDecoder();
+    private final VolumeTierChangedDecoder volumeTierChanged = new VolumeTierChangedDecoder();
     private final WithdrawalEndedDecoder withdrawalEnded = new WithdrawalEndedDecoder();
     private final WithdrawalRequestedDecoder withdrawalRequested = new WithdrawalRequestedDecoder();
     private final WithdrawalRulesChangedDecoder withdrawalRulesChanged = new WithdrawalRulesChangedDecoder();
@@ -106,6 +116,8 @@ public final class EventReader {
                 listener.onEncodingVersionChanged(encodingVersionChanged.wrap(buffer, offset, blockLength, version));
             case FeeTierChangedDecoder.TEMPLATE_ID ->
                 listener.onFeeTierChanged(feeTierChanged.wrap(buffer, offset, blockLength, version));
+            case FeeTierEarnedDecoder.TEMPLATE_ID ->
+                listener.onFeeTierEarned(feeTierEarned.wrap(buffer, offset, blockLength, version));
             case GenesisAppliedDecoder.TEMPLATE_ID ->
                 listener.onGenesisApplied(genesisApplied.wrap(buffer, offset, blockLength, version));
             case InstrumentCreatedDecoder.TEMPLATE_ID ->
@@ -118,6 +130,10 @@ public final class EventReader {
                 listener.onJournalAcknowledged(journalAcknowledged.wrap(buffer, offset, blockLength, version));
             case JournalSpaceChangedDecoder.TEMPLATE_ID ->
                 listener.onJournalSpaceChanged(journalSpaceChanged.wrap(buffer, offset, blockLength, version));
+            case MakerProtectionChangedDecoder.TEMPLATE_ID ->
+                listener.onMakerProtectionChanged(makerProtectionChanged.wrap(buffer, offset, blockLength, version));
+            case MarketFeesChangedDecoder.TEMPLATE_ID ->
+                listener.onMarketFeesChanged(marketFeesChanged.wrap(buffer, offset, blockLength, version));
             case OrderAcceptedDecoder.TEMPLATE_ID ->
                 listener.onOrderAccepted(orderAccepted.wrap(buffer, offset, blockLength, version));
             case OrderAmendedDecoder.TEMPLATE_ID ->
@@ -144,7 +160,11 @@ public final class EventReader {
                 listener.onSpendingLimitChanged(spendingLimitChanged.wrap(buffer, offset, blockLength, version));
             case StateHashRecordedDecoder.TEMPLATE_ID ->
                 listener.onStateHashRecorded(stateHashRecorded.wrap(buffer, offset, blockLength, version));
+            case SubAccountChangedDecoder.TEMPLATE_ID ->
+                listener.onSubAccountChanged(subAccountChanged.wrap(buffer, offset, blockLength, version));
             case TradeDecoder.TEMPLATE_ID -> listener.onTrade(trade.wrap(buffer, offset, blockLength, version));
+            case VolumeTierChangedDecoder.TEMPLATE_ID ->
+                listener.onVolumeTierChanged(volumeTierChanged.wrap(buffer, offset, blockLength, version));
             case WithdrawalEndedDecoder.TEMPLATE_ID ->
                 listener.onWithdrawalEnded(withdrawalEnded.wrap(buffer, offset, blockLength, version));
             case WithdrawalRequestedDecoder.TEMPLATE_ID ->

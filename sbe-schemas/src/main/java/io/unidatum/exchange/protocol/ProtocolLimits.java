@@ -26,5 +26,14 @@ public final class ProtocolLimits {
     /** Least value of an order in the quote asset, units of 10<sup>-8</sup>: a fee is a whole unit at least. */
     public static final long MIN_NOTIONAL = 1_000;
 
+    /** Most sub-accounts of a firm. */
+    public static final int MAX_SUB_ACCOUNTS = 100;
+
+    /** Shortest window of market-maker protection, ns: 1 ms. */
+    public static final long MIN_PROTECTION_WINDOW_NS = 1_000_000;
+
+    /** Longest window, and longest timed freeze, of market-maker protection, ns: 1 hour. */
+    public static final long MAX_PROTECTION_NS = 3_600_000_000_000L;
+
     private ProtocolLimits() {}
 }

@@ -17,5 +17,8 @@ public final class ReservedAccounts {
     /** From here on accounts are of people who signed up by themselves; the process that serves them opens no other. */
     public static final long FIRST_PERSON = 1_000_000_000;
 
+    /** Sub-accounts are numbered from here. An id alone does not make one: operators may give any to an account. */
+    public static final long FIRST_SUB_ACCOUNT = 2_000_000_000;
+
     private ReservedAccounts() {}
 }

@@ -2,13 +2,19 @@ package io.unidatum.exchange.protocol;
 
 import io.unidatum.exchange.sbe.snapshot.ChargedOrderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ConsumerStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.FirmVolumeStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.JournalCheckpointStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.JournalSpaceStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ListedOrderStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.MakerFillStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.MakerProtectionStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.MarketFeesStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.OpenWithdrawalStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.RetentionStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.SnapshotEndDecoder;
 import io.unidatum.exchange.sbe.snapshot.SpendingLimitStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.VolumeDayStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.VolumeTierStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.WithdrawalCounterStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.WithdrawalDayStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.WithdrawalRulesStateDecoder;
@@ -30,6 +36,12 @@ public final class SnapshotOrder {
         SpendingLimitStateDecoder.TEMPLATE_ID,
         ChargedOrderStateDecoder.TEMPLATE_ID,
         ListedOrderStateDecoder.TEMPLATE_ID,
+        VolumeTierStateDecoder.TEMPLATE_ID,
+        MarketFeesStateDecoder.TEMPLATE_ID,
+        FirmVolumeStateDecoder.TEMPLATE_ID,
+        VolumeDayStateDecoder.TEMPLATE_ID,
+        MakerProtectionStateDecoder.TEMPLATE_ID,
+        MakerFillStateDecoder.TEMPLATE_ID,
     };
 
     private SnapshotOrder() {}

@@ -1,0 +1,54 @@
+package io.unidatum.exchange.protocol;
+
+import java.util.Arrays;
+
+/** Amounts by slots of time, of which only the latest are kept. Sums stop at the largest amount there is. */
+public class RollingSum {
+    private final long[] amounts;
+    private long lastSlot;
+
+    /** Keeps the latest slot that was added to, and so many before it. */
+    public RollingSum(final int earlierSlots) {
+        amounts = new long[earlierSlots + 1];
+    }
+
+    /** Adds an amount above 0. Slots never go back. */
+    public final void add(final long slot, final long amount) {
+        for (long next = Math.max(lastSlot + 1, slot - amounts.length + 1); next <= slot; next++) {
+            amounts[index(next)] = 0;
+        }
+        lastSlot = slot;
+        amounts[index(slot)] = plus(amounts[index(slot)], amount);
+    }
+
+    /** The sum from one slot to another, both included. */
+    public final long sum(final long from, final long to) {
+        long sum = 0;
+        for (long slot = Math.max(from, firstSlot()); slot <= Math.min(to, lastSlot); slot++) {
+            sum = plus(sum, amounts[index(slot)]);
+        }
+        return sum;
+    }
+
+    /** The earliest slot that is kept. */
+    public final long firstSlot() {
+        return lastSlot - amounts.length + 1;
+    }
+
+    /** The latest slot that was added to. */
+    public final long lastSlot() {
+        return lastSlot;
+    }
+
+    public final void clear() {
+        Arrays.fill(amounts, 0);
+    }
+
+    private int index(final long slot) {
+        return Math.floorMod(slot, amounts.length);
+    }
+
+    private static long plus(final long a, final long b) {
+        return a + b < 0 ? Long.MAX_VALUE : a + b;
+    }
+}
