@@ -264,6 +264,7 @@ final class AdminTranslator {
                 batch.audit(sequence, time, accountId, event.origin(), details);
             }
             case WITHDRAWAL -> book(batch, sequence, time, LedgerKind.WITHDRAWAL, CounterAccounts.WITHDRAWALS, event);
+            case TRANSFER -> FirmTranslator.onTransfer(batch, sequence, time, event);
             default ->
                 throw new LedgerFault("Event " + sequence + " changes a balance for a reason ("
                         + event.kindRaw()

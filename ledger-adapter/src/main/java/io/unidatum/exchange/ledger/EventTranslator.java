@@ -13,12 +13,15 @@ import io.unidatum.exchange.sbe.event.ConsumerChangedDecoder;
 import io.unidatum.exchange.sbe.event.DeadManTimerSetDecoder;
 import io.unidatum.exchange.sbe.event.EncodingVersionChangedDecoder;
 import io.unidatum.exchange.sbe.event.FeeTierChangedDecoder;
+import io.unidatum.exchange.sbe.event.FeeTierEarnedDecoder;
 import io.unidatum.exchange.sbe.event.GenesisAppliedDecoder;
 import io.unidatum.exchange.sbe.event.InstrumentCreatedDecoder;
 import io.unidatum.exchange.sbe.event.InstrumentRulesChangedDecoder;
 import io.unidatum.exchange.sbe.event.InstrumentStatusChangedDecoder;
 import io.unidatum.exchange.sbe.event.JournalAcknowledgedDecoder;
 import io.unidatum.exchange.sbe.event.JournalSpaceChangedDecoder;
+import io.unidatum.exchange.sbe.event.MakerProtectionChangedDecoder;
+import io.unidatum.exchange.sbe.event.MarketFeesChangedDecoder;
 import io.unidatum.exchange.sbe.event.OrderAcceptedDecoder;
 import io.unidatum.exchange.sbe.event.OrderAmendedDecoder;
 import io.unidatum.exchange.sbe.event.OrderCancelledDecoder;
@@ -32,7 +35,9 @@ import io.unidatum.exchange.sbe.event.RetentionChangedDecoder;
 import io.unidatum.exchange.sbe.event.SpendingChangedDecoder;
 import io.unidatum.exchange.sbe.event.SpendingLimitChangedDecoder;
 import io.unidatum.exchange.sbe.event.StateHashRecordedDecoder;
+import io.unidatum.exchange.sbe.event.SubAccountChangedDecoder;
 import io.unidatum.exchange.sbe.event.TradeDecoder;
+import io.unidatum.exchange.sbe.event.VolumeTierChangedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalEndedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedDecoder;
@@ -144,6 +149,11 @@ final class EventTranslator implements EventListener {
     }
 
     @Override
+    public void onFeeTierEarned(final FeeTierEarnedDecoder event) {
+        FirmTranslator.onEarned(batch, sequence, time, event);
+    }
+
+    @Override
     public void onGenesisApplied(final GenesisAppliedDecoder event) {
         AdminTranslator.onGenesis(batch, sequence, time, event);
     }
@@ -171,6 +181,16 @@ final class EventTranslator implements EventListener {
     @Override
     public void onJournalSpaceChanged(final JournalSpaceChangedDecoder event) {
         RetentionTranslator.onSpace(batch, sequence, time, event);
+    }
+
+    @Override
+    public void onMakerProtectionChanged(final MakerProtectionChangedDecoder event) {
+        FirmTranslator.onProtection(batch, sequence, time, event);
+    }
+
+    @Override
+    public void onMarketFeesChanged(final MarketFeesChangedDecoder event) {
+        FirmTranslator.onMarketFees(batch, sequence, time, event);
     }
 
     @Override
@@ -239,8 +259,18 @@ final class EventTranslator implements EventListener {
     }
 
     @Override
+    public void onSubAccountChanged(final SubAccountChangedDecoder event) {
+        FirmTranslator.onSubAccount(batch, sequence, time, event);
+    }
+
+    @Override
     public void onTrade(final TradeDecoder event) {
         trades.onTrade(batch, sequence, time, event);
+    }
+
+    @Override
+    public void onVolumeTierChanged(final VolumeTierChangedDecoder event) {
+        FirmTranslator.onVolumeTier(batch, sequence, time, event);
     }
 
     @Override

@@ -38,7 +38,8 @@ final class JournalBatch {
             "taker_fee",
             "traded_at",
             "taker_side",
-            "kind");
+            "kind",
+            "volume");
     final CopyRows amendments = new CopyRows(
             "order_amendments",
             "sequence",
@@ -132,7 +133,7 @@ final class JournalBatch {
      * Adds a row to the audit.
      *
      * @param accountId that it concerns; null if none.
-     * @param origin who did it; zeros if the exchange itself did.
+     * @param origin who did it; null or zeros if the exchange itself did.
      */
     void audit(
             final long sequence,
@@ -146,9 +147,12 @@ final class JournalBatch {
         } else {
             audit.putLong(accountId);
         }
-        audit.putLong(origin.actor())
-                .putUuid(origin.requestIdHigh(), origin.requestIdLow())
-                .putJson(details.json());
+        if (origin == null) {
+            audit.putLong(0).putUuid(0, 0);
+        } else {
+            audit.putLong(origin.actor()).putUuid(origin.requestIdHigh(), origin.requestIdLow());
+        }
+        audit.putJson(details.json());
     }
 
     /** Puts the rows into the form in which they are sent, when no more events come. Further calls change nothing. */

@@ -6,7 +6,8 @@ enum LedgerKind {
     FEE(2),
     DEPOSIT(3),
     ADJUSTMENT(4),
-    WITHDRAWAL(5);
+    WITHDRAWAL(5),
+    TRANSFER(6);
 
     private final int code;
 

@@ -50,7 +50,8 @@ final class TradeTranslator {
                 .putLong(takerFee)
                 .putTime(time)
                 .putShort(event.takerSideRaw())
-                .putShort(event.kind() == TradeKind.AUCTION ? TradeKind.AUCTION.value() : TradeKind.CONTINUOUS.value());
+                .putShort(event.kind() == TradeKind.AUCTION ? TradeKind.AUCTION.value() : TradeKind.CONTINUOUS.value())
+                .putLongOrNull(event.volume(), TradeDecoder.volumeNullValue());
 
         batch.candles.trade(
                 event.instrumentId(),
