@@ -157,6 +157,13 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} cannot write to Redis'
           runbook: docs/runbook.md#gateways-and-market-data
+      - alert: WebhooksStalled
+        expr: exchange_webhooks_up == 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'The webhook sender at {{ $labels.instance }} gets no work from a gateway'
+          runbook: docs/runbook.md#gateways-and-market-data
   - name: ledger-settlement-reconciliation
     rules:
       - alert: NoActiveLedger

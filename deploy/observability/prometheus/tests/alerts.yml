@@ -234,6 +234,21 @@ tests:
               summary: The decoin-gate at c does not answer
               runbook: docs/runbook.md#ledger-settlement-reconciliation
 
+  - name: a webhook sender gets no work; a gateway's restart is no alert
+    interval: 1m
+    input_series:
+      - {series: 'exchange_webhooks_up{instance="a"}', values: '1 0x9'}
+      - {series: 'exchange_webhooks_up{instance="b"}', values: '1 0 0 1x7'}
+    alert_rule_test:
+      - {alertname: WebhooksStalled, eval_time: 5m, exp_alerts: []}
+      - alertname: WebhooksStalled
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {instance: a, severity: ticket}
+            exp_annotations:
+              summary: The webhook sender at a gets no work from a gateway
+              runbook: docs/runbook.md#gateways-and-market-data
+
   - name: rates and percentiles
     interval: 5s
     input_series:

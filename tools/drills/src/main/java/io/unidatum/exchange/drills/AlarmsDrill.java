@@ -105,6 +105,7 @@ final class AlarmsDrill {
         INTERVALS.forEach((name, seconds) -> settings.put(name, Integer.toString(seconds)));
         settings.put("RECONCILE_INTERVAL_S", "10");
         settings.put(BACKUPS, Integer.toString(FreePorts.contiguous(1)));
+        settings.put("WEBHOOKS_PORT", Integer.toString(FreePorts.contiguous(1)));
         // As in production. With 0 a node's heartbeats wait for its disk, too.
         settings.put("FILE_SYNC_LEVEL", "1");
         return settings;

@@ -67,7 +67,7 @@ public final class AlarmTestExchange implements AutoCloseable {
             case CLOCKS -> clocks != null;
             case SLOW_DISKS -> slowDisks != null;
             case ETHEREUM -> exchange.ethereum().isPresent();
-            case BACKUPS -> BackupHost.canDump(exchange);
+            case BACKUPS -> LedgerCases.canDump(exchange);
         };
     }
 

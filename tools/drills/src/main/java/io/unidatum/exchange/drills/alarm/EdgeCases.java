@@ -18,12 +18,19 @@ final class EdgeCases {
     static AlarmCase deadEdges() {
         return AlarmCase.when(
                         "kill -9 of gateway, market data and accounts",
-                        target -> target.begin(new Kill(
-                                target.exchange(), "the only ones", List.of(GATEWAY, MARKET_DATA, "accounts"))),
+                        target -> {
+                            final SideProcess sender = SideProcess.webhooks(target.exchange());
+                            target.begin(sender);
+                            target.awaitSaid(sender::health, "/status", "UP");
+                            sender.watch();
+                            target.begin(new Kill(
+                                    target.exchange(), "the only ones", List.of(GATEWAY, MARKET_DATA, "accounts")));
+                        },
                         "GatewayDown",
                         "MarketDataDown",
-                        "AccountsDown")
-                .follow("check its log and start it again", AlarmTestExchange::heal);
+                        "AccountsDown",
+                        "WebhooksStalled")
+                .follow("check its log and start it again", AlarmTestExchange::healLast);
     }
 
     static AlarmCase deadRedis() {

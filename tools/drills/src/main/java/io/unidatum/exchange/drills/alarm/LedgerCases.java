@@ -1,12 +1,17 @@
 package io.unidatum.exchange.drills.alarm;
 
 import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.Kill;
 import io.unidatum.exchange.drills.fault.LockedTable;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** A ledger that nobody writes, reconciles or backs up. */
 final class LedgerCases {
@@ -19,6 +24,8 @@ final class LedgerCases {
     private static final String POSTGRES = "postgres";
     private static final String RECONCILE = "RECONCILE_INTERVAL_S";
     private static final Duration MORE_THAN_AN_HOUR = Duration.ofMinutes(70);
+
+    private static final Pattern MAJOR = Pattern.compile("\\(PostgreSQL\\) (\\d+)");
 
     private LedgerCases() {}
 
@@ -73,18 +80,34 @@ final class LedgerCases {
         return AlarmCase.when(
                         "PostgreSQL is dead whenever a backup is due",
                         target -> {
-                            final BackupHost backups = new BackupHost(target.exchange());
+                            final SideProcess backups = SideProcess.backups(target.exchange());
                             target.begin(backups);
-                            target.awaitSaid(() -> BackupHost.health(target.exchange()), "/newest", "Z");
+                            target.awaitSaid(backups::health, "/newest", "Z");
                             backups.watch();
                             target.begin(new Kill(target.exchange(), "the only one", List.of(POSTGRES)));
                         },
                         "BackupTooOld")
                 .follow(
                         "`problem` in the `/health` of `exchange backups`",
-                        target -> target.awaitSaid(() -> BackupHost.health(target.exchange()), "/problem", "pg_dump"))
+                        target ->
+                                target.awaitSaid(SideProcess.backups(target.exchange())::health, "/problem", "pg_dump"))
                 .follow("start PostgreSQL", AlarmTestExchange::healLast)
                 .needs(AlarmTestExchange.Need.BACKUPS);
+    }
+
+    /** Whether the machine has a {@code pg_dump} that is no older than the exchange's PostgreSQL. */
+    static boolean canDump(final RunningExchange exchange) {
+        try {
+            final Process version = new ProcessBuilder("pg_dump", "--version").start();
+            final Matcher major =
+                    MAJOR.matcher(new String(version.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+            return major.find()
+                    && Long.parseLong(major.group(1))
+                            >= new Database(exchange)
+                                    .number("SELECT current_setting('server_version_num')::bigint / 10000");
+        } catch (final IOException | SQLException ex) {
+            return false;
+        }
     }
 
     private static void endBlockers(final AlarmTestExchange target) throws SQLException {

@@ -1,0 +1,72 @@
+package io.unidatum.exchange.drills.alarm;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.drills.fault.Fault;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** A process that {@code exchange run} does not start runs beside it, as on a host of its own, during one case. */
+final class SideProcess implements Fault {
+    private final RunningExchange exchange;
+    private final String job;
+    private final String address;
+    private final String[] command;
+    private Process process;
+
+    private SideProcess(final RunningExchange exchange, final String portSetting, final String... command) {
+        this.exchange = exchange;
+        this.command = command;
+        job = command[0];
+        address = exchange.host() + ":" + exchange.setting(portSetting);
+    }
+
+    static SideProcess backups(final RunningExchange exchange) {
+        return new SideProcess(exchange, "BACKUP_STATUS_PORT", "backups");
+    }
+
+    static SideProcess webhooks(final RunningExchange exchange) {
+        final String gateway =
+                "http://" + exchange.host() + ":" + exchange.ports().rest(0);
+        return new SideProcess(exchange, "WEBHOOKS_PORT", "webhooks", "--webhooks-gateway-url", gateway);
+    }
+
+    /** A missing node if it does not answer. */
+    JsonNode health() {
+        return exchange.getJson("http://" + address + "/health");
+    }
+
+    /** Has Prometheus watch it from now on. Until it answers it counts as gone. */
+    void watch() throws IOException {
+        Files.writeString(targetFile(), "- labels: {job: " + job + "}\n  targets: ['" + address + "']\n");
+    }
+
+    @Override
+    public String description() {
+        return "exchange " + job + " runs";
+    }
+
+    @Override
+    public void begin() {
+        process = exchange.launch(exchange.dataFolder().resolve("logs/" + job + ".txt"), command);
+    }
+
+    @Override
+    public void heal() {
+        process.destroy();
+        try {
+            Files.deleteIfExists(targetFile());
+            process.waitFor();
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        } catch (final InterruptedException ex) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private Path targetFile() {
+        return exchange.dataFolder().resolveSibling("prometheus/targets/exchange-" + job + ".yml");
+    }
+}
