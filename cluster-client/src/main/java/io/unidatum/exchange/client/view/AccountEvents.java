@@ -6,8 +6,10 @@ import io.unidatum.exchange.sbe.event.AccountLimitsChangedDecoder;
 import io.unidatum.exchange.sbe.event.ApiKeyChangedDecoder;
 import io.unidatum.exchange.sbe.event.ConnectionChangedDecoder;
 import io.unidatum.exchange.sbe.event.DeadManTimerSetDecoder;
+import io.unidatum.exchange.sbe.event.MakerProtectionChangedDecoder;
 import io.unidatum.exchange.sbe.event.SpendingChangedDecoder;
 import io.unidatum.exchange.sbe.event.SpendingLimitChangedDecoder;
+import io.unidatum.exchange.sbe.event.SubAccountChangedDecoder;
 
 /** What happens to accounts without an order or funds: status, limits, keys, connections, dead-man timers. */
 final class AccountEvents {
@@ -21,6 +23,24 @@ final class AccountEvents {
         final AccountView view = changes.accountChanged(account.account(), account.accountSequence());
         view.terms(account.status(), account.feeTier(), account.maxOpenOrders(), account.maxOrdersPerSecond());
         changes.listener.onAccount(view);
+    }
+
+    void onSubAccount(final SubAccountChangedDecoder sub) {
+        final AccountView view = changes.state.accountOf(sub.account());
+        view.subAccountOf(changes.state.accountOf(sub.masterAccount()), sub.name());
+        changes.listener.onSubAccount(view);
+    }
+
+    void onProtection(final MakerProtectionChangedDecoder now) {
+        final ProtectionView view = new ProtectionView(
+                now.account(),
+                (int) now.instrumentId(),
+                now.quantity(),
+                now.windowNs(),
+                now.freezeNs(),
+                now.frozenUntil());
+        changes.accountChanged(now.account(), now.accountSequence()).protection(view);
+        changes.listener.onProtection(view);
     }
 
     void onLimits(final AccountLimitsChangedDecoder limits) {

@@ -1,14 +1,19 @@
 package io.unidatum.exchange.client.view;
 
+import io.unidatum.exchange.protocol.FeeSchedule;
+import io.unidatum.exchange.protocol.TradingVolume;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** An account with its balances, orders and fills. Changes with the journal; read it on the view's thread. */
 public final class AccountView {
@@ -25,6 +30,12 @@ public final class AccountView {
     private final Map<Long, ConnectionView> connections = new TreeMap<>(Long::compareUnsigned);
     private final Map<Long, WithdrawalView> openWithdrawals = new TreeMap<>(Long::compareUnsigned);
     private final ArrayDeque<WithdrawalView> endedWithdrawals = new ArrayDeque<>(0);
+    private final Map<Integer, ProtectionView> protections = new TreeMap<>();
+    private final List<AccountView> subAccounts = new ArrayList<>(0);
+    private AccountView master = this;
+    private String name = "";
+    private TradingVolume volume;
+    private int earnedTier = FeeSchedule.NONE;
     private LimitsView accountLimits = LimitsView.NONE;
     private long deadManTimeout;
     private long deadManDeadline;
@@ -55,8 +66,53 @@ public final class AccountView {
         return status;
     }
 
+    /** Whether neither the account nor its master is blocked. */
+    public boolean isActive() {
+        return status == AccountStatus.ACTIVE && master.status == AccountStatus.ACTIVE;
+    }
+
+    /** The tier that an operator gave the firm. */
     public int feeTier() {
-        return feeTier;
+        return master.feeTier;
+    }
+
+    /** The tier that the firm has earned by volume; {@link FeeSchedule#NONE} if there is none. */
+    public int earnedTier() {
+        return master.earnedTier;
+    }
+
+    /** What the firm traded in the 30 days before a {@linkplain TradingVolume#day day}, in the volume asset. */
+    public long volumeBefore(final long day) {
+        return master.volume == null ? 0 : master.volume.before(day);
+    }
+
+    /** The firm's master account: this one, unless it is a sub-account. */
+    public AccountView master() {
+        return master;
+    }
+
+    public boolean isSubAccount() {
+        return master != this;
+    }
+
+    /** A sub-account's name; empty for other accounts. */
+    public String name() {
+        return name;
+    }
+
+    /** A master's sub-accounts, in order of id; unmodifiable. */
+    public List<AccountView> subAccounts() {
+        return Collections.unmodifiableList(subAccounts);
+    }
+
+    /** All accounts of the firm, the master first. */
+    public Stream<AccountView> firm() {
+        return Stream.concat(Stream.of(master), master.subAccounts.stream());
+    }
+
+    /** The market-maker protections that are on, by instrument id; unmodifiable. */
+    public Map<Integer, ProtectionView> protections() {
+        return Collections.unmodifiableMap(protections);
     }
 
     /** The most orders that the account may have open; 0 if the exchange's own limit applies. */
@@ -170,6 +226,37 @@ public final class AccountView {
                         .filter(ended -> ended.withdrawalId() == withdrawalId)
                         .findFirst()
                         .orElse(null);
+    }
+
+    void subAccountOf(final AccountView owner, final String newName) {
+        if (master != owner) {
+            master = owner;
+            owner.subAccounts.add(this);
+        }
+        name = newName;
+    }
+
+    void earnedTier(final int tier) {
+        earnedTier = tier;
+    }
+
+    void traded(final long day, final long amount) {
+        if (master.volume == null) {
+            master.volume = new TradingVolume();
+        }
+        master.volume.add(day, amount);
+    }
+
+    void forgetVolume() {
+        volume = null;
+    }
+
+    void protection(final ProtectionView protection) {
+        if (protection.quantity() == 0) {
+            protections.remove(protection.instrumentId());
+        } else {
+            protections.put(protection.instrumentId(), protection);
+        }
     }
 
     void fundsSequence(final long sequence) {

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.client.view;
 
+import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.event.AssetCreatedDecoder;
@@ -9,7 +10,9 @@ import io.unidatum.exchange.sbe.event.GenesisAppliedDecoder;
 import io.unidatum.exchange.sbe.event.InstrumentCreatedDecoder;
 import io.unidatum.exchange.sbe.event.InstrumentRulesChangedDecoder;
 import io.unidatum.exchange.sbe.event.InstrumentStatusChangedDecoder;
+import io.unidatum.exchange.sbe.event.MarketFeesChangedDecoder;
 import io.unidatum.exchange.sbe.event.PrincipalChangedDecoder;
+import io.unidatum.exchange.sbe.event.VolumeTierChangedDecoder;
 
 /** What operators change: assets, instruments, their status and rules, fee tiers, principals. */
 final class AdministrationEvents {
@@ -33,8 +36,21 @@ final class AdministrationEvents {
     }
 
     void onFeeTier(final FeeTierChangedDecoder feeTier) {
-        final int tier = feeTier.feeTier();
-        state.feeTiers.put(tier, new FeeTierView(tier, feeTier.makerRate(), feeTier.takerRate()));
+        state.put(new FeeTierView(feeTier.feeTier(), feeTier.makerRate(), feeTier.takerRate()));
+    }
+
+    void onVolumeTier(final VolumeTierChangedDecoder tier) {
+        if (tier.assetId() != state.fees.volumeAsset()) {
+            state.sortedAccounts.values().forEach(AccountView::forgetVolume);
+        }
+        state.fees.setMinVolume(tier.feeTier(), tier.assetId(), tier.minVolume());
+    }
+
+    void onMarketFees(final MarketFeesChangedDecoder own) {
+        state.fees.setOwn(
+                own.instrumentId(),
+                own.feeTier(),
+                own.enabled() == BooleanType.TRUE ? new FeeSchedule.Rates(own.makerRate(), own.takerRate()) : null);
     }
 
     void onPrincipal(final PrincipalChangedDecoder principal) {

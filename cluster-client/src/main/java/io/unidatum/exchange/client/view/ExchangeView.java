@@ -2,6 +2,7 @@ package io.unidatum.exchange.client.view;
 
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.SnapshotMessageHandler;
+import io.unidatum.exchange.protocol.FeeSchedule;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -190,6 +191,20 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
     /** All fee tiers, in order of number. */
     public Collection<FeeTierView> feeTiers() {
         return Collections.unmodifiableCollection(state.feeTiers.values());
+    }
+
+    /** All rates, and the volumes that earn tiers; not to be changed by the caller. */
+    public FeeSchedule fees() {
+        return state.fees;
+    }
+
+    /** What an account's new orders pay in an instrument; with id 0, wherever a market has no rates of its own. */
+    public FeeSchedule.Rates rates(final AccountView account, final int instrumentId) {
+        return state.fees.exists(account.feeTier())
+                ? new FeeSchedule.Rates(
+                        state.fees.makerRate(instrumentId, account.feeTier(), account.earnedTier()),
+                        state.fees.takerRate(instrumentId, account.feeTier(), account.earnedTier()))
+                : new FeeSchedule.Rates(0, 0);
     }
 
     /** By its public key in 64 lower-case hex digits; null if the key never had a role. */

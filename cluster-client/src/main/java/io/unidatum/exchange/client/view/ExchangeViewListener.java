@@ -30,6 +30,15 @@ public interface ExchangeViewListener {
     /** An account was created, or its status, tier or limits changed. */
     default void onAccount(final AccountView account) {}
 
+    /** One side of a transfer, the debit first; {@link #onBalance} came before. */
+    default void onTransfer(final TransferView transfer) {}
+
+    /** A sub-account was renamed, or created: then {@link #onAccount} came before. */
+    default void onSubAccount(final AccountView subAccount) {}
+
+    /** A market-maker protection was set, or has fired: then the cancels of its quotes follow. */
+    default void onProtection(final ProtectionView protection) {}
+
     /** An account's dead-man timer was set or switched off, or has run out. */
     default void onDeadManTimer(final AccountView account) {}
 

@@ -10,7 +10,7 @@ import io.unidatum.exchange.sbe.common.Side;
  * @param price 10<sup>-8</sup> quote per base.
  * @param quantity 10<sup>-8</sup> base.
  * @param notional 10<sup>-8</sup> quote.
- * @param fee 10<sup>-8</sup> quote, this fill's share.
+ * @param fee 10<sup>-8</sup> quote, this fill's share; negative for a rebate.
  * @param time cluster time, ns.
  */
 public record FillView(

@@ -8,7 +8,7 @@ import io.unidatum.exchange.sbe.event.WithdrawalEndedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedDecoder;
 
-/** Deposits, adjustments, withdrawals and their rules. */
+/** Deposits, adjustments, transfers, withdrawals and their rules. */
 final class FundEvents {
     private static final long HOUSE_ACCOUNT = 2;
 
@@ -39,6 +39,14 @@ final class FundEvents {
                     balance.assetId(),
                     balance.amount(),
                     Hashes.hex(balance.depositId()),
+                    changes.time,
+                    changes.sequence));
+        } else if (balance.kind() == BalanceChangeKind.TRANSFER) {
+            changes.listener.onTransfer(new TransferView(
+                    balance.transferId(),
+                    balance.account(),
+                    balance.assetId(),
+                    balance.amount(),
                     changes.time,
                     changes.sequence));
         }

@@ -49,6 +49,7 @@ final class OrderEvents {
                 changes.sequence);
         order.flags(accepted.selfTradePrevention(), accepted.flags());
         order.terms(accepted.price(), accepted.quantity(), accepted.quantity());
+        order.apiKeyId(accepted.origin().actor());
         state.open(order);
         changes.listener.onOrder(order);
         changes.setHeldAsset(

@@ -41,6 +41,7 @@ public final class OrderView {
     private SpecialTerms specialTerms = SpecialTerms.NONE;
     private boolean waiting;
     private boolean pending;
+    private long apiKeyId;
     private long wokenSequence;
     private long triggeredTime;
     private long updatedTime;
@@ -137,7 +138,7 @@ public final class OrderView {
         return filledNotional;
     }
 
-    /** The fees charged so far, in units of 10<sup>-8</sup> quote. */
+    /** The fees charged so far less rebates, in units of 10<sup>-8</sup> quote. */
     public long fee() {
         return fee;
     }
@@ -220,6 +221,11 @@ public final class OrderView {
         return Collections.unmodifiableList(fills);
     }
 
+    /** The API key that placed the order; 0 if none did, or a state image does not tell. */
+    public long apiKeyId() {
+        return apiKeyId;
+    }
+
     /** Whether the order can still trade. */
     public boolean isOpen() {
         return status == OrderStatus.NEW || status == OrderStatus.PARTIALLY_FILLED;
@@ -229,6 +235,10 @@ public final class OrderView {
         this.price = newPrice;
         this.quantity = newQuantity;
         this.leaves = newLeaves;
+    }
+
+    void apiKeyId(final long key) {
+        apiKeyId = key;
     }
 
     void displayed(final long newDisplayed) {

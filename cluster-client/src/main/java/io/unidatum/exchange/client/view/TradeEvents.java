@@ -1,6 +1,7 @@
 package io.unidatum.exchange.client.view;
 
 import io.unidatum.exchange.protocol.ReservedAccounts;
+import io.unidatum.exchange.protocol.TradingVolume;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TradeKind;
 import io.unidatum.exchange.sbe.event.AuctionUncrossedDecoder;
@@ -42,6 +43,11 @@ final class TradeEvents {
                 false,
                 trade.takerFee(),
                 trade.takerLeaves());
+        if (trade.volume() > 0) {
+            final long day = TradingVolume.day(changes.time);
+            state.accountOf(trade.makerAccount()).traded(day, trade.volume());
+            state.accountOf(trade.takerAccount()).traded(day, trade.volume());
+        }
         if (traded != null) {
             traded.lastPrice(trade.price());
             final int base = traded.baseAsset();

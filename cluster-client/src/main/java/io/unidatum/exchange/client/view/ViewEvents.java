@@ -12,10 +12,13 @@ import io.unidatum.exchange.sbe.event.ConnectionChangedDecoder;
 import io.unidatum.exchange.sbe.event.DeadManTimerSetDecoder;
 import io.unidatum.exchange.sbe.event.EncodingVersionChangedDecoder;
 import io.unidatum.exchange.sbe.event.FeeTierChangedDecoder;
+import io.unidatum.exchange.sbe.event.FeeTierEarnedDecoder;
 import io.unidatum.exchange.sbe.event.GenesisAppliedDecoder;
 import io.unidatum.exchange.sbe.event.InstrumentCreatedDecoder;
 import io.unidatum.exchange.sbe.event.InstrumentRulesChangedDecoder;
 import io.unidatum.exchange.sbe.event.InstrumentStatusChangedDecoder;
+import io.unidatum.exchange.sbe.event.MakerProtectionChangedDecoder;
+import io.unidatum.exchange.sbe.event.MarketFeesChangedDecoder;
 import io.unidatum.exchange.sbe.event.OrderAcceptedDecoder;
 import io.unidatum.exchange.sbe.event.OrderAmendedDecoder;
 import io.unidatum.exchange.sbe.event.OrderCancelledDecoder;
@@ -27,7 +30,9 @@ import io.unidatum.exchange.sbe.event.OrderTriggeredDecoder;
 import io.unidatum.exchange.sbe.event.PrincipalChangedDecoder;
 import io.unidatum.exchange.sbe.event.SpendingChangedDecoder;
 import io.unidatum.exchange.sbe.event.SpendingLimitChangedDecoder;
+import io.unidatum.exchange.sbe.event.SubAccountChangedDecoder;
 import io.unidatum.exchange.sbe.event.TradeDecoder;
+import io.unidatum.exchange.sbe.event.VolumeTierChangedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalEndedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedDecoder;
@@ -137,6 +142,11 @@ final class ViewEvents implements EventListener {
     }
 
     @Override
+    public void onFeeTierEarned(final FeeTierEarnedDecoder event) {
+        changes.state.accountOf(event.account()).earnedTier(event.feeTier());
+    }
+
+    @Override
     public void onGenesisApplied(final GenesisAppliedDecoder event) {
         administration.onGenesis(event);
     }
@@ -154,6 +164,16 @@ final class ViewEvents implements EventListener {
     @Override
     public void onInstrumentStatusChanged(final InstrumentStatusChangedDecoder event) {
         administration.onInstrumentStatus(event);
+    }
+
+    @Override
+    public void onMakerProtectionChanged(final MakerProtectionChangedDecoder event) {
+        accounts.onProtection(event);
+    }
+
+    @Override
+    public void onMarketFeesChanged(final MarketFeesChangedDecoder event) {
+        administration.onMarketFees(event);
     }
 
     @Override
@@ -212,8 +232,18 @@ final class ViewEvents implements EventListener {
     }
 
     @Override
+    public void onSubAccountChanged(final SubAccountChangedDecoder event) {
+        accounts.onSubAccount(event);
+    }
+
+    @Override
     public void onTrade(final TradeDecoder event) {
         trades.onTrade(event);
+    }
+
+    @Override
+    public void onVolumeTierChanged(final VolumeTierChangedDecoder event) {
+        administration.onVolumeTier(event);
     }
 
     @Override

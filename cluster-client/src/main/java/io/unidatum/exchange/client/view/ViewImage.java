@@ -10,6 +10,7 @@ import io.unidatum.exchange.sbe.snapshot.AccountStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ApiKeyStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.AssetStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.BalanceStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.ChargedOrderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.FeeTierStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.InstrumentStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ListedOrderStateDecoder;
@@ -28,6 +29,8 @@ final class ViewImage {
     private static final long NO_UINT64 = OrderStateDecoder.linkedOrderIdNullValue();
 
     private final ViewState state;
+    private final FirmImage firms;
+    private final ChargedOrderStateDecoder charged = new ChargedOrderStateDecoder();
     private final SnapshotHeaderDecoder header = new SnapshotHeaderDecoder();
     private int snapshotVersion;
     private long lastOrderId;
@@ -48,6 +51,7 @@ final class ViewImage {
 
     ViewImage(final ViewState state) {
         this.state = state;
+        this.firms = new FirmImage(state);
     }
 
     void onMessage(
@@ -66,8 +70,7 @@ final class ViewImage {
         switch (templateId) {
             case FeeTierStateDecoder.TEMPLATE_ID -> {
                 feeTier.wrap(buffer, offset, blockLength, version);
-                final int tier = feeTier.feeTier();
-                state.feeTiers.put(tier, new FeeTierView(tier, feeTier.makerRate(), feeTier.takerRate()));
+                state.put(new FeeTierView(feeTier.feeTier(), feeTier.makerRate(), feeTier.takerRate()));
             }
             case AssetStateDecoder.TEMPLATE_ID -> {
                 asset.wrap(buffer, offset, blockLength, version);
@@ -127,9 +130,11 @@ final class ViewImage {
             case SpendingLimitStateDecoder.TEMPLATE_ID ->
                 onSpendingLimit(limit.wrap(buffer, offset, blockLength, version));
             case ListedOrderStateDecoder.TEMPLATE_ID -> onListed(listed.wrap(buffer, offset, blockLength, version));
-            default -> {
-                // Deposits and remembered requests are of no interest to readers.
+            case ChargedOrderStateDecoder.TEMPLATE_ID -> {
+                charged.wrap(buffer, offset, blockLength, version);
+                state.orders.get(charged.orderId()).apiKeyId(charged.apiKeyId());
             }
+            default -> firms.onMessage(templateId, buffer, offset, blockLength, version);
         }
     }
 
@@ -180,6 +185,9 @@ final class ViewImage {
                         given(account.maxOrderNotional()),
                         given(account.maxPosition())));
         view.deadManTimer(given(account.deadManTimeout()), given(account.deadManDeadline()));
+        if (given(account.masterAccount()) != 0) {
+            view.subAccountOf(state.accountOf(account.masterAccount()), account.name());
+        }
     }
 
     private void onApiKey() {

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.client.view;
 
+import io.unidatum.exchange.protocol.FeeSchedule;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,6 +23,7 @@ final class ViewState {
     final Long2ObjectHashMap<OrderView> orders = new Long2ObjectHashMap<>();
     final Map<Long, AccountView> sortedAccounts = new TreeMap<>(Long::compareUnsigned);
     private final Long2ObjectHashMap<AccountView> accounts = new Long2ObjectHashMap<>();
+    FeeSchedule fees = new FeeSchedule();
     boolean isInitialised;
     int encodingVersion = 1;
     String clusterName = "";
@@ -44,6 +46,7 @@ final class ViewState {
         instrumentsBySymbol.clear();
         withdrawalRules.clear();
         feeTiers.clear();
+        fees = new FeeSchedule();
         principals.clear();
         apiKeys.clear();
         spending.clear();
@@ -75,6 +78,11 @@ final class ViewState {
             sortedAccounts.put(id, account);
         }
         return account;
+    }
+
+    void put(final FeeTierView tier) {
+        feeTiers.put(tier.feeTier(), tier);
+        fees.set(tier.feeTier(), new FeeSchedule.Rates(tier.makerRate(), tier.takerRate()));
     }
 
     void put(final AssetView asset) {

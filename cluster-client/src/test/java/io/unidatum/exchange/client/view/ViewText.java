@@ -2,6 +2,7 @@ package io.unidatum.exchange.client.view;
 
 import io.unidatum.exchange.protocol.Position;
 import io.unidatum.exchange.protocol.SpecialTerms;
+import io.unidatum.exchange.protocol.TradingVolume;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
 import java.util.ArrayList;
@@ -17,7 +18,11 @@ public final class ViewText {
         lines.add("sequence " + view.sequence() + " initialised " + view.isInitialised() + " " + view.clusterName());
         view.assets().forEach(asset -> lines.add(asset.toString()));
         view.assets().forEach(asset -> lines.add("withdrawals " + view.withdrawalRules(asset.assetId())));
-        view.feeTiers().forEach(tier -> lines.add(tier.toString()));
+        view.feeTiers()
+                .forEach(tier -> lines.add(tier + " from " + view.fees().minVolume(tier.feeTier()) + " "
+                        + view.instruments().stream()
+                                .map(market -> view.fees().own(market.instrumentId(), tier.feeTier()))
+                                .toList()));
         view.principals().forEach(principal -> lines.add(principal.toString()));
         view.apiKeys().forEach(key -> lines.add(key + " " + view.spendingLimits(key.apiKeyId())));
         for (final InstrumentView instrument : view.instruments()) {
@@ -41,6 +46,9 @@ public final class ViewText {
             lines.add("account " + account.account() + " " + account.status() + " tier " + account.feeTier()
                     + " limits " + account.maxOpenOrders() + " " + account.maxOrdersPerSecond() + " sequence "
                     + account.accountSequence());
+            lines.add("  " + account.name() + " of "
+                    + account.firm().map(AccountView::account).toList() + " earned " + account.earnedTier() + " volume "
+                    + account.volumeBefore(TradingVolume.day(view.time()) + 1) + " " + account.protections());
             for (final BalanceView balance : account.balances()) {
                 if (balance.total() != 0) {
                     lines.add("  asset " + balance.assetId() + " available " + balance.available() + " held "

@@ -170,6 +170,22 @@ public final class RejectTable {
                 of(422, reason, "the fee is above your max_fee: see /api/v1/market/assets, and raise max_fee");
             case TOO_MANY_WITHDRAWALS ->
                 of(422, reason, "your account has reached its limit of open withdrawals: wait until one has ended");
+            case UNKNOWN_SUB_ACCOUNT ->
+                of(404, reason, "your firm has no such sub-account: see /api/v1/account/sub-accounts");
+            case MASTER_ACCOUNT_ONLY ->
+                of(403, reason, "a sub-account cannot do this: use a key of the master account");
+            case TOO_MANY_SUB_ACCOUNTS ->
+                of(
+                        422,
+                        reason,
+                        "a firm can have " + ProtocolLimits.MAX_SUB_ACCOUNTS + " sub-accounts: rename and reuse one");
+            case INVALID_NAME -> of(400, reason, "name must be 1 to 64 printable ASCII characters");
+            case ALREADY_EXISTS -> of(409, reason, "another of your sub-accounts has this name: choose another");
+            case MAKER_PROTECTION ->
+                of(
+                        422,
+                        reason,
+                        "your market-maker protection has frozen your quotes in this symbol: wait, or set it again");
             // Rejects of administration, which no request of a client's is.
             default -> of(422, reason, "the exchange refused the request: contact its operator");
         };
