@@ -1725,7 +1725,7 @@ components:
         url: {type: string}
         events: {type: array, items: {type: string}}
         status: {type: string, enum: [active, paused, disabled, deleted]}
-        secret: {type: string, description: Key of the signatures; only in the response to the registration}
+        secret: {type: string, x-only-in: createWebhook, description: Key of the signatures; only in the response to the registration}
         api_key_id: {type: string, nullable: true, description: The key on which it depends}
         next_sequence: {type: integer, format: int64, description: Delivery goes on with this event}
         failures: {type: integer, description: Failed attempts in a row}
