@@ -1,16 +1,27 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.protocol.FeeSchedule;
+import org.agrona.collections.ArrayUtil;
+
 /** An account: what it may do, what it has, and its own event sequence. */
 final class Account extends Balances implements Timed {
     static final long RATE_WINDOW_NS = 1_000_000_000L;
+
+    private static final Account[] NO_ACCOUNTS = {};
 
     final long id;
     /** Dense number of it in this process; no part of the state. */
     final int slot;
 
+    /** The master account of its firm; itself unless it is a sub-account. */
+    Account master = this;
+
     long sequence;
     boolean blocked;
     int feeTier;
+
+    /** Of a master account: the tier that the firm's volume has earned. */
+    int earnedTier = FeeSchedule.NONE;
     /** 0: the exchange's own limit. */
     long maxOpenOrders;
     /** 0: no limit. */
@@ -38,7 +49,7 @@ final class Account extends Balances implements Timed {
     /** The one that was looked up last: most accounts trade in few instruments. Null: none was. */
     AccountPosition recentPosition;
 
-    /** Whether there are limits anywhere, so that its open quantity is kept: see {@link AccountPosition}. */
+    /** Whether it or its master has limits anywhere, so that its open quantity is kept: see {@link AccountPosition}. */
     boolean limited;
 
     /** First of its connections: see {@link Connections}. */
@@ -46,6 +57,15 @@ final class Account extends Balances implements Timed {
 
     /** Of its dead-man timer, ns; 0: off. */
     long deadManTimeoutNs;
+
+    /** By ascending id. */
+    Account[] subAccounts = NO_ACCOUNTS;
+
+    /** Of a sub-account. */
+    FixedText name = FixedText.EMPTY;
+
+    /** Of a master account whose firm has traded lately; null otherwise. */
+    FirmVolume volume;
 
     private int heapIndex = NOT_TIMED;
 
@@ -72,6 +92,21 @@ final class Account extends Balances implements Timed {
     /** Reads from all over it: see {@link Lookahead}. */
     long touch() {
         return sequence + openOrders + (lastOrder == null ? 1 : 0);
+    }
+
+    boolean isSubAccount() {
+        return master != this;
+    }
+
+    /** Whether it may not trade: a blocked master blocks its whole firm. */
+    boolean isBlocked() {
+        return blocked || master.blocked;
+    }
+
+    /** Makes a new account its sub-account. */
+    void adopt(final Account subAccount) {
+        subAccount.master = this;
+        subAccounts = ArrayUtil.add(subAccounts, subAccount);
     }
 
     long nextSequence() {

@@ -8,7 +8,7 @@ import io.unidatum.exchange.sbe.event.AccountChangedEncoder;
 import io.unidatum.exchange.sbe.event.ApiKeyChangedEncoder;
 import io.unidatum.exchange.sbe.event.BalanceChangedEncoder;
 
-/** Writes what is done to accounts by administration. */
+/** Writes what is done to accounts, their keys and their balances without a trade. */
 final class AccountEvents {
     private final JournalFramer framer;
     private final OriginWriter origin;
@@ -64,6 +64,15 @@ final class AccountEvents {
         }
     }
 
+    /** Writes the debit, then the credit. */
+    void transferred(final Account from, final Account to, final Asset asset, final long amount) {
+        final long id = framer.lastSequence() + 1;
+        balanceChanged(from, asset, BalanceChangeKind.TRANSFER, -amount, PrincipalKey.NONE, FixedText.EMPTY);
+        balanceChanged.counterAccount(to.id).transferId(id);
+        balanceChanged(to, asset, BalanceChangeKind.TRANSFER, amount, PrincipalKey.NONE, FixedText.EMPTY);
+        balanceChanged.counterAccount(from.id).transferId(id);
+    }
+
     /** The deposit's id is of zeros for an adjustment, the reason for a deposit. */
     void balanceChanged(
             final Account account,
@@ -72,9 +81,11 @@ final class AccountEvents {
             final long amount,
             final PrincipalKey depositId,
             final FixedText reason) {
+        final int at = kind == BalanceChangeKind.TRANSFER
+                ? framer.next(BalanceChangedEncoder.BLOCK_LENGTH, JournalFramer.VERSION_5)
+                : framer.next(BalanceChangedEncoder.counterAccountEncodingOffset());
         balanceChanged
-                .wrapAndApplyHeader(
-                        framer.buffer(), framer.next(BalanceChangedEncoder.counterAccountEncodingOffset()), header)
+                .wrapAndApplyHeader(framer.buffer(), at, header)
                 .account(account.id)
                 .accountSequence(account.nextSequence())
                 .assetId(asset.id)

@@ -20,6 +20,9 @@ final class AccountPosition {
     /** Those of its last mass quote; null: there never was one. */
     Quotes quotes;
 
+    /** Null: off. */
+    MakerProtection protection;
+
     AccountPosition(final Account account, final Instrument instrument) {
         this.account = account;
         this.instrument = instrument;
@@ -27,11 +30,10 @@ final class AccountPosition {
 
     /** Whether there is nothing that a snapshot would have to keep. */
     boolean isBlank() {
-        return limits == null && position.isBlank();
+        return protection == null && !hasPositionOrLimits();
     }
 
-    /** The limits that hold here: the position's own, else the account's; null if there are none. */
-    RiskLimits effectiveLimits() {
-        return limits == null ? account.limits : limits;
+    boolean hasPositionOrLimits() {
+        return limits != null || !position.isBlank();
     }
 }

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.protocol.ReservedAccounts;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -20,6 +21,9 @@ final class AccountRegistry {
     private final Long2ObjectHashMap<Account> others = new Long2ObjectHashMap<>();
     private final List<Account> all = new ArrayList<>();
     private boolean isSorted = true;
+
+    /** No id from the first of sub-accounts up to here is free; no part of the state. */
+    private long searchedId = ReservedAccounts.FIRST_SUB_ACCOUNT;
 
     Account get(final long id) {
         if (id < 0 || id >= PAGED_IDS) {
@@ -47,6 +51,20 @@ final class AccountRegistry {
         isSorted &= all.isEmpty() || all.get(all.size() - 1).id < id;
         all.add(account);
         return account;
+    }
+
+    /** The lowest id for a sub-account that no account has. */
+    long freeSubAccountId() {
+        while (get(searchedId) != null) {
+            searchedId++;
+        }
+        return searchedId;
+    }
+
+    /** Finds an account of a firm, its master included; null if the firm has none with this id. */
+    Account ofFirm(final Account master, final long id) {
+        final Account account = get(id);
+        return account != null && account.master == master ? account : null;
     }
 
     int size() {

@@ -81,7 +81,13 @@ final class AccountSnapshotReader {
     }
 
     private void readAccount() {
-        final Account restored = state.accounts.create(account.account());
+        final Account restored = obtain(account.account());
+        if (account.actingVersion() >= AccountStateDecoder.masterAccountSinceVersion()
+                && account.masterAccount() != 0) {
+            obtain(account.masterAccount()).adopt(restored);
+            restored.name =
+                    new FixedText().read(account.buffer(), account.offset() + AccountStateDecoder.nameEncodingOffset());
+        }
         restored.sequence = account.accountSequence();
         restored.blocked = account.status() == AccountStatus.BLOCKED;
         restored.feeTier = account.feeTier();
@@ -92,6 +98,12 @@ final class AccountSnapshotReader {
         if (account.actingVersion() > 0) {
             readVersion1(restored);
         }
+    }
+
+    /** A master with a higher id than its sub-account is named before its own message comes. */
+    private Account obtain(final long id) {
+        final Account known = state.accounts.get(id);
+        return known == null ? state.accounts.create(id) : known;
     }
 
     private void readVersion1(final Account restored) {

@@ -31,10 +31,14 @@ final class AccountSnapshotWriter {
                 .maxOrderNotional(limits == null ? 0 : limits.maxOrderNotional())
                 .maxPosition(limits == null ? 0 : limits.maxPosition())
                 .deadManTimeout(account.deadManTimeoutNs)
-                .deadManDeadline(deadManDeadline == Deadlines.NEVER ? 0 : deadManDeadline);
+                .deadManDeadline(deadManDeadline == Deadlines.NEVER ? 0 : deadManDeadline)
+                .masterAccount(account.isSubAccount() ? account.master.id : 0);
+        account.name.write(output.buffer(), accountState.offset() + AccountStateEncoder.nameEncodingOffset());
         output.emit(
                 AccountStateEncoder.maxOrderQuantityEncodingOffset(),
-                AccountStateEncoder.masterAccountEncodingOffset());
+                output.version() >= SnapshotWriter.WITH_FIRMS
+                        ? AccountStateEncoder.BLOCK_LENGTH
+                        : AccountStateEncoder.masterAccountEncodingOffset());
     }
 
     void balances(final Account account, final AssetRegistry assets) {

@@ -97,7 +97,7 @@ final class AmendOrderHandler implements CommandHandler {
     }
 
     private RejectReason checkAccess(final EngineOrder order, final long now) {
-        if (order.account.blocked) {
+        if (order.account.isBlocked()) {
             return RejectReason.ACCOUNT_BLOCKED;
         }
         if (order.instrument.isRestricted) {

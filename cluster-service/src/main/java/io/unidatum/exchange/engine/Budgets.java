@@ -23,15 +23,16 @@ final class Budgets {
 
     /** What a key's spending of an asset counts against; null if the key may spend without limit. */
     Budget of(final Account account, final long apiKeyId, final Asset asset) {
-        if (account.limitedKeys == 0) {
-            return null;
-        }
-        final Budget[] own = ofKey(apiKeyId);
-        if (own.length == 0 || own[0].account != account) {
+        if (!isLimited(account, apiKeyId)) {
             return null;
         }
         final Budget budget = find(apiKeyId, asset);
         return budget == null ? empty : budget;
+    }
+
+    /** Whether a key of this account has any spending limit. */
+    boolean isLimited(final Account account, final long apiKeyId) {
+        return account.limitedKeys != 0 && ofKey(apiKeyId).length != 0 && ofKey(apiKeyId)[0].account == account;
     }
 
     /** Null if the key has no limit for this asset. */

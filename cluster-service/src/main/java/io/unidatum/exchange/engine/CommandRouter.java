@@ -34,10 +34,15 @@ import io.unidatum.exchange.sbe.order.SetEncodingVersionDecoder;
 import io.unidatum.exchange.sbe.order.SetFeeTierDecoder;
 import io.unidatum.exchange.sbe.order.SetInstrumentRulesDecoder;
 import io.unidatum.exchange.sbe.order.SetInstrumentStatusDecoder;
+import io.unidatum.exchange.sbe.order.SetMakerProtectionDecoder;
+import io.unidatum.exchange.sbe.order.SetMarketFeesDecoder;
 import io.unidatum.exchange.sbe.order.SetPrincipalDecoder;
 import io.unidatum.exchange.sbe.order.SetRetentionDecoder;
 import io.unidatum.exchange.sbe.order.SetSpendingLimitDecoder;
+import io.unidatum.exchange.sbe.order.SetSubAccountDecoder;
+import io.unidatum.exchange.sbe.order.SetVolumeTierDecoder;
 import io.unidatum.exchange.sbe.order.SetWithdrawalRulesDecoder;
+import io.unidatum.exchange.sbe.order.TransferDecoder;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
 /** Which handler carries out which command, how long its block is at least, and which roles may send it. */
@@ -75,6 +80,9 @@ final class CommandRouter {
         final MarketEvents markets = new MarketEvents(framer, origin);
         final WithdrawalEvents withdrawals = new WithdrawalEvents(framer, origin);
         final RetentionEvents retention = new RetentionEvents(framer, origin);
+        final FirmEvents firmEvents = new FirmEvents(framer, origin);
+        final FirmHandlers firms = new FirmHandlers(state, accounts, firmEvents);
+        final FeeHandlers fees = new FeeHandlers(state, admin, firmEvents);
         final OrderFactory orders = new OrderFactory(state);
         final OrderAcceptance acceptance = new OrderAcceptance(state, orderEvents, specialEvents);
         final MassCancellation cancellation = new MassCancellation(state, execution);
@@ -90,7 +98,8 @@ final class CommandRouter {
                 (order, now) -> execution.cancel(order, CancelReason.EXPIRED, null),
                 deadManTimer::onDue,
                 connectionWatch::onDue,
-                (instrument, now) -> market.onDue(instrument));
+                (instrument, now) -> market.onDue(instrument),
+                new FirmVolumes(state, firmEvents)::review);
 
         add(new NewOrderDecoder(), 1, GATEWAY, new NewOrderHandler(state, orders, acceptance, execution));
         add(new AmendOrderDecoder(), 1, GATEWAY, new AmendOrderHandler(state, orderEvents, execution));
@@ -106,6 +115,9 @@ final class CommandRouter {
         add(new KillSwitchDecoder(), 2, GATEWAY | OPERATOR, new KillSwitchHandler(state, accounts, cancellation));
         add(new SetConnectionDecoder(), 2, GATEWAY, new SetConnectionHandler(state, connectionWatch));
         add(new SetDeadManTimerDecoder(), 2, GATEWAY, deadManTimer);
+        add(new SetMakerProtectionDecoder(), 8, GATEWAY, execution.protections());
+        add(new TransferDecoder(), 8, GATEWAY, firms::transfer);
+        add(new SetSubAccountDecoder(), 8, GATEWAY | OPERATOR, firms::setSubAccount);
 
         add(new CreateAccountDecoder(), 1, OPERATOR | ACCOUNTS, new CreateAccountHandler(state, accounts));
         final SetSpendingLimitHandler limits = new SetSpendingLimitHandler(state, new SpendingEvents(framer, origin));
@@ -124,7 +136,9 @@ final class CommandRouter {
         add(new CreateInstrumentDecoder(), 1, OPERATOR, new CreateInstrumentHandler(state, admin, settlement));
         add(new SetInstrumentStatusDecoder(), 1, OPERATOR, new SetInstrumentStatusHandler(state, market));
         add(new SetInstrumentRulesDecoder(), 1, OPERATOR, new SetInstrumentRulesHandler(state, markets));
-        add(new SetFeeTierDecoder(), 1, OPERATOR, new SetFeeTierHandler(state, admin));
+        add(new SetFeeTierDecoder(), 1, OPERATOR, fees::setFeeTier);
+        add(new SetVolumeTierDecoder(), 8, OPERATOR, fees::setVolumeTier);
+        add(new SetMarketFeesDecoder(), 8, OPERATOR, fees::setMarketFees);
 
         // Whether a key may send Genesis is for AccessPolicy to say: roles do not exist before it.
         add(new GenesisDecoder(), 1, OPERATOR, genesis);
@@ -167,10 +181,13 @@ final class CommandRouter {
         return routes[command.templateId()].handler();
     }
 
-    /** Who serves people touches no account but theirs. */
+    /** Who serves people touches no firm but theirs. Gateways set the limits of sub-accounts, for their masters. */
     boolean mayBeSentBy(final Command command, final Role role) {
+        if (role == Role.GATEWAY && command.templateId() == SetAccountLimitsDecoder.TEMPLATE_ID) {
+            return masterOf(command) != command.account();
+        }
         return mayBeSentBy(command.templateId(), role)
-                && (role != Role.ACCOUNTS || command.account() >= ReservedAccounts.FIRST_PERSON);
+                && (role != Role.ACCOUNTS || masterOf(command) >= ReservedAccounts.FIRST_PERSON);
     }
 
     boolean mayBeSentBy(final int templateId, final Role role) {
@@ -195,6 +212,11 @@ final class CommandRouter {
     /** What is done when a time has come. */
     DueWork dueWork() {
         return dueWork;
+    }
+
+    private long masterOf(final Command command) {
+        final Account account = state.accounts.get(command.account());
+        return account == null ? command.account() : account.master.id;
     }
 
     /** Adds a command that exists from an encoding version on: see {@link #isDormant}. */

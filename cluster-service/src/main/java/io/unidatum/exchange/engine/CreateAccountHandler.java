@@ -25,7 +25,7 @@ final class CreateAccountHandler implements CommandHandler {
             return RejectReason.ALREADY_EXISTS;
         }
         // Other tiers are an operator's to give.
-        if (!state.feeTiers.exists(decoder.feeTier()) || command.role() == Role.ACCOUNTS && decoder.feeTier() != 0) {
+        if (!state.fees.exists(decoder.feeTier()) || command.role() == Role.ACCOUNTS && decoder.feeTier() != 0) {
             return RejectReason.UNKNOWN_FEE_TIER;
         }
         if (state.accounts.isFull()) {

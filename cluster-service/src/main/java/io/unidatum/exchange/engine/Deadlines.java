@@ -12,6 +12,7 @@ final class Deadlines {
     final DeadlineHeap<Account> deadManTimers = new DeadlineHeap<>(this);
     final DeadlineHeap<Connection> connections = new DeadlineHeap<>(this);
     final DeadlineHeap<Instrument> instruments = new DeadlineHeap<>(this);
+    final DeadlineHeap<FirmVolume> reviews = new DeadlineHeap<>(this);
 
     private long next = NEVER;
 
@@ -29,6 +30,6 @@ final class Deadlines {
     void refresh() {
         next = Math.min(
                 Math.min(orders.firstTime(), deadManTimers.firstTime()),
-                Math.min(connections.firstTime(), instruments.firstTime()));
+                Math.min(Math.min(connections.firstTime(), instruments.firstTime()), reviews.firstTime()));
     }
 }

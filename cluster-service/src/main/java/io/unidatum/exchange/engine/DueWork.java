@@ -2,7 +2,8 @@ package io.unidatum.exchange.engine;
 
 /**
  * Does what is due, kind by kind, until nothing is. Orders expire first, so that none trades that is due to expire;
- * then the dead-man timers run out; then the connections' grace; then instruments change their status.
+ * then the dead-man timers run out; then the connections' grace; then instruments change their status; then firms
+ * get the fee tier that they have earned.
  */
 final class DueWork {
     /** Does what an item was waiting for. */
@@ -17,18 +18,21 @@ final class DueWork {
     private final Action<Account> deadManTimer;
     private final Action<Connection> connectionGrace;
     private final Action<Instrument> instrumentStatus;
+    private final Action<FirmVolume> tierReview;
 
     DueWork(
             final Deadlines deadlines,
             final Action<EngineOrder> orderExpiry,
             final Action<Account> deadManTimer,
             final Action<Connection> connectionGrace,
-            final Action<Instrument> instrumentStatus) {
+            final Action<Instrument> instrumentStatus,
+            final Action<FirmVolume> tierReview) {
         this.deadlines = deadlines;
         this.orderExpiry = orderExpiry;
         this.deadManTimer = deadManTimer;
         this.connectionGrace = connectionGrace;
         this.instrumentStatus = instrumentStatus;
+        this.tierReview = tierReview;
     }
 
     void apply(final long now) {
@@ -37,6 +41,7 @@ final class DueWork {
             apply(deadlines.deadManTimers, deadManTimer, now);
             apply(deadlines.connections, connectionGrace, now);
             apply(deadlines.instruments, instrumentStatus, now);
+            apply(deadlines.reviews, tierReview, now);
         }
     }
 

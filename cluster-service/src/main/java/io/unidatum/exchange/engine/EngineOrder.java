@@ -5,6 +5,7 @@ import io.unidatum.exchange.book.Prevention;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.OrderPlace;
 import io.unidatum.exchange.sbe.common.OrderStatus;
+import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
 
 /**
@@ -90,6 +91,14 @@ final class EngineOrder extends TradingOrder implements Timed {
     /** Whether it is the stop of a pair: the other leg holds and counts for both. */
     boolean isSecondLeg() {
         return linked != null && linked.id < id;
+    }
+
+    /** Whether market-maker protection counts and cancels it: a level of a mass quote, or a lone post-only order. */
+    boolean isQuote() {
+        return has(OrderFlag.MASS_QUOTE | OrderFlag.POST_ONLY)
+                && type == OrderType.LIMIT
+                && linked == null
+                && list == null;
     }
 
     /** Whether it depends on another open order, or another on it. */
@@ -181,8 +190,7 @@ final class EngineOrder extends TradingOrder implements Timed {
         if (open == Money.OVERFLOW) {
             return Money.OVERFLOW;
         }
-        final long worstFee =
-                Money.fee(makerNotional, makerRate, takerNotional, takerRate, open, Math.max(makerRate, takerRate));
+        final long worstFee = feeWith(open, Math.max(makerRate, takerRate));
         if (!isBuy()) {
             return Money.add(open, worstFee) == Money.OVERFLOW ? Money.OVERFLOW : instrument.quantity(lots);
         }
@@ -228,9 +236,26 @@ final class EngineOrder extends TradingOrder implements Timed {
         } else {
             takerNotional = Money.addSaturating(takerNotional, notional);
         }
-        final long total = Money.fee(makerNotional, makerRate, takerNotional, takerRate, 0, 0);
+        final long total = feeWith(0, 0);
         final long delta = total - fee;
         fee = total;
         return delta;
+    }
+
+    /** Adds the rebate that a fill earns it as a maker, which is never more than the taker pays, and returns it. */
+    long addRebate(final long notional, final long takerFee) {
+        final long earned = Math.min(Money.share(notional, -makerRate), takerFee);
+        rebate = Money.addSaturating(rebate, earned);
+        return earned;
+    }
+
+    /** The fee on its fills so far and a further amount, rebates apart. */
+    long feeWith(final long more, final int rate) {
+        return Money.fee(makerNotional, Math.max(makerRate, 0), takerNotional, takerRate, more, rate);
+    }
+
+    /** What it has cost so far, less its rebates. */
+    long netFee() {
+        return fee - rebate;
     }
 }

@@ -1,13 +1,14 @@
 package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 
 /** Everything that is state, apart from the journal's counters. Handlers and snapshots share it. */
 final class ExchangeState {
     final AssetRegistry assets = new AssetRegistry();
     final InstrumentRegistry instruments = new InstrumentRegistry();
-    final FeeTiers feeTiers = new FeeTiers();
+    final FeeSchedule fees = new FeeSchedule();
     final Principals principals = new Principals();
     final AccountRegistry accounts = new AccountRegistry();
     final ApiKeys apiKeys = new ApiKeys();
@@ -71,6 +72,11 @@ final class ExchangeState {
     /** Whether what encoding version 7 brought is switched on: spending limits, order lists, stops that refuse. */
     boolean knowsVersion7() {
         return encodingVersion >= EncodingVersions.LISTS_AND_LIMITS;
+    }
+
+    /** Whether what encoding version 8 brought is switched on: firms, fees by volume, rebates, maker protection. */
+    boolean knowsVersion8() {
+        return encodingVersion >= EncodingVersions.FIRMS;
     }
 
     /** The account that receives every fee. It exists from the genesis on. */

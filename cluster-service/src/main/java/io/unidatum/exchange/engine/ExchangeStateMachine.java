@@ -67,9 +67,10 @@ public final class ExchangeStateMachine {
         final OriginWriter origin = new OriginWriter(command);
         final OrderEvents orderEvents = new OrderEvents(framer, origin);
         final SpecialOrderEvents specialEvents = new SpecialOrderEvents(framer, origin);
-        final OrderExecution execution = new OrderExecution(state, orderEvents, specialEvents);
-        final TradeSettlement settlement =
-                new TradeSettlement(state, new TradeEvents(framer), specialEvents, execution);
+        final FirmEvents firmEvents = new FirmEvents(framer, origin);
+        final OrderExecution execution = new OrderExecution(state, orderEvents, specialEvents, firmEvents);
+        final TradeSettlement settlement = new TradeSettlement(
+                state, new TradeEvents(framer), specialEvents, execution, new FirmVolumes(state, firmEvents));
         cascade = execution.cascade();
         spendingEvents = new SpendingEvents(framer, origin);
         snapshotWriter = new SnapshotWriter(state, framer);

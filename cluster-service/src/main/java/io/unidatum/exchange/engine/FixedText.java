@@ -28,6 +28,10 @@ final class FixedText {
         buffer.putBytes(offset, bytes, 0, LENGTH);
     }
 
+    boolean matches(final FixedText other) {
+        return bytes.equals(other.bytes);
+    }
+
     boolean isEmpty() {
         return bytes.getByte(0) == 0;
     }

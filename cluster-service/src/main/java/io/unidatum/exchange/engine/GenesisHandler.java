@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.GenesisDecoder;
@@ -35,7 +36,7 @@ final class GenesisHandler implements CommandHandler {
         if (!clusterName.isPrintable()) {
             return RejectReason.INVALID_NAME;
         }
-        if (!FeeTiers.isValidRate(decoder.makerRate()) || !FeeTiers.isValidRate(decoder.takerRate())) {
+        if (!FeeHandlers.areValid(state, decoder.makerRate(), decoder.takerRate())) {
             return RejectReason.INVALID_RATE;
         }
 
@@ -43,7 +44,7 @@ final class GenesisHandler implements CommandHandler {
         state.clusterName.read(decoder.buffer(), decoder.offset() + GenesisDecoder.clusterNameEncodingOffset());
         state.principals.set(operatorKey, Role.OPERATOR, true);
         events.genesisApplied(operatorKey, clusterName);
-        state.feeTiers.set(0, decoder.makerRate(), decoder.takerRate());
+        state.fees.set(0, new FeeSchedule.Rates(decoder.makerRate(), decoder.takerRate()));
         events.feeTierChanged(0, decoder.makerRate(), decoder.takerRate());
         createReserved(ReservedAccounts.FEES);
         createReserved(ReservedAccounts.HOUSE);

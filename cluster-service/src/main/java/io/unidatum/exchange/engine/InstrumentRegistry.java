@@ -8,10 +8,17 @@ import org.agrona.collections.Long2ObjectHashMap;
 
 final class InstrumentRegistry {
     private final Long2ObjectHashMap<Instrument> byId = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<Instrument> byAssets = new Long2ObjectHashMap<>();
     private final TreeMap<Long, Instrument> sorted = new TreeMap<>();
 
     Instrument get(final long id) {
         return byId.get(id);
+    }
+
+    /** The last price of one asset in another; 0 if there is no such instrument, or it has never traded. */
+    long lastPrice(final int baseAsset, final int quoteAsset) {
+        final Instrument instrument = byAssets.get(key(baseAsset, quoteAsset));
+        return instrument == null ? 0 : instrument.lastPrice;
     }
 
     boolean isFull() {
@@ -30,6 +37,7 @@ final class InstrumentRegistry {
     Instrument create(final InstrumentTerms terms, final MatchListener<EngineOrder> listener) {
         final Instrument instrument = new Instrument(terms, byId.size(), listener);
         byId.put(instrument.id, instrument);
+        byAssets.put(key(instrument.base.id, instrument.quote.id), instrument);
         sorted.put(instrument.id, instrument);
         return instrument;
     }
@@ -37,5 +45,9 @@ final class InstrumentRegistry {
     /** All instruments by ascending id. */
     Collection<Instrument> sorted() {
         return sorted.values();
+    }
+
+    private static long key(final int baseAsset, final int quoteAsset) {
+        return (long) baseAsset << Integer.SIZE | quoteAsset;
     }
 }

@@ -29,6 +29,9 @@ final class JournalFramer {
     /** Of events that use what schema version 4 added. */
     static final int VERSION_4 = 4;
 
+    /** Of events that use what schema version 5 added. */
+    static final int VERSION_5 = 5;
+
     private static final int VERSION_0 = 0;
     static final int FIRST_ENCODING_VERSION = 1;
     static final int LAST_ENCODING_VERSION = EncodingVersions.LAST;

@@ -5,7 +5,7 @@ import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.order.KillSwitchDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** KillSwitch: blocks an account and cancels all that it has open. */
+/** KillSwitch: blocks an account and cancels all that it and its sub-accounts have open. */
 final class KillSwitchHandler implements CommandHandler {
     private final KillSwitchDecoder decoder = new KillSwitchDecoder();
     private final FixedText reasonText = new FixedText();
@@ -36,6 +36,9 @@ final class KillSwitchHandler implements CommandHandler {
         account.blocked = true;
         events.accountChanged(account, reasonText);
         cancellation.cancel(account, CancelReason.KILL_SWITCH);
+        for (final Account subAccount : account.subAccounts) {
+            cancellation.cancel(subAccount, CancelReason.KILL_SWITCH);
+        }
         return RejectReason.NONE;
     }
 }

@@ -53,6 +53,17 @@ final class MassCancellation {
         cancelGathered(CancelReason.DISCONNECT);
     }
 
+    /** Cancels an account's quotes in an instrument, because its protection has fired. */
+    void cancelQuotes(final Account account, final Instrument instrument) {
+        count = 0;
+        for (EngineOrder order = account.firstOrder; order != null; order = order.nextOfAccount) {
+            if (order.instrument == instrument && order.isQuote()) {
+                gather(order);
+            }
+        }
+        cancelGathered(CancelReason.MAKER_PROTECTION);
+    }
+
     private void gather(final EngineOrder order, final Instrument instrument, final OrderSides sides) {
         if ((instrument == null || order.instrument == instrument) && sides.contains(order)) {
             gather(order);

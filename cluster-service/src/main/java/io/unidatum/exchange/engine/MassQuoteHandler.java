@@ -117,8 +117,11 @@ final class MassQuoteHandler implements CommandHandler {
 
     private RejectReason checkAccess(
             final Account account, final Instrument instrument, final int flags, final long now) {
-        if (account.blocked) {
+        if (account.isBlocked()) {
             return RejectReason.ACCOUNT_BLOCKED;
+        }
+        if (MakerProtection.isFrozen(state.positions.get(account, instrument), now)) {
+            return RejectReason.MAKER_PROTECTION;
         }
         switch (instrument.status) {
             case HALTED:

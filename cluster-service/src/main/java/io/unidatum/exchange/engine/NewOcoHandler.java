@@ -54,7 +54,7 @@ final class NewOcoHandler implements CommandHandler {
         if (reason != RejectReason.NONE) {
             return reason;
         }
-        if (account.blocked) {
+        if (account.isBlocked()) {
             return RejectReason.ACCOUNT_BLOCKED;
         }
         limitId.read(decoder.buffer(), decoder.offset() + NewOcoDecoder.clientOrderIdEncodingOffset());

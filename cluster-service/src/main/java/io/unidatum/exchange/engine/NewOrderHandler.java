@@ -48,7 +48,7 @@ final class NewOrderHandler implements CommandHandler {
         if (reason != RejectReason.NONE) {
             return reason;
         }
-        if (account.blocked) {
+        if (account.isBlocked()) {
             return RejectReason.ACCOUNT_BLOCKED;
         }
 

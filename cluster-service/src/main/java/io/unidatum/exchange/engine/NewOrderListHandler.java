@@ -62,7 +62,7 @@ final class NewOrderListHandler implements CommandHandler {
         if (reason != RejectReason.NONE) {
             return reason;
         }
-        if (account.blocked) {
+        if (account.isBlocked()) {
             return RejectReason.ACCOUNT_BLOCKED;
         }
         create(account, command.now());

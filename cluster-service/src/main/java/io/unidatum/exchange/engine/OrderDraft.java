@@ -217,6 +217,10 @@ final class OrderDraft {
     }
 
     private RejectReason checkFlags(final EngineOrder order) {
+        if (order.isQuote()
+                && MakerProtection.isFrozen(state.positions.get(order.account, order.instrument), state.time)) {
+            return RejectReason.MAKER_PROTECTION;
+        }
         if (order.has(OrderFlag.POST_ONLY)
                 && !order.isConditional()
                 && MarketAccess.wouldTake(order.instrument, order.side(), order.price())) {

@@ -14,20 +14,30 @@ final class OrderExecution implements MarketResumption {
     private final SpecialOrderEvents specialEvents;
     private final TriggerCascade cascade;
     private final Exits exits;
+    private final MakerProtections protections;
     private MarketStatus market;
     /** What the last self-trade took off the order in hand. */
     private long decrementedLots;
 
-    OrderExecution(final ExchangeState state, final OrderEvents events, final SpecialOrderEvents specialEvents) {
+    OrderExecution(
+            final ExchangeState state,
+            final OrderEvents events,
+            final SpecialOrderEvents specialEvents,
+            final FirmEvents firmEvents) {
         this.state = state;
         this.events = events;
         this.specialEvents = specialEvents;
         exits = new Exits(state, events, this);
+        protections = new MakerProtections(state, firmEvents, new MassCancellation(state, this));
         cascade = new TriggerCascade(specialEvents, this, exits);
     }
 
     TriggerCascade cascade() {
         return cascade;
+    }
+
+    MakerProtections protections() {
+        return protections;
     }
 
     Exits exits() {
@@ -90,6 +100,7 @@ final class OrderExecution implements MarketResumption {
             place(order, outcome);
         }
         if (instrument.highestTraded != 0) {
+            protections.fire();
             cascade.onTraded(instrument);
         }
     }

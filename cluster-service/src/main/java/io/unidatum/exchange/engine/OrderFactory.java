@@ -4,7 +4,7 @@ import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 
-/** Makes orders that have not been accepted yet: without id and hold, at the rates of their account's tier. */
+/** Makes orders that have not been accepted yet: without id and hold, at the rates of their firm. */
 final class OrderFactory {
     private final ExchangeState state;
 
@@ -24,14 +24,17 @@ final class OrderFactory {
             final long ticks,
             final long lots) {
         final EngineOrder order = state.orderPool.acquire();
-        order.open(side, ticks, lots, account.id);
+        final Account master = account.master;
+        // The order book keeps orders of one owner from trading with each other.
+        order.open(side, ticks, lots, master.id);
         order.account = account;
         order.instrument = instrument;
-        order.makerRate = state.feeTiers.makerRate(account.feeTier);
-        order.takerRate = state.feeTiers.takerRate(account.feeTier);
+        order.makerRate = state.fees.makerRate(instrument.id, master.feeTier, master.earnedTier);
+        order.takerRate = state.fees.takerRate(instrument.id, master.feeTier, master.earnedTier);
         order.makerNotional = 0;
         order.takerNotional = 0;
         order.fee = 0;
+        order.rebate = 0;
         order.quantityLots = lots;
         order.type = type;
         order.timeInForce = timeInForce;

@@ -41,7 +41,7 @@ final class OrderSnapshotReader {
                 decoder.side() == Side.BUY ? BookSide.BUY : BookSide.SELL,
                 decoder.price() / instrument.tickSize,
                 decoder.leaves() / instrument.lotSize,
-                owner.id);
+                owner.master.id);
         check(order.price() > 0 && order.leaves() > 0, "an order has no price or quantity");
         order.id = decoder.orderId();
         order.account = owner;
@@ -55,7 +55,8 @@ final class OrderSnapshotReader {
         order.takerRate = decoder.takerRate();
         order.makerNotional = decoder.makerNotional();
         order.takerNotional = decoder.takerNotional();
-        order.fee = decoder.fee();
+        order.fee = order.makerRate < 0 ? order.feeWith(0, 0) : decoder.fee();
+        order.rebate = order.fee - decoder.fee();
         order.hold = decoder.hold();
         order.acceptedTime = decoder.acceptedTime();
         order.clientOrderId.read(buffer, block + OrderStateDecoder.clientOrderIdEncodingOffset());

@@ -57,7 +57,7 @@ final class OrderSnapshotWriter {
                 .takerRate(order.takerRate)
                 .makerNotional(order.makerNotional)
                 .takerNotional(order.takerNotional)
-                .fee(order.fee)
+                .fee(order.netFee())
                 .hold(order.hold)
                 .acceptedTime(order.acceptedTime)
                 .place(order.place())

@@ -40,7 +40,7 @@ final class Outcome {
         filledQuantity = order.filledQuantity();
         leavesQuantity = order.leavesQuantity();
         filledNotional = order.filledNotional();
-        fee = order.fee;
+        fee = order.netFee();
     }
 
     /** Takes over an order whose open quantity has just been cancelled. */

@@ -9,6 +9,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 /** Checks a mass quote as a whole: what the account would have open and hold once it has replaced the present one. */
 final class QuoteRules {
     private final ExchangeState state;
+    private final RiskRules riskRules;
     private final OrderFactory orders;
     private final QuoteLevels levels;
     private long buyHold;
@@ -18,6 +19,7 @@ final class QuoteRules {
 
     QuoteRules(final ExchangeState state, final OrderFactory orders, final QuoteLevels levels) {
         this.state = state;
+        this.riskRules = new RiskRules(state);
         this.orders = orders;
         this.levels = levels;
     }
@@ -40,7 +42,7 @@ final class QuoteRules {
         final Account account = position.account;
         final Instrument instrument = position.instrument;
         final boolean holdsFit = sumUp(position);
-        RejectReason reason = checkLimits(account, instrument, position);
+        RejectReason reason = account.limited ? checkLimits(account, instrument) : RejectReason.NONE;
         if (reason == RejectReason.NONE) {
             reason = checkRoom(account, levels.size() - position.quotes.size());
         }
@@ -118,25 +120,20 @@ final class QuoteRules {
         }
     }
 
-    private RejectReason checkLimits(
-            final Account account, final Instrument instrument, final AccountPosition position) {
-        final RiskLimits limits = position.effectiveLimits();
-        if (limits == null) {
-            return RejectReason.NONE;
-        }
+    private RejectReason checkLimits(final Account account, final Instrument instrument) {
         for (int i = 0; i < levels.size(); i++) {
-            final RejectReason reason = RiskRules.checkOrder(
-                    limits, instrument.quantity(levels.lots(i)), instrument.notional(levels.ticks(i), levels.lots(i)));
+            final RejectReason reason = riskRules.checkOrder(
+                    account, instrument, levels.lots(i), instrument.notional(levels.ticks(i), levels.lots(i)));
             if (reason != RejectReason.NONE) {
                 return reason;
             }
         }
         RejectReason reason = RejectReason.NONE;
         if (levels.has(BookSide.BUY)) {
-            reason = RiskRules.checkPosition(limits, position, instrument, true, moreBuyLots);
+            reason = riskRules.checkPosition(account, instrument, true, moreBuyLots);
         }
         if (reason == RejectReason.NONE && levels.has(BookSide.SELL)) {
-            reason = RiskRules.checkPosition(limits, position, instrument, false, moreSellLots);
+            reason = riskRules.checkPosition(account, instrument, false, moreSellLots);
         }
         return reason;
     }

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.snapshot.ApiKeyStateDecoder;
@@ -46,8 +47,8 @@ final class RegistrySnapshotReader {
         switch (templateId) {
             case FeeTierStateDecoder.TEMPLATE_ID -> {
                 feeTier.wrap(buffer, block, blockLength, version);
-                SnapshotReader.check(feeTier.feeTier() < FeeTiers.COUNT, "a fee tier is out of range");
-                state.feeTiers.set(feeTier.feeTier(), feeTier.makerRate(), feeTier.takerRate());
+                SnapshotReader.check(feeTier.feeTier() < FeeSchedule.NONE, "a fee tier is out of range");
+                state.fees.set(feeTier.feeTier(), new FeeSchedule.Rates(feeTier.makerRate(), feeTier.takerRate()));
             }
             case AssetStateDecoder.TEMPLATE_ID -> {
                 asset.wrap(buffer, block, blockLength, version);

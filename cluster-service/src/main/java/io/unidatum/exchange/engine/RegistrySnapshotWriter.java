@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.snapshot.ApiKeyStateEncoder;
 import io.unidatum.exchange.sbe.snapshot.AssetStateEncoder;
@@ -20,13 +21,13 @@ final class RegistrySnapshotWriter {
         this.output = output;
     }
 
-    void feeTiers(final FeeTiers tiers) {
-        for (int tier = 0; tier < FeeTiers.COUNT; tier++) {
+    void feeTiers(final FeeSchedule tiers) {
+        for (int tier = 0; tier < FeeSchedule.NONE; tier++) {
             if (tiers.exists(tier)) {
                 feeTier.wrapAndApplyHeader(output.buffer(), 0, output.header())
                         .feeTier((short) tier)
-                        .makerRate(tiers.makerRate(tier))
-                        .takerRate(tiers.takerRate(tier));
+                        .makerRate(tiers.rates(tier).maker())
+                        .takerRate(tiers.rates(tier).taker());
                 output.emit(FeeTierStateEncoder.BLOCK_LENGTH);
             }
         }

@@ -33,6 +33,9 @@ final class RequestWithdrawalHandler implements CommandHandler {
         if (account == null) {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
+        if (account.isSubAccount()) {
+            return RejectReason.MASTER_ACCOUNT_ONLY;
+        }
         final Asset asset = state.assets.get(decoder.assetId());
         if (asset == null) {
             return RejectReason.UNKNOWN_ASSET;

@@ -1,8 +1,12 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.protocol.Position;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** The limits of accounts: of an order's quantity and notional, and of the position that open orders could lead to. */
+/**
+ * The limits of accounts: of an order's quantity and notional, and of the position that open orders could lead to. A
+ * master's limits bind its whole firm, or a sub-account would be a way around them.
+ */
 final class RiskRules {
     private final ExchangeState state;
 
@@ -29,22 +33,6 @@ final class RiskRules {
                 : RejectReason.NONE;
     }
 
-    private RejectReason check(
-            final EngineOrder order, final long totalLots, final long openLots, final long notional) {
-        final Account account = order.account;
-        final Instrument instrument = order.instrument;
-        final AccountPosition position = state.positions.get(account, instrument);
-        final RiskLimits limits = limits(account, position);
-        if (limits == null) {
-            return RejectReason.NONE;
-        }
-        final RejectReason reason = checkOrder(limits, instrument.quantity(totalLots), notional);
-        if (reason != RejectReason.NONE || order.has(OrderFlag.REDUCE_ONLY)) {
-            return reason;
-        }
-        return checkPosition(limits, position, instrument, order.isBuy(), openLots - order.countedLots);
-    }
-
     /** Replaces an account's limits in an instrument, null for wherever it has none of its own there. */
     void set(final Account account, final Instrument instrument, final RiskLimits limits) {
         if (instrument == null) {
@@ -54,15 +42,46 @@ final class RiskRules {
             account.limitedInstruments += (limits == null ? 0 : 1) - (position.limits == null ? 0 : 1);
             position.limits = limits;
         }
-        state.openQuantities.keep(account, account.limits != null || account.limitedInstruments > 0);
+        refresh(account);
+        for (final Account subAccount : account.subAccounts) {
+            refresh(subAccount);
+        }
     }
 
-    /** The limits that hold for an account in an instrument; null if there are none. */
-    static RiskLimits limits(final Account account, final AccountPosition position) {
-        return position == null ? account.limits : position.effectiveLimits();
+    /** Has an account's open quantities kept if any limits bind it. */
+    void refresh(final Account account) {
+        state.openQuantities.keep(account, hasLimits(account) || hasLimits(account.master));
     }
 
-    static RejectReason checkOrder(final RiskLimits limits, final long quantity, final long notional) {
+    RejectReason checkOrder(final Account account, final Instrument instrument, final long lots, final long notional) {
+        final long quantity = instrument.quantity(lots);
+        final RejectReason reason = checkOrder(limits(account, instrument), quantity, notional);
+        return reason == RejectReason.NONE && account.isSubAccount()
+                ? checkOrder(limits(account.master, instrument), quantity, notional)
+                : reason;
+    }
+
+    /** Checks that positions stay within their limits if all open orders of a side trade, and so many more lots. */
+    RejectReason checkPosition(
+            final Account account, final Instrument instrument, final boolean buy, final long moreLots) {
+        return hasRoom(account, instrument, buy, moreLots)
+                        && (!account.isSubAccount() || hasRoom(account.master, instrument, buy, moreLots))
+                ? RejectReason.NONE
+                : RejectReason.POSITION_LIMIT;
+    }
+
+    private RejectReason check(
+            final EngineOrder order, final long totalLots, final long openLots, final long notional) {
+        final RejectReason reason = checkOrder(order.account, order.instrument, totalLots, notional);
+        return reason != RejectReason.NONE || order.has(OrderFlag.REDUCE_ONLY)
+                ? reason
+                : checkPosition(order.account, order.instrument, order.isBuy(), openLots - order.countedLots);
+    }
+
+    private static RejectReason checkOrder(final RiskLimits limits, final long quantity, final long notional) {
+        if (limits == null) {
+            return RejectReason.NONE;
+        }
         if (limits.maxOrderQuantity() != 0 && quantity > limits.maxOrderQuantity()) {
             return RejectReason.ACCOUNT_QUANTITY_LIMIT;
         }
@@ -71,25 +90,35 @@ final class RiskRules {
                 : RejectReason.NONE;
     }
 
-    /** Checks that the position stays within its limit if all open orders of a side trade, and so many more lots. */
-    static RejectReason checkPosition(
-            final RiskLimits limits,
-            final AccountPosition position,
-            final Instrument instrument,
-            final boolean buy,
-            final long moreLots) {
-        if (limits.maxPosition() == 0) {
-            return RejectReason.NONE;
+    /** Judges the position of an account and its sub-accounts together. */
+    private boolean hasRoom(
+            final Account account, final Instrument instrument, final boolean buy, final long moreLots) {
+        final RiskLimits limits = limits(account, instrument);
+        if (limits == null || limits.maxPosition() == 0) {
+            return true;
         }
         long now = 0;
         long openLots = 0;
-        if (position != null) {
-            now = buy ? position.position.quantity() : -position.position.quantity();
-            openLots = buy ? position.openBuyLots : position.openSellLots;
+        for (int i = -1; i < account.subAccounts.length; i++) {
+            final AccountPosition part = state.positions.get(i < 0 ? account : account.subAccounts[i], instrument);
+            if (part != null) {
+                now = Position.add(now, buy ? part.position.quantity() : -part.position.quantity());
+                openLots = Money.addSaturating(openLots, buy ? part.openBuyLots : part.openSellLots);
+            }
         }
         openLots = moreLots > 0 ? Money.add(openLots, moreLots) : openLots + moreLots;
         final long open = Money.multiply(openLots, instrument.lotSize);
         final long room = now < 0 ? Money.addSaturating(limits.maxPosition(), -now) : limits.maxPosition() - now;
-        return open == Money.OVERFLOW || open > room ? RejectReason.POSITION_LIMIT : RejectReason.NONE;
+        return open != Money.OVERFLOW && open <= room;
+    }
+
+    /** An account's own limits in an instrument, else those that it has everywhere; null if there are none. */
+    private RiskLimits limits(final Account account, final Instrument instrument) {
+        final AccountPosition position = state.positions.get(account, instrument);
+        return position == null || position.limits == null ? account.limits : position.limits;
+    }
+
+    private static boolean hasLimits(final Account account) {
+        return account.limits != null || account.limitedInstruments > 0;
     }
 }

@@ -31,8 +31,11 @@ final class SetAccountHandler implements CommandHandler {
         if (status != AccountStatus.ACTIVE && status != AccountStatus.BLOCKED) {
             return RejectReason.UNKNOWN_ENUM_VALUE;
         }
-        if (!state.feeTiers.exists(decoder.feeTier())) {
+        if (!state.fees.exists(decoder.feeTier())) {
             return RejectReason.UNKNOWN_FEE_TIER;
+        }
+        if (account.isSubAccount() && decoder.feeTier() != 0) {
+            return RejectReason.MASTER_ACCOUNT_ONLY;
         }
         if (decoder.maxOpenOrders() > EngineLimits.MAX_OPEN_ORDERS_PER_ACCOUNT
                 || decoder.maxOrdersPerSecond() > Integer.MAX_VALUE) {

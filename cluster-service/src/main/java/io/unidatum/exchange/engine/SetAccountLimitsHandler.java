@@ -1,6 +1,7 @@
 package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.protocol.ReservedAccounts;
+import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetAccountLimitsDecoder;
 
@@ -27,6 +28,9 @@ final class SetAccountLimitsHandler implements CommandHandler {
         final Account account = state.accounts.get(command.account());
         if (account == null) {
             return RejectReason.UNKNOWN_ACCOUNT;
+        }
+        if (command.role() == Role.GATEWAY && state.budgets.isLimited(account.master, command.actor())) {
+            return RejectReason.SPENDING_LIMIT;
         }
         final Instrument instrument = state.instruments.get(decoder.instrumentId());
         if (instrument == null && decoder.instrumentId() != 0) {

@@ -7,10 +7,16 @@ import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.snapshot.ChargedOrderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.DepositStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.FirmVolumeStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ListedOrderStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.MakerFillStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.MakerProtectionStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.MarketFeesStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.SnapshotEndDecoder;
 import io.unidatum.exchange.sbe.snapshot.SnapshotHeaderDecoder;
 import io.unidatum.exchange.sbe.snapshot.SpendingLimitStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.VolumeDayStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.VolumeTierStateDecoder;
 import org.agrona.DirectBuffer;
 
 /** Restores a snapshot into a fresh state, message by message, and checks it: order, references, count and checksum. */
@@ -28,6 +34,8 @@ final class SnapshotReader {
     private final RetentionSnapshotReader retention;
     private final SpendingSnapshot spending;
     private final ListSnapshot lists;
+    private final FeeSnapshot fees;
+    private final MakerSnapshot makers;
 
     private int lastPlace;
     private long count;
@@ -44,6 +52,8 @@ final class SnapshotReader {
         retention = new RetentionSnapshotReader(state);
         spending = new SpendingSnapshot(state);
         lists = new ListSnapshot(state);
+        fees = new FeeSnapshot(state);
+        makers = new MakerSnapshot(state);
     }
 
     boolean isComplete() {
@@ -85,6 +95,12 @@ final class SnapshotReader {
             case SpendingLimitStateDecoder.TEMPLATE_ID -> SpendingLimitStateDecoder.BLOCK_LENGTH;
             case ChargedOrderStateDecoder.TEMPLATE_ID -> ChargedOrderStateDecoder.BLOCK_LENGTH;
             case ListedOrderStateDecoder.TEMPLATE_ID -> ListedOrderStateDecoder.BLOCK_LENGTH;
+            case VolumeTierStateDecoder.TEMPLATE_ID -> VolumeTierStateDecoder.BLOCK_LENGTH;
+            case MarketFeesStateDecoder.TEMPLATE_ID -> MarketFeesStateDecoder.BLOCK_LENGTH;
+            case FirmVolumeStateDecoder.TEMPLATE_ID -> FirmVolumeStateDecoder.BLOCK_LENGTH;
+            case VolumeDayStateDecoder.TEMPLATE_ID -> VolumeDayStateDecoder.BLOCK_LENGTH;
+            case MakerProtectionStateDecoder.TEMPLATE_ID -> MakerProtectionStateDecoder.BLOCK_LENGTH;
+            case MakerFillStateDecoder.TEMPLATE_ID -> MakerFillStateDecoder.BLOCK_LENGTH;
             case SnapshotEndDecoder.TEMPLATE_ID -> SnapshotEndDecoder.BLOCK_LENGTH;
             default ->
                 Math.max(
@@ -111,6 +127,18 @@ final class SnapshotReader {
             case SpendingLimitStateDecoder.TEMPLATE_ID -> spending.readLimit(buffer, block, blockLength, version);
             case ChargedOrderStateDecoder.TEMPLATE_ID -> spending.readOrder(buffer, block, blockLength, version);
             case ListedOrderStateDecoder.TEMPLATE_ID -> lists.read(buffer, block, blockLength, version);
+            case VolumeTierStateDecoder.TEMPLATE_ID ->
+                fees.read(new VolumeTierStateDecoder().wrap(buffer, block, blockLength, version));
+            case MarketFeesStateDecoder.TEMPLATE_ID ->
+                fees.read(new MarketFeesStateDecoder().wrap(buffer, block, blockLength, version));
+            case FirmVolumeStateDecoder.TEMPLATE_ID ->
+                fees.read(new FirmVolumeStateDecoder().wrap(buffer, block, blockLength, version));
+            case VolumeDayStateDecoder.TEMPLATE_ID ->
+                fees.read(new VolumeDayStateDecoder().wrap(buffer, block, blockLength, version));
+            case MakerProtectionStateDecoder.TEMPLATE_ID ->
+                makers.read(new MakerProtectionStateDecoder().wrap(buffer, block, blockLength, version));
+            case MakerFillStateDecoder.TEMPLATE_ID ->
+                makers.read(new MakerFillStateDecoder().wrap(buffer, block, blockLength, version));
             case SnapshotEndDecoder.TEMPLATE_ID -> {
                 end.wrap(buffer, block, blockLength, version);
                 readEnd();

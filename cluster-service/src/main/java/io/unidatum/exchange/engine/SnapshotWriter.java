@@ -16,6 +16,9 @@ final class SnapshotWriter {
     /** The first with the terms of API keys. */
     static final int WITH_KEY_TERMS = 4;
 
+    /** The first with sub-accounts. */
+    static final int WITH_FIRMS = 6;
+
     private static final int WITH_LISTS_AND_LIMITS = 5;
 
     private final ExchangeState state;
@@ -44,7 +47,7 @@ final class SnapshotWriter {
         final SnapshotOutput output = new SnapshotOutput(sink, version());
         writeHeader(output);
         final RegistrySnapshotWriter registries = new RegistrySnapshotWriter(output);
-        registries.feeTiers(state.feeTiers);
+        registries.feeTiers(state.fees);
         state.assets.sorted().forEach(registries::asset);
         state.instruments.sorted().forEach(each -> registries.instrument(each, state.deadlines.instruments.time(each)));
         state.principals.sorted().forEach(registries::principal);
@@ -63,7 +66,8 @@ final class SnapshotWriter {
         writeDeposits(output);
         new RequestSnapshotWriter(output).requests(state.requests);
         final ProtectionSnapshotWriter protections = new ProtectionSnapshotWriter(output);
-        state.positions.sorted().forEach(protections::position);
+        final List<AccountPosition> positions = state.positions.sorted();
+        positions.stream().filter(AccountPosition::hasPositionOrLimits).forEach(protections::position);
         allAccounts.forEach(protections::connections);
         if (output.version() >= 3) {
             new WithdrawalSnapshotWriter(output).withdrawals(state.withdrawals, state.time);
@@ -71,14 +75,20 @@ final class SnapshotWriter {
         }
         new SpendingSnapshot(state).write(output, allAccounts);
         listed.forEach(order -> ListSnapshot.write(output, order));
+        new FeeSnapshot(state).write(output);
+        new MakerSnapshot(state).write(output, positions);
         return output;
     }
 
     /**
      * Each is written once an encoding version is switched on: the first three with that of the same number, the fourth
-     * with the fifth, the fifth with the seventh. So an older log still gives the same state hashes.
+     * with the fifth, the fifth with the seventh, the sixth with the eighth. So an older log still gives the same
+     * state hashes.
      */
     private int version() {
+        if (state.knowsVersion8()) {
+            return WITH_FIRMS;
+        }
         if (state.knowsVersion7()) {
             return WITH_LISTS_AND_LIMITS;
         }

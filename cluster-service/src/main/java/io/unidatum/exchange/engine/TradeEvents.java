@@ -27,7 +27,8 @@ final class TradeEvents {
             final long notional,
             final long makerFee,
             final long takerFee,
-            final boolean auction) {
+            final boolean auction,
+            final long volume) {
         final Instrument instrument = maker.instrument;
         final Account makerAccount = maker.account;
         final Account takerAccount = taker.account;
@@ -35,9 +36,7 @@ final class TradeEvents {
         final int makerQuote = makerAccount.find(instrument.quote);
         final int takerBase = takerAccount.find(instrument.base);
         final int takerQuote = takerAccount.find(instrument.quote);
-        final int at = auction
-                ? framer.event(TradeEncoder.TEMPLATE_ID, TradeEncoder.volumeEncodingOffset(), JournalFramer.VERSION_1)
-                : framer.event(TradeEncoder.TEMPLATE_ID, TRADE_LENGTH_0);
+        final int at = begin(auction, volume);
         final byte[] to = framer.bytes();
         putLong(to, at + TradeEncoder.tradeIdEncodingOffset(), tradeId);
         putLong(to, at + TradeEncoder.instrumentSequenceEncodingOffset(), instrument.nextSequence());
@@ -64,8 +63,24 @@ final class TradeEvents {
         putLong(to, at + TradeEncoder.takerQuoteHeldEncodingOffset(), takerAccount.heldAt(takerQuote));
         putInt(to, at + TradeEncoder.instrumentIdEncodingOffset(), (int) instrument.id);
         putByte(to, at + TradeEncoder.takerSideEncodingOffset(), taker.sideCode());
-        if (auction) {
-            putByte(to, at + TradeEncoder.kindEncodingOffset(), TradeKind.AUCTION.value());
+        if (auction || volume != 0) {
+            putByte(
+                    to,
+                    at + TradeEncoder.kindEncodingOffset(),
+                    (auction ? TradeKind.AUCTION : TradeKind.CONTINUOUS).value());
         }
+        if (volume != 0) {
+            putLong(to, at + TradeEncoder.volumeEncodingOffset(), volume);
+        }
+    }
+
+    /** Makes room for the shortest block that says it all. */
+    private int begin(final boolean auction, final long volume) {
+        if (volume != 0) {
+            return framer.event(TradeEncoder.TEMPLATE_ID, TradeEncoder.BLOCK_LENGTH, JournalFramer.VERSION_5);
+        }
+        return auction
+                ? framer.event(TradeEncoder.TEMPLATE_ID, TradeEncoder.volumeEncodingOffset(), JournalFramer.VERSION_1)
+                : framer.event(TradeEncoder.TEMPLATE_ID, TRADE_LENGTH_0);
     }
 }

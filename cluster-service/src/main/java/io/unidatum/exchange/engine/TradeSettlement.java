@@ -13,6 +13,7 @@ final class TradeSettlement implements MatchListener<EngineOrder>, AuctionListen
     private final TradeEvents events;
     private final SpecialOrderEvents specialEvents;
     private final OrderExecution execution;
+    private final FirmVolumes volumes;
     /** The stop leg of a limit leg that has traded with an iceberg whose refill is still to come. */
     private EngineOrder endingLeg;
 
@@ -20,11 +21,13 @@ final class TradeSettlement implements MatchListener<EngineOrder>, AuctionListen
             final ExchangeState state,
             final TradeEvents events,
             final SpecialOrderEvents specialEvents,
-            final OrderExecution execution) {
+            final OrderExecution execution,
+            final FirmVolumes volumes) {
         this.state = state;
         this.events = events;
         this.specialEvents = specialEvents;
         this.execution = execution;
+        this.volumes = volumes;
     }
 
     @Override
@@ -33,7 +36,7 @@ final class TradeSettlement implements MatchListener<EngineOrder>, AuctionListen
         restOrClose(maker);
     }
 
-    /** Both rested, so both pay their maker rate; the older one is called the maker. */
+    /** Both rested, so both pay their maker rate and nobody gets a rebate; the older one is called the maker. */
     @Override
     public void onAuctionMatch(final EngineOrder bid, final EngineOrder ask, final long ticks, final long lots) {
         final boolean bidIsOlder = bid.id < ask.id;
@@ -54,8 +57,9 @@ final class TradeSettlement implements MatchListener<EngineOrder>, AuctionListen
         final long quantity = instrument.quantity(lots);
         // No overflow: it is part of the maker's own notional, which was checked when it was accepted.
         final long notional = ticks * lots * instrument.notionalPerTickLot;
-        final long makerFee = maker.addFill(notional, true);
         final long takerFee = taker.addFill(notional, auction);
+        final long rebate = maker.makerRate < 0 && !auction ? maker.addRebate(notional, takerFee) : 0;
+        final long makerFee = maker.addFill(notional, true) - rebate;
 
         settle(maker, quantity, notional, makerFee);
         settle(taker, quantity, notional, takerFee);
@@ -70,6 +74,9 @@ final class TradeSettlement implements MatchListener<EngineOrder>, AuctionListen
         if (state.knowsVersion2()) {
             state.positions.of(maker).position.fill(maker.isBuy(), quantity, notional);
             state.positions.of(taker).position.fill(taker.isBuy(), quantity, notional);
+            if (maker.position.protection != null && !auction && maker.isQuote()) {
+                execution.protections().onFill(maker.position.protection, quantity);
+            }
         }
 
         events.trade(
@@ -81,7 +88,8 @@ final class TradeSettlement implements MatchListener<EngineOrder>, AuctionListen
                 notional,
                 makerFee,
                 takerFee,
-                auction);
+                auction,
+                state.fees.volumeAsset() == 0 ? 0 : volumes.count(maker, taker, quantity, notional));
         if (maker.special && maker.linked != null) {
             cancelOtherLeg(maker, taker);
         }

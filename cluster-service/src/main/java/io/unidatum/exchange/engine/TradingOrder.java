@@ -27,8 +27,11 @@ abstract class TradingOrder extends BookOrder {
     int takerRate;
     long makerNotional;
     long takerNotional;
-    /** Charged so far. */
+    /** Charged so far, rebates apart. */
     long fee;
+
+    /** Paid to it so far. */
+    long rebate;
     /** Its part of the account's held balance. Once it is accepted, changed by {@link #hold(long)} alone. */
     long hold;
 

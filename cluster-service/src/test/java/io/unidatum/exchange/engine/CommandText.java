@@ -27,8 +27,13 @@ import io.unidatum.exchange.sbe.order.SetEncodingVersionDecoder;
 import io.unidatum.exchange.sbe.order.SetFeeTierDecoder;
 import io.unidatum.exchange.sbe.order.SetInstrumentRulesDecoder;
 import io.unidatum.exchange.sbe.order.SetInstrumentStatusDecoder;
+import io.unidatum.exchange.sbe.order.SetMakerProtectionDecoder;
+import io.unidatum.exchange.sbe.order.SetMarketFeesDecoder;
 import io.unidatum.exchange.sbe.order.SetRetentionDecoder;
+import io.unidatum.exchange.sbe.order.SetSubAccountDecoder;
+import io.unidatum.exchange.sbe.order.SetVolumeTierDecoder;
 import io.unidatum.exchange.sbe.order.SetWithdrawalRulesDecoder;
+import io.unidatum.exchange.sbe.order.TransferDecoder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -67,6 +72,11 @@ final class CommandText {
                 SetConsumerDecoder::new,
                 AcknowledgeJournalDecoder::new,
                 SetRetentionDecoder::new,
+                TransferDecoder::new,
+                SetMakerProtectionDecoder::new,
+                SetSubAccountDecoder::new,
+                SetVolumeTierDecoder::new,
+                SetMarketFeesDecoder::new,
                 ReportJournalSpaceDecoder::new,
                 BalancesQueryDecoder::new,
                 BalancesDecoder::new,

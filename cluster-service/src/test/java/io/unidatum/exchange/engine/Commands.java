@@ -112,6 +112,22 @@ final class Commands extends TraderCommands {
         return message();
     }
 
+    byte[] setVolumeTier(final int tier, final int asset, final long minVolume) {
+        next().setVolumeTier().feeTier((short) tier).assetId(asset).minVolume(minVolume);
+        return message();
+    }
+
+    byte[] setMarketFees(
+            final long instrument, final int tier, final int makerRate, final int takerRate, final boolean enabled) {
+        next().setMarketFees()
+                .instrumentId(instrument)
+                .feeTier((short) tier)
+                .makerRate(makerRate)
+                .takerRate(takerRate)
+                .enabled(enabled ? BooleanType.TRUE : BooleanType.FALSE);
+        return message();
+    }
+
     byte[] setFeeTier(final int tier, final int makerRate, final int takerRate) {
         next().setFeeTier().feeTier((short) tier).makerRate(makerRate).takerRate(takerRate);
         return message();

@@ -101,6 +101,7 @@ class DeadlineHeapTest {
         deadlines.orders.set(second, 9);
         deadlines.orders.set(first, 9);
         deadlines.orders.set(late, 11);
+        deadlines.reviews.set(new FirmVolume(account), 2);
         final DueWork work = new DueWork(
                 deadlines,
                 (order, now) -> done.add("order " + order.id),
@@ -109,12 +110,13 @@ class DeadlineHeapTest {
                     deadlines.orders.set(first, 10);
                 },
                 (each, now) -> done.add("connection"),
-                (each, now) -> done.add("instrument"));
+                (each, now) -> done.add("instrument"),
+                (each, now) -> done.add("review"));
 
         work.apply(0);
         assertThat(done).isEmpty();
         work.apply(10);
-        assertThat(done).containsExactly("order 1", "order 2", "account 7", "connection", "order 1");
+        assertThat(done).containsExactly("order 1", "order 2", "account 7", "connection", "review", "order 1");
         assertThat(deadlines.next()).isEqualTo(11);
     }
 

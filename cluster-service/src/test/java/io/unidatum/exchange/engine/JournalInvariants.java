@@ -1,6 +1,7 @@
 package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.engine.model.ModelEvent;
+import io.unidatum.exchange.sbe.common.BalanceChangeKind;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
 import io.unidatum.exchange.sbe.event.AccountChangedDecoder;
@@ -12,6 +13,7 @@ import io.unidatum.exchange.sbe.event.ConnectionChangedDecoder;
 import io.unidatum.exchange.sbe.event.DeadManTimerSetDecoder;
 import io.unidatum.exchange.sbe.event.InstrumentRulesChangedDecoder;
 import io.unidatum.exchange.sbe.event.InstrumentStatusChangedDecoder;
+import io.unidatum.exchange.sbe.event.MakerProtectionChangedDecoder;
 import io.unidatum.exchange.sbe.event.OrderAcceptedDecoder;
 import io.unidatum.exchange.sbe.event.OrderAmendedDecoder;
 import io.unidatum.exchange.sbe.event.OrderCancelledDecoder;
@@ -82,10 +84,14 @@ final class JournalInvariants {
                 final DeadManTimerSetDecoder d = read(event, new DeadManTimerSetDecoder());
                 ofAccount(d.account(), d.accountSequence());
             }
+            case MakerProtectionChangedDecoder.TEMPLATE_ID -> {
+                final MakerProtectionChangedDecoder d = read(event, new MakerProtectionChangedDecoder());
+                ofAccount(d.account(), d.accountSequence());
+            }
             case BalanceChangedDecoder.TEMPLATE_ID -> {
                 final BalanceChangedDecoder d = read(event, new BalanceChangedDecoder());
                 ofAccount(d.account(), d.accountSequence());
-                state.credit(d.assetId(), d.amount());
+                state.credit(d.assetId(), d.kind() == BalanceChangeKind.TRANSFER ? 0 : d.amount());
             }
             case WithdrawalRequestedDecoder.TEMPLATE_ID -> {
                 final WithdrawalRequestedDecoder d = read(event, new WithdrawalRequestedDecoder());
@@ -146,6 +152,9 @@ final class JournalInvariants {
                 ofAccount(d.takerAccount(), d.takerAccountSequence());
                 ofInstrument(d.instrumentId(), d.instrumentSequence()).onTrade(d);
                 state.onTrade(d);
+                if (d.takerFee() < 0 || d.makerFee() + d.takerFee() < 0) {
+                    throw new AssertionError("the exchange pays for trade " + d.tradeId());
+                }
             }
             default -> {}
         }

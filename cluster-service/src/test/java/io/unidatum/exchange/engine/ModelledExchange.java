@@ -3,6 +3,7 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.engine.model.ModelEvent;
 import io.unidatum.exchange.engine.model.ModelExchange;
 import io.unidatum.exchange.engine.model.ModelMessage;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.Role;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -49,11 +50,26 @@ final class ModelledExchange {
             }
             Exchange.accept(sample.operate(c -> c.setPrincipal(Exchange.NODE, Role.NODE, true)));
         }
+        if (encodingVersion >= EncodingVersions.FIRMS) {
+            foundFirm(sample);
+        }
         for (final Exchange.Logged entry : sample.log) {
             apply(new StepWriter.Input(entry.time(), entry.key(), 0, entry.message(), false));
         }
         setUp = log.size();
         writer = new StepWriter(model, sample.now);
+    }
+
+    /** Gives the first account a funded sub-account, and has a little volume earn a rebate. */
+    private static void foundFirm(final Exchange sample) {
+        final long sub = sample.trade(StepWriter.FIRST_ACCOUNT, c -> c.setSubAccount(0, "desk"))
+                .orderId();
+        sample.deposit(sub, Exchange.DEC, "300");
+        sample.deposit(sub, Exchange.USD, "25000");
+        sample.deposit(sub, Exchange.BTC, "0.5");
+        Exchange.accept(sample.operate(sub, c -> c.setApiKey(sub, 1, true)));
+        Exchange.accept(sample.operate(c -> c.setFeeTier(1, -1_700, 1_500)));
+        Exchange.accept(sample.operate(c -> c.setVolumeTier(1, Exchange.USD, 2_000_000_000L)));
     }
 
     /** Switches an encoding version on. */

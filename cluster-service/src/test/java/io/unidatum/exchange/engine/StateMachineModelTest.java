@@ -31,6 +31,15 @@ class StateMachineModelTest {
     }
 
     @Property(tries = 10, shrinking = ShrinkingMode.BOUNDED)
+    void shouldDoWhatTheModelDoesBeforeAndAfterFirmsAreSwitchedOn(
+            @ForAll("histories") final List<Step> before, @ForAll("histories") final List<Step> after) {
+        final ModelledExchange exchange = new ModelledExchange(7);
+        before.forEach(exchange::step);
+        exchange.switchOn(8);
+        after.forEach(exchange::step);
+    }
+
+    @Property(tries = 10, shrinking = ShrinkingMode.BOUNDED)
     void shouldDoWhatTheModelDoesWhenVersionsAreSwitchedOnLater(
             @ForAll("histories") final List<Step> before,
             @ForAll("histories") final List<Step> between,

@@ -46,7 +46,12 @@ record Step(Kind kind, int account, int instrument, boolean buy, int a, int b, i
         TIMER(2),
         REPEAT(2),
         ADMIN(6),
-        RETENTION(5);
+        RETENTION(5),
+        SUB_ACCOUNT(1),
+        TRANSFER(2),
+        FEES(3),
+        PROTECTION(3),
+        DAYS(1);
 
         final int weight;
 

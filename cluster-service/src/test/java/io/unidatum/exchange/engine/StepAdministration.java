@@ -37,7 +37,8 @@ final class StepAdministration {
 
     PrincipalKey keyOf(final Step step) {
         return switch (step.kind()) {
-            case STATUS, AUCTION, RULES, LIMITS, SPENDING -> Exchange.OPERATOR;
+            case STATUS, AUCTION, RULES, SPENDING, FEES -> Exchange.OPERATOR;
+            case LIMITS -> step.a() % 5 == 4 ? Exchange.GATEWAY : Exchange.OPERATOR;
             case RETENTION -> StepRetention.keyOf(step);
             case ADMIN -> step.a() % 7 < 2 ? Exchange.ADAPTER : Exchange.OPERATOR;
             case MASS_CANCEL, KILL_SWITCH -> step.d() % 3 == 2 ? Exchange.OPERATOR : Exchange.GATEWAY;
@@ -89,7 +90,7 @@ final class StepAdministration {
     private byte[] limits(final Step step) {
         final SetAccountLimitsEncoder e =
                 new SetAccountLimitsEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
-        writer.header(e.header(), step, StepWriter.account(step));
+        writer.header(e.header(), step, writer.account(step));
         final long lot = StepOrders.lotOf(step.instrument());
         e.instrumentId(step.a() % 3 == 0 ? 0 : step.instrument())
                 .maxOrderQuantity(step.b() % 3 == 0 ? 0 : lot * (300 + step.b() / 2))
@@ -102,10 +103,10 @@ final class StepAdministration {
     private byte[] spending(final Step step) {
         final SetSpendingLimitEncoder e =
                 new SetSpendingLimitEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
-        writer.header(e.header(), step, StepWriter.account(step));
+        writer.header(e.header(), step, writer.account(step));
         final String asset = List.of("USD", "DEC", "USD", "DEC", "USD", "DEC", "BTC", "", "NONE")
                 .get(step.a() % 9);
-        e.apiKeyId(StepWriter.account(step) + (step.c() % 30 == 29 ? 1 : 0))
+        e.apiKeyId(writer.account(step) + (step.c() % 30 == 29 ? 1 : 0))
                 .amount(
                         step.c() % 20 == 19
                                 ? StepOrders.EDGES.get(step.b() % StepOrders.EDGES.size())
@@ -129,7 +130,7 @@ final class StepAdministration {
 
     private byte[] deposit(final Step step, final long amount, final long id) {
         final DepositEncoder e = new DepositEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
-        writer.header(e.header(), step, StepWriter.account(step));
+        writer.header(e.header(), step, writer.account(step));
         e.assetId(1 + step.b() % 3).amount(amount);
         e.depositId().w0(id).w1(0).w2(0).w3(0);
         return writer.message(e);
@@ -138,14 +139,14 @@ final class StepAdministration {
     private byte[] adjust(final Step step, final long amount) {
         final AdjustBalanceEncoder e =
                 new AdjustBalanceEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
-        writer.header(e.header(), step, StepWriter.account(step));
+        writer.header(e.header(), step, writer.account(step));
         e.assetId(1 + step.b() % 3).amount(amount).reason("test");
         return writer.message(e);
     }
 
     private byte[] account(final Step step) {
         final SetAccountEncoder e = new SetAccountEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
-        writer.header(e.header(), step, StepWriter.account(step));
+        writer.header(e.header(), step, writer.account(step));
         e.status(step.c() % 8 == 7 ? AccountStatus.BLOCKED : AccountStatus.ACTIVE)
                 .feeTier((short) (step.c() % 3))
                 .maxOpenOrders(step.b() % 5 == 4 ? 6 : 0)
@@ -158,7 +159,7 @@ final class StepAdministration {
         final SetFeeTierEncoder e = new SetFeeTierEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         writer.header(e.header(), step, 0);
         e.feeTier((short) (step.c() % 3))
-                .makerRate(step.b() * 7)
+                .makerRate(step.b() * (step.d() % 3 == 2 ? -13 : 7))
                 .takerRate(step.c() % 9 == 8 ? 100_001 : step.b() * 11);
         return writer.message(e);
     }

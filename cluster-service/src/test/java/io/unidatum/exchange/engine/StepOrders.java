@@ -56,7 +56,7 @@ final class StepOrders {
 
     private byte[] newOrder(final Step step) {
         final NewOrderEncoder e = new NewOrderEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
-        writer.header(e.header(), step, StepWriter.account(step));
+        writer.header(e.header(), step, writer.account(step));
         e.instrumentId(step.instrument())
                 .side(StepWriter.side(step))
                 .orderType(OrderType.LIMIT)
@@ -75,7 +75,7 @@ final class StepOrders {
                 .clear()
                 .reduceOnly(step.d() % 8 == 7 && step.kind() != Kind.MARKET_QUOTE);
         kind(e, step);
-        final long position = writer.model.position(StepWriter.account(step), step.instrument());
+        final long position = writer.model.position(writer.account(step), step.instrument());
         if (e.buffer().getByte(e.offset() + NewOrderEncoder.flagsEncodingOffset()) >= 2
                 && position != 0
                 && step.kind() != Kind.MARKET_QUOTE
@@ -132,7 +132,7 @@ final class StepOrders {
         }
         final NewOrderListEncoder e =
                 new NewOrderListEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
-        writer.header(e.header(), step, StepWriter.account(step));
+        writer.header(e.header(), step, writer.account(step));
         final NewOrderListEncoder.OrdersEncoder group =
                 e.listType(type).clientListId(StepWriter.clientOrderId(step)).ordersCount(orders.size());
         final int fields = MessageHeaderEncoder.ENCODED_LENGTH + CommandHeaderEncoder.ENCODED_LENGTH;
@@ -238,7 +238,7 @@ final class StepOrders {
 
     private byte[] oco(final Step step) {
         final NewOcoEncoder e = new NewOcoEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
-        writer.header(e.header(), step, StepWriter.account(step));
+        writer.header(e.header(), step, writer.account(step));
         final int up = step.buy() ? -1 : 1;
         final int middle = step.a() % SPREAD;
         final int apart = 1 + step.d() % 6 - (step.d() % 40 == 39 ? 8 : 0);
@@ -277,7 +277,7 @@ final class StepOrders {
                 .newQuantity(0);
         e.newStopPrice(step.d() % 2 == 0 ? 0 : AmendOrderEncoder.newStopPriceNullValue());
         if (order == null || step.c() % 9 == 8) {
-            writer.header(e.header(), step, StepWriter.account(step));
+            writer.header(e.header(), step, writer.account(step));
             e.orderId(step.c() % 2 == 0 ? 0 : step.a() % 9)
                     .clientOrderId(StepWriter.clientOrderId(step))
                     .newPrice(price(step, step.a()))

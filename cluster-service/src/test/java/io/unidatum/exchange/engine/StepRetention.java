@@ -83,7 +83,7 @@ final class StepRetention {
         final BalancesQueryEncoder e =
                 new BalancesQueryEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         writer.header(e.header(), step, 0);
-        e.cursor(step.c() % 3 == 2 ? StepWriter.account(step) : 0);
+        e.cursor(step.c() % 3 == 2 ? writer.account(step) : 0);
         return writer.message(e);
     }
 }

@@ -51,7 +51,7 @@ final class StepWithdrawals {
     private byte[] request(final Step step) {
         final RequestWithdrawalEncoder e =
                 new RequestWithdrawalEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
-        writer.header(e.header(), step, step.c() % 40 == 39 ? 2 : StepWriter.account(step));
+        writer.header(e.header(), step, step.c() % 40 == 39 ? 2 : writer.account(step));
         e.assetId(asset(step))
                 .amount(step.d() % 20 == 19 ? edge(step) : TENTH / 10 * (step.a() % 10 + 1) * (step.b() + 1))
                 .maxFee(step.d() % 20 == 18 ? edge(step) : step.d() % 10 == 9 ? TENTH : 10 * TENTH)
@@ -65,7 +65,7 @@ final class StepWithdrawals {
         final List<ModelExchange.OpenWithdrawal> open = writer.model.openWithdrawals();
         long fee = 0;
         if (open.isEmpty() || step.c() % 20 == 19) {
-            writer.header(e.header(), step, StepWriter.account(step));
+            writer.header(e.header(), step, writer.account(step));
             e.withdrawalId(step.a() % 9);
         } else {
             final ModelExchange.OpenWithdrawal withdrawal = open.get(step.a() % open.size());

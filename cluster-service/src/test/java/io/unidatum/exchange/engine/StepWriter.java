@@ -2,6 +2,7 @@ package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.engine.Step.Kind;
 import io.unidatum.exchange.engine.model.ModelExchange;
+import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.sbe.common.CommandHeaderEncoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.common.Side;
@@ -44,6 +45,7 @@ final class StepWriter {
     private final StepWithdrawals withdrawals = new StepWithdrawals(this);
     private final StepAdministration administration = new StepAdministration(this);
     private final StepRetention retention = new StepRetention(this);
+    private final StepFirms firms = new StepFirms(this);
     private long requestId = 1_000;
     private long now;
 
@@ -70,6 +72,9 @@ final class StepWriter {
         if (step.kind() == Kind.TIMER) {
             return (1L + step.a()) * (step.b() % 40 == 39 ? 200 : 1) * Exchange.SECOND / 4;
         }
+        if (step.kind() == Kind.DAYS) {
+            return (step.b() % 3 == 0 ? step.a() % 33 : 1) * 86_400 * Exchange.SECOND;
+        }
         if (step.d() % 100 == 99) {
             return 7 * Exchange.SECOND;
         }
@@ -79,7 +84,7 @@ final class StepWriter {
     private Input input(final Step step) {
         final long sessionId = 1 + step.c() % 3;
         switch (step.kind()) {
-            case TIMER -> {
+            case TIMER, DAYS -> {
                 return new Input(now, null, 0, null, false);
             }
             case SESSION_CLOSED -> {
@@ -124,6 +129,7 @@ final class StepWriter {
             case STATUS, AUCTION, RULES, LIMITS, SPENDING, ADMIN -> administration.message(step);
             case WITHDRAWAL_RULES, WITHDRAW, END_WITHDRAWAL -> withdrawals.message(step);
             case RETENTION -> retention.message(step);
+            case SUB_ACCOUNT, TRANSFER, FEES, PROTECTION -> firms.message(step);
 
             default -> orders.message(step);
         };
@@ -222,8 +228,11 @@ final class StepWriter {
         return message(e);
     }
 
-    static long account(final Step step) {
-        return FIRST_ACCOUNT + step.account();
+    /** The fifth account gives way to the first sub-account, once there is one. */
+    long account(final Step step) {
+        return step.account() == 4 && model.hasAccount(ReservedAccounts.FIRST_SUB_ACCOUNT)
+                ? ReservedAccounts.FIRST_SUB_ACCOUNT
+                : FIRST_ACCOUNT + step.account();
     }
 
     static Side side(final Step step) {

@@ -96,6 +96,26 @@ abstract class TraderCommands extends CommandEnvelope {
         return message();
     }
 
+    /** Of sub-account 0, creates one. */
+    byte[] setSubAccount(final long subAccount, final String name) {
+        next().setSubAccount().subAccount(subAccount).name(name);
+        return message();
+    }
+
+    byte[] transfer(final long from, final long to, final int asset, final long amount) {
+        next().transfer().fromAccount(from).toAccount(to).assetId(asset).amount(amount);
+        return message();
+    }
+
+    byte[] setMakerProtection(final long instrument, final long quantity, final long windowNs, final long freezeNs) {
+        next().setMakerProtection()
+                .instrumentId(instrument)
+                .quantity(quantity)
+                .windowNs(windowNs)
+                .freezeNs(freezeNs);
+        return message();
+    }
+
     /** One level of a mass quote. */
     record Level(Side side, long price, long quantity) {}
 

@@ -18,7 +18,7 @@ public final class EncodingVersions {
     public static final boolean IS_NEXT_BUILD = Boolean.getBoolean(NEXT_BUILD_PROPERTY);
 
     /** The last that this build knows. */
-    public static final int LAST = IS_NEXT_BUILD ? 8 : 7;
+    public static final int LAST = IS_NEXT_BUILD ? 9 : 8;
 
     /** The first with spending limits of API keys, order lists, and stops that refuse to trigger at once. */
     public static final int LISTS_AND_LIMITS = 7;
@@ -27,7 +27,7 @@ public final class EncodingVersions {
     public static final int FIRMS = 8;
 
     /** The last version of snapshots; each begins with the switch to a version of the events' encoding. */
-    public static final int LAST_SNAPSHOT = 5;
+    public static final int LAST_SNAPSHOT = 6;
 
     private EncodingVersions() {}
 }

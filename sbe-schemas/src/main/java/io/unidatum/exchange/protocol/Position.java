@@ -89,7 +89,8 @@ public final class Position {
         return quantity == 0 && cost == 0 && realised == 0;
     }
 
-    private static long add(final long a, final long b) {
+    /** The sum of two signed amounts; it stops at 2^63 - 1 either way. */
+    public static long add(final long a, final long b) {
         final long sum = a + b;
         if (((a ^ sum) & (b ^ sum)) < 0) {
             return a < 0 ? -Long.MAX_VALUE : Long.MAX_VALUE;
@@ -98,7 +99,7 @@ public final class Position {
     }
 
     /** a x b / divisor, rounded down, at most 2^63 - 1; a and b are 0 or more, the divisor is above 0. */
-    static long multiplyDivide(final long a, final long b, final long divisor) {
+    public static long multiplyDivide(final long a, final long b, final long divisor) {
         final long high = Math.multiplyHigh(a, b);
         final long low = a * b;
         if (high == 0) {

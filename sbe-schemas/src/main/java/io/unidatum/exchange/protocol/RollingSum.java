@@ -24,20 +24,10 @@ public class RollingSum {
     /** The sum from one slot to another, both included. */
     public final long sum(final long from, final long to) {
         long sum = 0;
-        for (long slot = Math.max(from, firstSlot()); slot <= Math.min(to, lastSlot); slot++) {
+        for (long slot = Math.max(from, lastSlot - amounts.length + 1); slot <= Math.min(to, lastSlot); slot++) {
             sum = plus(sum, amounts[index(slot)]);
         }
         return sum;
-    }
-
-    /** The earliest slot that is kept. */
-    public final long firstSlot() {
-        return lastSlot - amounts.length + 1;
-    }
-
-    /** The latest slot that was added to. */
-    public final long lastSlot() {
-        return lastSlot;
     }
 
     public final void clear() {

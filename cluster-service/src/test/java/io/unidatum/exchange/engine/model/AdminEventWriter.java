@@ -180,7 +180,7 @@ final class AdminEventWriter {
                 .held(state.held(a, asset).longValueExact())
                 .reason(reason);
         key(e.depositId(), depositId);
-        writer.add(e, BalanceChangedEncoder.BLOCK_LENGTH);
+        writer.add(e, BalanceChangedEncoder.counterAccountEncodingOffset());
     }
 
     private static void key(final Hash256Encoder encoder, final PrincipalKey key) {

@@ -91,6 +91,11 @@ final class EventWriter {
         add(encoder, encoder.sbeBlockLength(), 4);
     }
 
+    /** An event that says what version 5 added. */
+    void addVersion5(final MessageEncoderFlyweight encoder) {
+        add(encoder, encoder.sbeBlockLength(), 5);
+    }
+
     /** Where the journal was before the present command. */
     long journalPosition() {
         return position;

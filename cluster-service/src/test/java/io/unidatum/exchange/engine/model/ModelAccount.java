@@ -11,6 +11,9 @@ final class ModelAccount {
     final Map<Long, ModelPosition> positions = new TreeMap<>();
     final Map<Long, ModelLimits> ownLimits = new TreeMap<>();
     final Map<Long, ModelConnection> connections = new TreeMap<>();
+    final Map<Long, ModelMakers.Protection> protections = new TreeMap<>();
+    ModelAccount master = this;
+    String name = "";
     ModelLimits limits = ModelLimits.NONE;
     long sequence;
     boolean blocked;
@@ -32,6 +35,10 @@ final class ModelAccount {
 
     BigInteger total(final int asset) {
         return totals.getOrDefault(asset, BigInteger.ZERO);
+    }
+
+    boolean isBlocked() {
+        return blocked || master.blocked;
     }
 
     ModelPosition position(final ModelInstrument instrument) {

@@ -5,6 +5,7 @@ import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.BalanceChangeKind;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.ConnectionState;
+import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.AdjustBalanceDecoder;
 import io.unidatum.exchange.sbe.order.DepositDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -35,6 +36,7 @@ final class ModelAccounts {
         final boolean known = d.status() == AccountStatus.ACTIVE || d.status() == AccountStatus.BLOCKED;
         Rejected.when(!known, RejectReason.UNKNOWN_ENUM_VALUE);
         Rejected.when(!state.feeTiers.containsKey((int) d.feeTier()), RejectReason.UNKNOWN_FEE_TIER);
+        Rejected.when(account.master != account && d.feeTier() != 0, RejectReason.MASTER_ACCOUNT_ONLY);
         Rejected.when(
                 d.maxOpenOrders() > 100_000 || d.maxOrdersPerSecond() > Integer.MAX_VALUE, RejectReason.INVALID_LIMIT);
         checkReason(command, SetAccountDecoder.reasonEncodingOffset());
@@ -48,6 +50,9 @@ final class ModelAccounts {
     void onSetLimits(final ModelCommand command) {
         final SetAccountLimitsDecoder d = command.read(new SetAccountLimitsDecoder());
         final ModelAccount account = rules.customer(command.account);
+        Rejected.when(
+                command.role == Role.GATEWAY && exchange.spending.keyOf(command.actor, account.master.id) != 0,
+                RejectReason.SPENDING_LIMIT);
         if (d.instrumentId() != 0) {
             rules.instrument(d.instrumentId());
         }

@@ -15,8 +15,8 @@ import io.unidatum.exchange.sbe.order.SetPrincipalDecoder;
 
 /** What sets an exchange up. Histories use it only as it should be used: rejects of it have tests of their own. */
 final class ModelAdministration {
-    private static final int MAX_RATE = 100_000;
-    private static final int NEWEST_ENCODING = 7;
+
+    private static final int NEWEST_ENCODING = 8;
 
     private final ModelExchange exchange;
     private final ModelState state;
@@ -82,13 +82,9 @@ final class ModelAdministration {
     void onSetFeeTier(final ModelCommand command) {
         final SetFeeTierDecoder d = command.read(new SetFeeTierDecoder());
         Rejected.when(d.feeTier() == SetFeeTierDecoder.feeTierNullValue(), RejectReason.MALFORMED);
-        Rejected.when(isNoRate(d.makerRate()) || isNoRate(d.takerRate()), RejectReason.INVALID_RATE);
+        exchange.fees.checkRates(d.makerRate(), d.takerRate());
         state.feeTiers.put((int) d.feeTier(), new int[] {d.makerRate(), d.takerRate()});
         exchange.adminEvents.feeTier(d.feeTier());
-    }
-
-    private static boolean isNoRate(final int rate) {
-        return rate < 0 || rate > MAX_RATE;
     }
 
     void onSetEncodingVersion(final ModelCommand command) {

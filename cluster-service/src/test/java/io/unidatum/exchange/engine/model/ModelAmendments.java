@@ -157,7 +157,7 @@ final class ModelAmendments {
 
     private void checkAccess(final ModelOrder order, final boolean keepsPlace) {
         final InstrumentStatus status = order.instrument.status;
-        Rejected.when(order.account.blocked, RejectReason.ACCOUNT_BLOCKED);
+        Rejected.when(order.account.isBlocked(), RejectReason.ACCOUNT_BLOCKED);
         Rejected.when(status == InstrumentStatus.HALTED, RejectReason.INSTRUMENT_HALTED);
         Rejected.when(status == InstrumentStatus.CANCEL_ONLY && !keepsPlace, RejectReason.INSTRUMENT_CANCEL_ONLY);
         Rejected.when(

@@ -54,6 +54,7 @@ final class ModelCancels {
         account.blocked = true;
         exchange.adminEvents.account(account, d.reason());
         cancelAll(o -> o.account == account, CancelReason.KILL_SWITCH);
+        exchange.firms.subAccounts(account).forEach(sub -> cancelAll(o -> o.account == sub, CancelReason.KILL_SWITCH));
     }
 
     /** By order id; a linked one goes with its partner. */

@@ -27,6 +27,7 @@ final class ModelClock {
                 runDeadMen();
                 closeConnections();
                 changeStates();
+                exchange.fees.review();
             }
             exchange.triggers.workOff();
             exchange.spending.announce();
@@ -81,7 +82,8 @@ final class ModelClock {
                 state.accounts.values().stream()
                         .flatMap(a -> a.connections.values().stream())
                         .mapToLong(c -> c.deadline),
-                state.instruments.values().stream().mapToLong(i -> i.until));
+                state.instruments.values().stream().mapToLong(i -> i.until),
+                exchange.fees.firms.values().stream().mapToLong(f -> f.reviewTime));
         return times.flatMapToLong(t -> t).filter(t -> t != 0).min().orElse(Long.MAX_VALUE);
     }
 }

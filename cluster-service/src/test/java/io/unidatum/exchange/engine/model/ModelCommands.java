@@ -30,15 +30,21 @@ import io.unidatum.exchange.sbe.order.SetEncodingVersionDecoder;
 import io.unidatum.exchange.sbe.order.SetFeeTierDecoder;
 import io.unidatum.exchange.sbe.order.SetInstrumentRulesDecoder;
 import io.unidatum.exchange.sbe.order.SetInstrumentStatusDecoder;
+import io.unidatum.exchange.sbe.order.SetMakerProtectionDecoder;
+import io.unidatum.exchange.sbe.order.SetMarketFeesDecoder;
 import io.unidatum.exchange.sbe.order.SetPrincipalDecoder;
 import io.unidatum.exchange.sbe.order.SetRetentionDecoder;
 import io.unidatum.exchange.sbe.order.SetSpendingLimitDecoder;
+import io.unidatum.exchange.sbe.order.SetSubAccountDecoder;
+import io.unidatum.exchange.sbe.order.SetVolumeTierDecoder;
 import io.unidatum.exchange.sbe.order.SetWithdrawalRulesDecoder;
+import io.unidatum.exchange.sbe.order.TransferDecoder;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.agrona.sbe.MessageDecoderFlyweight;
 
 /** Who carries out which command, who may send it, and how long it is. */
 final class ModelCommands {
@@ -62,6 +68,7 @@ final class ModelCommands {
         administration(admin);
         withdrawals();
         retention(exchange.retention);
+        firms();
         add(
                 NewOrderListDecoder.TEMPLATE_ID,
                 new Kind(NewOrderListDecoder.BLOCK_LENGTH, 5, GATEWAY, new ModelNewLists(exchange)::onNewList));
@@ -69,6 +76,18 @@ final class ModelCommands {
         add(
                 SetSpendingLimitDecoder.TEMPLATE_ID,
                 new Kind(SetSpendingLimitDecoder.BLOCK_LENGTH, 5, OPERATOR, exchange.spending::onSetLimit));
+    }
+
+    private void firms() {
+        add6(new TransferDecoder(), GATEWAY, exchange.firms::onTransfer);
+        add6(new SetSubAccountDecoder(), EnumSet.of(Role.GATEWAY, Role.OPERATOR), exchange.firms::onSetSubAccount);
+        add6(new SetMakerProtectionDecoder(), GATEWAY, exchange.makers::onSet);
+        add6(new SetVolumeTierDecoder(), OPERATOR, exchange.fees::onSetVolumeTier);
+        add6(new SetMarketFeesDecoder(), OPERATOR, exchange.fees::onSetMarketFees);
+    }
+
+    private void add6(final MessageDecoderFlyweight kind, final Set<Role> roles, final Consumer<ModelCommand> handler) {
+        add(kind.sbeTemplateId(), new Kind(kind.sbeBlockLength(), 6, roles, handler));
     }
 
     private void retention(final ModelRetention retention) {
@@ -192,14 +211,19 @@ final class ModelCommands {
                 : command.isFixed();
     }
 
-    /** Whether it came with schema version 2 or 5, which is not switched on: then it leaves no trace at all. */
+    /** Whether it came with schema version 2, 5 or 6, which is not switched on: then it leaves no trace at all. */
     boolean isDormant(final ModelCommand command) {
         final int since = kinds.get(command.templateId).since;
-        return (since == 2 && exchange.state.encodingVersion < 3 || since == 5 && exchange.state.encodingVersion < 7)
+        return (since == 2 && exchange.state.encodingVersion < 3
+                        || since >= 5 && exchange.state.encodingVersion < since + 2)
                 && exchange.state.initialised;
     }
 
     boolean mayBeSentBy(final ModelCommand command, final Role role) {
+        if (role == Role.GATEWAY && command.templateId == SetAccountLimitsDecoder.TEMPLATE_ID) {
+            final ModelAccount account = exchange.state.accounts.get(command.account);
+            return account != null && account.master != account;
+        }
         return role != null && kinds.get(command.templateId).roles.contains(role);
     }
 

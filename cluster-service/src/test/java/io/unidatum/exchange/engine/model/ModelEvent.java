@@ -12,12 +12,15 @@ import io.unidatum.exchange.sbe.event.ConsumerChangedDecoder;
 import io.unidatum.exchange.sbe.event.DeadManTimerSetDecoder;
 import io.unidatum.exchange.sbe.event.EncodingVersionChangedDecoder;
 import io.unidatum.exchange.sbe.event.FeeTierChangedDecoder;
+import io.unidatum.exchange.sbe.event.FeeTierEarnedDecoder;
 import io.unidatum.exchange.sbe.event.GenesisAppliedDecoder;
 import io.unidatum.exchange.sbe.event.InstrumentCreatedDecoder;
 import io.unidatum.exchange.sbe.event.InstrumentRulesChangedDecoder;
 import io.unidatum.exchange.sbe.event.InstrumentStatusChangedDecoder;
 import io.unidatum.exchange.sbe.event.JournalAcknowledgedDecoder;
 import io.unidatum.exchange.sbe.event.JournalSpaceChangedDecoder;
+import io.unidatum.exchange.sbe.event.MakerProtectionChangedDecoder;
+import io.unidatum.exchange.sbe.event.MarketFeesChangedDecoder;
 import io.unidatum.exchange.sbe.event.OrderAcceptedDecoder;
 import io.unidatum.exchange.sbe.event.OrderAmendedDecoder;
 import io.unidatum.exchange.sbe.event.OrderCancelledDecoder;
@@ -31,7 +34,9 @@ import io.unidatum.exchange.sbe.event.RetentionChangedDecoder;
 import io.unidatum.exchange.sbe.event.SpendingChangedDecoder;
 import io.unidatum.exchange.sbe.event.SpendingLimitChangedDecoder;
 import io.unidatum.exchange.sbe.event.StateHashRecordedDecoder;
+import io.unidatum.exchange.sbe.event.SubAccountChangedDecoder;
 import io.unidatum.exchange.sbe.event.TradeDecoder;
+import io.unidatum.exchange.sbe.event.VolumeTierChangedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalEndedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedDecoder;
@@ -89,6 +94,11 @@ public record ModelEvent(byte[] bytes) {
                 WithdrawalRequestedDecoder::new,
                 SpendingLimitChangedDecoder::new,
                 SpendingChangedDecoder::new,
+                FeeTierEarnedDecoder::new,
+                MakerProtectionChangedDecoder::new,
+                MarketFeesChangedDecoder::new,
+                SubAccountChangedDecoder::new,
+                VolumeTierChangedDecoder::new,
                 WithdrawalEndedDecoder::new);
         all.forEach(decoder -> DECODERS.put(decoder.get().sbeTemplateId(), decoder));
     }

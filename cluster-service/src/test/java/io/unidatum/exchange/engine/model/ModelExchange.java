@@ -14,6 +14,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** The plain exchange: command bytes in; the answer's bytes, events and the state's messages out. */
@@ -37,6 +38,9 @@ public final class ModelExchange {
     final ModelAccounts accounts = new ModelAccounts(this);
     final ModelWithdrawals withdrawals = new ModelWithdrawals(this);
     final ModelRetention retention = new ModelRetention(state, writer);
+    final ModelFirms firms = new ModelFirms(this);
+    final ModelFees fees = new ModelFees(this);
+    final ModelMakers makers = new ModelMakers(this);
     final ModelRequests requests = new ModelRequests();
     private final ModelCommands commands = new ModelCommands(this);
     private final ModelClock clock = new ModelClock(this);
@@ -110,7 +114,8 @@ public final class ModelExchange {
 
     /** The whole state as messages of the snapshot's schema, in order. */
     public List<ModelMessage> snapshot() {
-        return new ModelSnapshot(state, withdrawals.today(), retention, spending).write();
+        return new ModelSnapshot(state, withdrawals.today(), retention, spending)
+                .write(Stream.concat(fees.snapshot(), makers.snapshot()));
     }
 
     /** The number of requests that are remembered. */
@@ -126,6 +131,10 @@ public final class ModelExchange {
     /** The position of the journal, for histories to acknowledge. */
     public long journalPosition() {
         return writer.endPosition();
+    }
+
+    public boolean hasAccount(final long id) {
+        return state.accounts.containsKey(id);
     }
 
     /** The open orders by id, for histories to name. */

@@ -39,7 +39,7 @@ final class ModelFillable {
                     || exchange.collars.isOutside(taker.instrument, maker.order.price)) {
                 break;
             }
-            if (maker.order.account == taker.account) {
+            if (maker.order.isOfFirmOf(taker)) {
                 if (taker.prevention != SelfTradePrevention.CANCEL_OLDEST) {
                     break;
                 }

@@ -106,7 +106,8 @@ final class ModelMassQuotes {
             final List<ModelOrder> quotes,
             final List<ModelOrder> present,
             final boolean postOnly) {
-        Rejected.when(account.blocked, RejectReason.ACCOUNT_BLOCKED);
+        Rejected.when(account.isBlocked(), RejectReason.ACCOUNT_BLOCKED);
+        exchange.makers.checkNotFrozen(account, instrument);
         Rejected.when(instrument.status == InstrumentStatus.HALTED, RejectReason.INSTRUMENT_HALTED);
         Rejected.when(instrument.status == InstrumentStatus.CANCEL_ONLY, RejectReason.INSTRUMENT_CANCEL_ONLY);
         final boolean takes = quotes.stream().anyMatch(q -> wouldTake(q, present));

@@ -33,6 +33,7 @@ final class ModelMatching {
         if (taker.instrument.isTrading()) {
             final ModelPrices prices = new ModelPrices();
             match(taker, prices);
+            exchange.makers.fire();
             exchange.triggers.elect(taker.instrument, prices);
         } else if (taker.instrument.status == InstrumentStatus.AUCTION) {
             rest(taker);
@@ -58,7 +59,7 @@ final class ModelMatching {
                 exchange.markets.haltByCollar(taker.instrument);
                 return;
             }
-            if (maker.account == taker.account) {
+            if (maker.isOfFirmOf(taker)) {
                 if (preventSelfTrade(maker, taker)) {
                     return;
                 }
@@ -151,8 +152,17 @@ final class ModelMatching {
             final ModelPrices prices) {
         final ModelInstrument instrument = maker.instrument;
         final BigInteger notional = Exact.notional(price, quantity);
-        final BigInteger makerFee = maker.fill(notional, quantity, true);
         final BigInteger takerFee = taker.fill(notional, quantity, auction);
+        final BigInteger rebate = auction
+                ? BigInteger.ZERO
+                : notional.multiply(Exact.of(Math.max(-maker.makerRate, 0)))
+                        .divide(Exact.MILLION)
+                        .min(takerFee);
+        final BigInteger makerFee = maker.fill(notional, quantity, true).subtract(rebate);
+        maker.rebate = maker.rebate.add(rebate);
+        if (!auction) {
+            exchange.makers.onFill(maker, quantity);
+        }
         settle(maker, quantity, notional, makerFee);
         settle(taker, quantity, notional, takerFee);
         state.accounts.get(1L).add(instrument.quote, makerFee.add(takerFee));
@@ -171,7 +181,8 @@ final class ModelMatching {
                 notional,
                 new OrderEventWriter.Leg(maker, makerFee),
                 new OrderEventWriter.Leg(taker, takerFee),
-                auction);
+                auction,
+                exchange.fees.count(maker, taker, quantity, notional));
         show(maker, quantity);
         show(taker, quantity);
         cancelPartner(makersPartner);

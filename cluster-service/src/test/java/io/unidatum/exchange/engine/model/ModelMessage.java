@@ -7,10 +7,14 @@ import io.unidatum.exchange.sbe.snapshot.BalanceStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ChargedOrderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ConsumerStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.FeeTierStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.FirmVolumeStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.InstrumentStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.JournalCheckpointStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.JournalSpaceStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ListedOrderStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.MakerFillStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.MakerProtectionStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.MarketFeesStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.OpenConnectionStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.OpenWithdrawalStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.OrderStateDecoder;
@@ -19,6 +23,8 @@ import io.unidatum.exchange.sbe.snapshot.RetentionStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.SnapshotHeaderDecoder;
 import io.unidatum.exchange.sbe.snapshot.SnapshotHeaderEncoder;
 import io.unidatum.exchange.sbe.snapshot.SpendingLimitStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.VolumeDayStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.VolumeTierStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.WithdrawalCounterStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.WithdrawalDayStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.WithdrawalRulesStateDecoder;
@@ -59,6 +65,12 @@ public record ModelMessage(byte[] bytes) {
                 SpendingLimitStateDecoder::new,
                 ChargedOrderStateDecoder::new,
                 ListedOrderStateDecoder::new,
+                VolumeTierStateDecoder::new,
+                MarketFeesStateDecoder::new,
+                FirmVolumeStateDecoder::new,
+                VolumeDayStateDecoder::new,
+                MakerProtectionStateDecoder::new,
+                MakerFillStateDecoder::new,
                 JournalSpaceStateDecoder::new);
         all.forEach(decoder -> DECODERS.put(decoder.get().sbeTemplateId(), decoder));
     }

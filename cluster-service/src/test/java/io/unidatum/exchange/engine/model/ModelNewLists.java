@@ -44,7 +44,7 @@ final class ModelNewLists {
         final List<ModelOrder> legs = all.subList(entry == null ? 0 : 1, all.size());
         final ModelOrder lead = legs.get(0);
         final ModelOrder stop = legs.size() == 2 ? legs.get(1) : null;
-        Rejected.when(first.account.blocked, RejectReason.ACCOUNT_BLOCKED);
+        Rejected.when(first.account.isBlocked(), RejectReason.ACCOUNT_BLOCKED);
         Rejected.when(
                 stop != null
                         && !(takesProfit(lead)

@@ -89,6 +89,9 @@ final class ModelNewOrders {
         rules.checkWorth(order, order.price);
         checkRoom(order);
         price(order);
+        if (order.isQuote()) {
+            exchange.makers.checkNotFrozen(order.account, order.instrument);
+        }
         rules.checkPostOnly(order);
         rules.checkTrigger(order);
         checkReduces(order);
@@ -117,8 +120,8 @@ final class ModelNewOrders {
         final ModelOrder order = new ModelOrder();
         order.account = account;
         order.instrument = instrument;
-        order.makerRate = state.feeTiers.get(account.feeTier)[0];
-        order.takerRate = state.feeTiers.get(account.feeTier)[1];
+        order.makerRate = exchange.fees.rate(account.master, instrument, 0);
+        order.takerRate = exchange.fees.rate(account.master, instrument, 1);
         order.acceptedTime = state.time;
         order.key = exchange.spending.keyOf(command);
         order.connectionId = account.connections.containsKey(command.connectionId) ? command.connectionId : 0;

@@ -46,6 +46,7 @@ final class ModelOrder {
     BigInteger makerNotional = BigInteger.ZERO;
     BigInteger takerNotional = BigInteger.ZERO;
     BigInteger fee = BigInteger.ZERO;
+    BigInteger rebate = BigInteger.ZERO;
     long acceptedTime;
     /** Null while it is being executed. */
     OrderPlace place;
@@ -73,6 +74,18 @@ final class ModelOrder {
 
     boolean isPending() {
         return place == OrderPlace.PENDING;
+    }
+
+    boolean isOfFirmOf(final ModelOrder other) {
+        return account.master == other.account.master;
+    }
+
+    boolean isQuote() {
+        return (massQuote || postOnly) && type == OrderType.LIMIT && partner == null && listType == null;
+    }
+
+    long netFee() {
+        return fee.subtract(rebate).longValueExact();
     }
 
     boolean isSecondLeg() {
@@ -139,7 +152,7 @@ final class ModelOrder {
     /** The fee that it will have cost when this much more has been traded at the higher of its rates. */
     BigInteger feeWith(final BigInteger open) {
         return Exact.ceilMillionth(makerNotional
-                .multiply(Exact.of(makerRate))
+                .multiply(Exact.of(Math.max(makerRate, 0)))
                 .add(takerNotional.multiply(Exact.of(takerRate)))
                 .add(open.multiply(Exact.of(Math.max(makerRate, takerRate)))));
     }

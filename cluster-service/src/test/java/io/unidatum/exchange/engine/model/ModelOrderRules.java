@@ -103,7 +103,7 @@ final class ModelOrderRules {
         final ModelInstrument instrument = order.instrument;
         final boolean endsAtOnce = !order.isWaitingType()
                 && (order.type == OrderType.MARKET || ModelOrder.endsByItself(order.timeInForce));
-        Rejected.when(order.account.blocked, RejectReason.ACCOUNT_BLOCKED);
+        Rejected.when(order.account.isBlocked(), RejectReason.ACCOUNT_BLOCKED);
         Rejected.when(instrument.status == InstrumentStatus.HALTED, RejectReason.INSTRUMENT_HALTED);
         Rejected.when(instrument.status == InstrumentStatus.CANCEL_ONLY, RejectReason.INSTRUMENT_CANCEL_ONLY);
         Rejected.when(
@@ -155,7 +155,11 @@ final class ModelOrderRules {
     }
 
     void checkOrderLimits(final ModelOrder order) {
-        final ModelLimits limits = order.account.limitsIn(order.instrument);
+        checkOrderLimits(order, order.account.limitsIn(order.instrument));
+        checkOrderLimits(order, order.account.master.limitsIn(order.instrument));
+    }
+
+    private static void checkOrderLimits(final ModelOrder order, final ModelLimits limits) {
         Rejected.when(
                 limits.quantity() != 0 && order.quantity > limits.quantity(), RejectReason.ACCOUNT_QUANTITY_LIMIT);
         final BigInteger notional =
@@ -167,12 +171,23 @@ final class ModelOrderRules {
 
     /** Where the position would be if all open orders of a side traded, some instead of others. */
     void checkPosition(final ModelOrder order, final BigInteger instead, final List<ModelOrder> of) {
-        final long limit = order.account.limitsIn(order.instrument).position();
-        final BigInteger position = order.account.position(order.instrument).quantity;
+        checkPosition(order.account, order, instead, of);
+        checkPosition(order.account.master, order, instead, of);
+    }
+
+    /** An account's limit is for itself and its sub-accounts together. */
+    private void checkPosition(
+            final ModelAccount owner, final ModelOrder order, final BigInteger instead, final List<ModelOrder> of) {
+        final long limit = owner.limitsIn(order.instrument).position();
+        final List<ModelAccount> bound = state.accounts.values().stream()
+                .filter(a -> a == owner || a.master == owner)
+                .toList();
+        final BigInteger position =
+                bound.stream().map(a -> a.position(order.instrument).quantity).reduce(BigInteger.ZERO, BigInteger::add);
         BigInteger open = instead;
         for (final ModelOrder other : state.orders) {
             final boolean stopLeg = other.isSecondLeg();
-            if (other.account == order.account
+            if (bound.contains(other.account)
                     && other.instrument == order.instrument
                     && other.side == order.side
                     && !of.contains(other)

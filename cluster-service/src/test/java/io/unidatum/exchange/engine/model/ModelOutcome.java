@@ -58,7 +58,7 @@ final class ModelOutcome {
         orderId = order.id;
         filled = order.quantity - order.leaves;
         filledNotional = order.filledNotional();
-        fee = order.fee;
+        fee = Exact.of(order.netFee());
         subject = null;
     }
 

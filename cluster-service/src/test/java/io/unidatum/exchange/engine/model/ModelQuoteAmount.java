@@ -22,7 +22,7 @@ final class ModelQuoteAmount {
             if (maker.price > order.price) {
                 break;
             }
-            final boolean own = maker.account == order.account;
+            final boolean own = maker.isOfFirmOf(order);
             if (maker.reduceOnly || own && order.prevention == SelfTradePrevention.CANCEL_OLDEST) {
                 continue;
             }

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
@@ -60,7 +61,8 @@ final class ModelSnapshot {
         this.retention = retention;
     }
 
-    List<ModelMessage> write() {
+    /** The messages that are given come last. */
+    List<ModelMessage> write(final Stream<MessageEncoderFlyweight> last) {
         header();
         state.feeTiers.forEach((tier, rates) -> add(
                 next(new FeeTierStateEncoder())
@@ -94,6 +96,7 @@ final class ModelSnapshot {
                                 .listSize((short) o.listSize)
                                 .clientListId(o.clientListId),
                         ListedOrderStateEncoder.BLOCK_LENGTH));
+        last.forEach(message -> add(message, message.sbeBlockLength()));
         return messages;
     }
 
@@ -193,7 +196,9 @@ final class ModelSnapshot {
                         .maxOrderNotional(a.limits.notional())
                         .maxPosition(a.limits.position())
                         .deadManTimeout(a.deadManTimeout)
-                        .deadManDeadline(a.deadManDeadline),
+                        .deadManDeadline(a.deadManDeadline)
+                        .masterAccount(a.master == a ? 0 : a.master.id)
+                        .name(a.name),
                 AccountStateEncoder.maxOrderQuantityEncodingOffset());
     }
 
@@ -238,7 +243,7 @@ final class ModelSnapshot {
                 .takerRate(o.takerRate)
                 .makerNotional(o.makerNotional.longValueExact())
                 .takerNotional(o.takerNotional.longValueExact())
-                .fee(o.fee.longValueExact())
+                .fee(o.netFee())
                 .hold(o.hold().longValueExact())
                 .acceptedTime(o.acceptedTime)
                 .clientOrderId(o.clientOrderId)
@@ -334,20 +339,25 @@ final class ModelSnapshot {
                 WithdrawalDayStateEncoder.BLOCK_LENGTH)));
     }
 
-    private static <T extends MessageEncoderFlyweight> T next(final T encoder) {
+    static <T extends MessageEncoderFlyweight> T next(final T encoder) {
         encoder.wrap(new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + encoder.sbeBlockLength()]), 8);
         return encoder;
     }
 
     /** Encoding versions 4 and 6 left snapshots as they were. */
     private int snapshotVersion() {
-        return state.encodingVersion >= 7 ? 5 : state.encodingVersion >= 5 ? 4 : Math.min(state.encodingVersion, 3);
+        return state.encodingVersion >= 7
+                ? state.encodingVersion - 2
+                : state.encodingVersion >= 5 ? 4 : Math.min(state.encodingVersion, 3);
     }
 
     /** Under encoding version 1 the blocks are those of schema version 0. */
     private void add(final MessageEncoderFlyweight encoder, final int length0) {
         final boolean old = state.encodingVersion == 1;
-        final int length = old ? length0 : encoder.sbeBlockLength();
+        final int known = encoder instanceof AccountStateEncoder && state.encodingVersion < 8
+                ? AccountStateEncoder.masterAccountEncodingOffset()
+                : encoder.sbeBlockLength();
+        final int length = old ? length0 : known;
         final byte[] bytes = new byte[MessageHeaderEncoder.ENCODED_LENGTH + length];
         encoder.buffer().getBytes(0, bytes);
         new MessageHeaderEncoder()

@@ -111,9 +111,11 @@ final class ModelSpending {
 
     /** The command's key if it has limits, else 0. */
     long keyOf(final ModelCommand command) {
-        return limits.containsKey(command.actor) && accountOfKey.get(command.actor) == command.account
-                ? command.actor
-                : 0;
+        return keyOf(command.actor, command.account);
+    }
+
+    long keyOf(final long key, final long account) {
+        return limits.containsKey(key) && accountOfKey.get(key) == account ? key : 0;
     }
 
     void check(final long key, final int asset, final BigInteger more) {

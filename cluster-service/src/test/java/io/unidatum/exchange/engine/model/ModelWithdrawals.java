@@ -52,6 +52,7 @@ final class ModelWithdrawals {
                 StandardCharsets.ISO_8859_1);
         Rejected.when(!address.matches("[A-Za-z0-9]+\0*"), RejectReason.INVALID_ADDRESS);
         final ModelAccount account = exchange.rules.customer(command.account);
+        Rejected.when(account.master != account, RejectReason.MASTER_ACCOUNT_ONLY);
         Rejected.when(!state.assets.containsKey(asset), RejectReason.UNKNOWN_ASSET);
         exchange.retention.checkNotSuspended();
         Rejected.when(account.blocked, RejectReason.ACCOUNT_BLOCKED);

@@ -107,7 +107,8 @@ final class OrderEventWriter {
             final BigInteger notional,
             final Leg maker,
             final Leg taker,
-            final boolean auction) {
+            final boolean auction,
+            final long volume) {
         final ModelInstrument instrument = maker.order.instrument;
         final ModelAccount makers = maker.order.account;
         final ModelAccount takers = taker.order.account;
@@ -137,9 +138,12 @@ final class OrderEventWriter {
                 .takerQuoteHeld(held(takers, instrument.quote))
                 .instrumentId(instrument.id)
                 .takerSide(taker.order.side)
-                .kind(auction ? TradeKind.AUCTION : TradeKind.NULL_VAL);
-        if (auction) {
-            writer.addVersion1(e);
+                .kind(auction ? TradeKind.AUCTION : TradeKind.CONTINUOUS)
+                .volume(volume);
+        if (volume != 0) {
+            writer.addVersion5(e);
+        } else if (auction) {
+            writer.add(e, TradeEncoder.volumeEncodingOffset(), 1);
         } else {
             writer.add(e, TradeEncoder.kindEncodingOffset());
         }

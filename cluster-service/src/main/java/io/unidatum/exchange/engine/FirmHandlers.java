@@ -1,0 +1,127 @@
+package io.unidatum.exchange.engine;
+
+import io.unidatum.exchange.protocol.ProtocolLimits;
+import io.unidatum.exchange.protocol.ReservedAccounts;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.sbe.order.SetSubAccountDecoder;
+import io.unidatum.exchange.sbe.order.TransferDecoder;
+import java.util.Arrays;
+
+/** The commands with which a master account runs its firm: SetSubAccount and Transfer. */
+final class FirmHandlers {
+    private final SetSubAccountDecoder naming = new SetSubAccountDecoder();
+    private final TransferDecoder transfer = new TransferDecoder();
+    private final ExchangeState state;
+    private final RiskRules riskRules;
+    private final AccountEvents accountEvents;
+    private final FirmEvents events;
+
+    FirmHandlers(final ExchangeState state, final AccountEvents accountEvents, final FirmEvents events) {
+        this.state = state;
+        this.riskRules = new RiskRules(state);
+        this.accountEvents = accountEvents;
+        this.events = events;
+    }
+
+    RejectReason setSubAccount(final Command command, final Outcome outcome) {
+        naming.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
+        final Account master = state.accounts.get(command.account());
+        final RejectReason reason = checkMaster(command, master);
+        if (reason != RejectReason.NONE) {
+            return reason;
+        }
+        if (state.budgets.isLimited(master, command.actor())) {
+            return RejectReason.SPENDING_LIMIT;
+        }
+        final Account named = state.accounts.ofFirm(master, naming.subAccount());
+        if (naming.subAccount() != 0 && (named == null || named == master)) {
+            return RejectReason.UNKNOWN_SUB_ACCOUNT;
+        }
+        final FixedText name =
+                new FixedText().read(naming.buffer(), naming.offset() + SetSubAccountDecoder.nameEncodingOffset());
+        if (name.isEmpty() || !name.isPrintable()) {
+            return RejectReason.INVALID_NAME;
+        }
+        if (Arrays.stream(master.subAccounts).anyMatch(other -> other != named && other.name.matches(name))) {
+            return RejectReason.ALREADY_EXISTS;
+        }
+        if (named == null && master.subAccounts.length == ProtocolLimits.MAX_SUB_ACCOUNTS) {
+            return RejectReason.TOO_MANY_SUB_ACCOUNTS;
+        }
+        if (named == null && state.accounts.isFull()) {
+            return RejectReason.OVERLOADED;
+        }
+
+        final Account account = named == null ? create(master) : named;
+        account.name = name;
+        outcome.orderId = account.id;
+        events.subAccountChanged(account);
+        return RejectReason.NONE;
+    }
+
+    RejectReason transfer(final Command command, final Outcome outcome) {
+        transfer.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
+        final Account master = state.accounts.get(command.account());
+        final RejectReason reason = checkMaster(command, master);
+        if (reason != RejectReason.NONE) {
+            return reason;
+        }
+        final Account from = state.accounts.ofFirm(master, transfer.fromAccount());
+        final Account to = state.accounts.ofFirm(master, transfer.toAccount());
+        if (from == null || to == null) {
+            return RejectReason.UNKNOWN_SUB_ACCOUNT;
+        }
+        final Asset asset = state.assets.get(transfer.assetId());
+        if (asset == null) {
+            return RejectReason.UNKNOWN_ASSET;
+        }
+        final long amount = transfer.amount();
+        if (amount <= 0 || from == to) {
+            return RejectReason.INVALID_AMOUNT;
+        }
+        if (from.blocked) {
+            return RejectReason.ACCOUNT_BLOCKED;
+        }
+        if (from.available(asset) < amount) {
+            return RejectReason.INSUFFICIENT_BALANCE;
+        }
+        final Budget budget = state.budgets.of(master, command.actor(), asset);
+        if (!Budget.covers(budget, amount, command.now())) {
+            return RejectReason.SPENDING_LIMIT;
+        }
+
+        if (budget != null) {
+            budget.spend(amount, command.now());
+        }
+        from.addAvailable(asset, -amount);
+        to.addAvailable(asset, amount);
+        accountEvents.transferred(from, to, asset, amount);
+        return RejectReason.NONE;
+    }
+
+    private RejectReason checkMaster(final Command command, final Account master) {
+        if (command.account() < ReservedAccounts.FIRST_CUSTOMER) {
+            return RejectReason.RESERVED_ACCOUNT;
+        }
+        if (master == null) {
+            return RejectReason.UNKNOWN_ACCOUNT;
+        }
+        if (master.isSubAccount()) {
+            return RejectReason.MASTER_ACCOUNT_ONLY;
+        }
+        if (state.retention.isOrderEntrySuspended()) {
+            return RejectReason.ORDER_ENTRY_SUSPENDED;
+        }
+        return master.blocked ? RejectReason.ACCOUNT_BLOCKED : RejectReason.NONE;
+    }
+
+    private Account create(final Account master) {
+        final Account account = state.accounts.create(state.accounts.freeSubAccountId());
+        master.adopt(account);
+        account.maxOpenOrders = master.maxOpenOrders;
+        account.maxOrdersPerSecond = master.maxOrdersPerSecond;
+        riskRules.refresh(account);
+        accountEvents.accountChanged(account, FixedText.EMPTY);
+        return account;
+    }
+}

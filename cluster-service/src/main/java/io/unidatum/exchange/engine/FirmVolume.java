@@ -1,0 +1,29 @@
+package io.unidatum.exchange.engine;
+
+import io.unidatum.exchange.protocol.TradingVolume;
+
+/** A firm's volume while it waits for its next daily review. */
+final class FirmVolume extends TradingVolume implements Timed {
+    final Account master;
+
+    private int heapIndex = NOT_TIMED;
+
+    FirmVolume(final Account master) {
+        this.master = master;
+    }
+
+    @Override
+    public long timedId() {
+        return master.id;
+    }
+
+    @Override
+    public int heapIndex() {
+        return heapIndex;
+    }
+
+    @Override
+    public void heapIndex(final int index) {
+        heapIndex = index;
+    }
+}

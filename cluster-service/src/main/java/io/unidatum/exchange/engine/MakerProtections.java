@@ -1,0 +1,86 @@
+package io.unidatum.exchange.engine;
+
+import io.unidatum.exchange.protocol.ProtocolLimits;
+import io.unidatum.exchange.protocol.ReservedAccounts;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.sbe.order.SetMakerProtectionDecoder;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Market-maker protection, and the command that sets it. An incoming order is matched whole first: the order book must
+ * not change meanwhile, and a fill-or-kill order relies on what it has seen. Quotes are gone before any order that its
+ * trades trigger has its turn.
+ */
+final class MakerProtections implements CommandHandler {
+    private final SetMakerProtectionDecoder decoder = new SetMakerProtectionDecoder();
+    private final List<MakerProtection> due = new ArrayList<>();
+    private final ExchangeState state;
+    private final FirmEvents events;
+    private final MassCancellation cancellation;
+
+    MakerProtections(final ExchangeState state, final FirmEvents events, final MassCancellation cancellation) {
+        this.state = state;
+        this.events = events;
+        this.cancellation = cancellation;
+    }
+
+    @Override
+    public RejectReason onCommand(final Command command, final Outcome outcome) {
+        decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
+        if (command.account() < ReservedAccounts.FIRST_CUSTOMER) {
+            return RejectReason.RESERVED_ACCOUNT;
+        }
+        final Account account = state.accounts.get(command.account());
+        if (account == null) {
+            return RejectReason.UNKNOWN_ACCOUNT;
+        }
+        final Instrument instrument = state.instruments.get(decoder.instrumentId());
+        if (instrument == null) {
+            return RejectReason.UNKNOWN_INSTRUMENT;
+        }
+        if (decoder.quantity() < 0) {
+            return RejectReason.INVALID_QUANTITY;
+        }
+        final boolean isOn = decoder.quantity() != 0;
+        if (isOn && !areDurationsValid()) {
+            return RejectReason.INVALID_DURATION;
+        }
+
+        final MakerProtection protection = new MakerProtection(
+                account, instrument, decoder.quantity(), isOn ? decoder.windowNs() : 0, isOn ? decoder.freezeNs() : 0);
+        state.positions.obtain(account, instrument).protection = isOn ? protection : null;
+        events.protectionChanged(protection);
+        return RejectReason.NONE;
+    }
+
+    /** A quote of a protected maker has been filled. */
+    void onFill(final MakerProtection protection, final long quantity) {
+        if (protection.fill(quantity, state.time) && !protection.isDue) {
+            protection.isDue = true;
+            due.add(protection);
+        }
+    }
+
+    /** An order has been matched: freezes and cancels the quotes of the makers whose limit it has reached. */
+    void fire() {
+        for (int i = 0; i < due.size(); i++) {
+            final MakerProtection protection = due.get(i);
+            protection.isDue = false;
+            protection.clear();
+            protection.frozenUntil =
+                    protection.freezeNs == 0 ? Long.MAX_VALUE : Money.addSaturating(state.time, protection.freezeNs);
+            events.protectionChanged(protection);
+            cancellation.cancelQuotes(protection.account, protection.instrument);
+        }
+        if (!due.isEmpty()) {
+            due.clear();
+        }
+    }
+
+    private boolean areDurationsValid() {
+        return decoder.windowNs() >= ProtocolLimits.MIN_PROTECTION_WINDOW_NS
+                && decoder.freezeNs() >= 0
+                && Math.max(decoder.windowNs(), decoder.freezeNs()) <= ProtocolLimits.MAX_PROTECTION_NS;
+    }
+}

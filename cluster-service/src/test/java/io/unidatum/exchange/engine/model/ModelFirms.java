@@ -1,0 +1,114 @@
+package io.unidatum.exchange.engine.model;
+
+import io.unidatum.exchange.sbe.common.BalanceChangeKind;
+import io.unidatum.exchange.sbe.event.BalanceChangedEncoder;
+import io.unidatum.exchange.sbe.event.SubAccountChangedEncoder;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.sbe.order.SetSubAccountDecoder;
+import io.unidatum.exchange.sbe.order.TransferDecoder;
+import java.math.BigInteger;
+import java.util.List;
+
+/** Sub-accounts, and transfers between the accounts of a firm. */
+final class ModelFirms {
+    private final ModelExchange exchange;
+    private final ModelState state;
+    private final EventWriter writer;
+
+    ModelFirms(final ModelExchange exchange) {
+        this.exchange = exchange;
+        state = exchange.state;
+        writer = exchange.writer;
+    }
+
+    List<ModelAccount> subAccounts(final ModelAccount master) {
+        return state.accounts.values().stream()
+                .filter(a -> a != master && a.master == master)
+                .toList();
+    }
+
+    void onSetSubAccount(final ModelCommand command) {
+        final SetSubAccountDecoder d = command.read(new SetSubAccountDecoder());
+        final ModelAccount master = master(command);
+        Rejected.when(exchange.spending.keyOf(command) != 0, RejectReason.SPENDING_LIMIT);
+        final List<ModelAccount> present = subAccounts(master);
+        final ModelAccount named = d.subAccount() == 0 ? null : state.accounts.get(d.subAccount());
+        Rejected.when(
+                d.subAccount() != 0 && (named == null || !present.contains(named)), RejectReason.UNKNOWN_SUB_ACCOUNT);
+        Rejected.when(
+                !command.matches(SetSubAccountDecoder.nameEncodingOffset(), 64, "[ -~]+\0*"),
+                RejectReason.INVALID_NAME);
+        Rejected.when(
+                present.stream().anyMatch(a -> a != named && a.name.equals(d.name())), RejectReason.ALREADY_EXISTS);
+        Rejected.when(named == null && present.size() == 100, RejectReason.TOO_MANY_SUB_ACCOUNTS);
+
+        final ModelAccount account = named == null ? create(master) : named;
+        account.name = d.name();
+        exchange.outcome.orderId = account.id;
+        final SubAccountChangedEncoder e = writer.next(new SubAccountChangedEncoder());
+        writer.origin(e.origin());
+        writer.addVersion5(e.account(account.id).masterAccount(master.id).name(account.name));
+    }
+
+    void onTransfer(final ModelCommand command) {
+        final TransferDecoder d = command.read(new TransferDecoder());
+        final ModelAccount master = master(command);
+        final ModelAccount from = ofFirm(master, d.fromAccount());
+        final ModelAccount to = ofFirm(master, d.toAccount());
+        Rejected.when(!state.assets.containsKey(d.assetId()), RejectReason.UNKNOWN_ASSET);
+        Rejected.when(d.amount() <= 0 || from == to, RejectReason.INVALID_AMOUNT);
+        Rejected.when(from.blocked, RejectReason.ACCOUNT_BLOCKED);
+        final BigInteger amount = Exact.of(d.amount());
+        Rejected.when(state.available(from, d.assetId()).compareTo(amount) < 0, RejectReason.INSUFFICIENT_BALANCE);
+        exchange.spending.check(exchange.spending.keyOf(command), d.assetId(), amount);
+
+        exchange.spending.spend(exchange.spending.keyOf(command), d.assetId(), amount);
+        final long id = state.lastSequence + 1;
+        move(from, to, d.assetId(), -d.amount(), id);
+        move(to, from, d.assetId(), d.amount(), id);
+    }
+
+    private void move(
+            final ModelAccount account, final ModelAccount other, final int asset, final long amount, final long id) {
+        account.add(asset, Exact.of(amount));
+        final BalanceChangedEncoder e = writer.next(new BalanceChangedEncoder());
+        writer.origin(e.origin());
+        writer.addVersion5(e.account(account.id)
+                .accountSequence(++account.sequence)
+                .assetId(asset)
+                .kind(BalanceChangeKind.TRANSFER)
+                .amount(amount)
+                .available(state.available(account, asset).longValueExact())
+                .held(state.held(account, asset).longValueExact())
+                .counterAccount(other.id)
+                .transferId(id));
+    }
+
+    private ModelAccount master(final ModelCommand command) {
+        final ModelAccount master = exchange.rules.customer(command.account);
+        Rejected.when(master.master != master, RejectReason.MASTER_ACCOUNT_ONLY);
+        exchange.retention.checkNotSuspended();
+        Rejected.when(master.blocked, RejectReason.ACCOUNT_BLOCKED);
+        return master;
+    }
+
+    private ModelAccount ofFirm(final ModelAccount master, final long id) {
+        final ModelAccount account = state.accounts.get(id);
+        Rejected.when(account == null || account.master != master, RejectReason.UNKNOWN_SUB_ACCOUNT);
+        return account;
+    }
+
+    private ModelAccount create(final ModelAccount master) {
+        long id = 2_000_000_000;
+        while (state.accounts.containsKey(id)) {
+            id++;
+        }
+        final ModelAccount account = new ModelAccount(id);
+        account.master = master;
+        account.maxOpenOrders = master.maxOpenOrders;
+        account.maxOrdersPerSecond = master.maxOrdersPerSecond;
+        state.accounts.put(id, account);
+        exchange.adminEvents.account(account, "");
+        return account;
+    }
+}
