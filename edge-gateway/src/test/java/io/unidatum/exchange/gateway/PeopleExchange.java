@@ -25,8 +25,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.agrona.CloseHelper;
 
 /** An exchange on which people have accounts, with two gateways and PostgreSQL, and what they do there over HTTP. */
 abstract class PeopleExchange {
@@ -41,9 +40,9 @@ abstract class PeopleExchange {
     static EdgeGateway other;
 
     private static Ed25519Key accountsKey;
+    private static Browser browser;
 
-    @BeforeAll
-    static void start() throws IOException {
+    static void launch() throws IOException {
         postgres = EmbeddedPostgres.builder().start();
         exchange = Exchange.launch(1, FreePorts.basePort(1));
         final Ed25519Key key = Ed25519Key.generate();
@@ -64,13 +63,16 @@ abstract class PeopleExchange {
         other = gateway(0);
     }
 
-    @AfterAll
-    static void stop() throws IOException {
-        accounts.close();
-        gateway.close();
-        other.close();
-        exchange.close();
-        postgres.close();
+    static void close() {
+        CloseHelper.closeAll(browser, accounts, gateway, other, exchange, postgres);
+    }
+
+    /** Starts it for the first who asks, so that only those cases are skipped where there is none. */
+    static Browser browser() {
+        if (browser == null) {
+            browser = Browser.launch();
+        }
+        return browser;
     }
 
     private static AccountsContext context() {

@@ -1,0 +1,82 @@
+package io.unidatum.exchange.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** Phones, screen readers and other languages. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+abstract class PageAccessibilityCases extends PageCases {
+    @Test
+    @Order(1)
+    void shouldFitAPhone() {
+        browser.size(390, 800).open(url("?account=1004&market=BTC-USD"));
+        browser.awaitText(".state", "Live");
+        browser.type("#ticket-price", "50000");
+        browser.type("#ticket-quantity", "0.01");
+        browser.click("order-ticket form .submit");
+        final Map<String, String> partsOfViews =
+                Map.of("chart", "chart,trades", "book", "book", "trade", "book,ticket", "orders", "orders");
+        for (final String view : new String[] {"chart", "book", "trade", "orders"}) {
+            browser.click("#views [data-view=" + view + "]");
+            assertThat(browser.run("return [...document.querySelectorAll('main > section')]"
+                            + ".filter(part => part.offsetWidth > 0).map(part => part.id).join()"))
+                    .isEqualTo(partsOfViews.get(view));
+            assertThat(browser.run("return document.documentElement.scrollWidth"))
+                    .as("width of " + view)
+                    .isEqualTo(390L);
+            assertThat(browser.findings()).as(view).isEmpty();
+        }
+        browser.awaitText("#panel-open", "50,000");
+    }
+
+    @Test
+    @Order(2)
+    void shouldBeAccessibleInBothThemes() {
+        browser.size(1440, 900).open(url("?account=1004&market=BTC-USD"));
+        browser.awaitText("#panel-open", "50,000");
+        for (final String theme : new String[] {"dark", "light"}) {
+            browser.run("document.documentElement.dataset.theme = '" + theme + "'");
+            for (final String tab :
+                    new String[] {"open", "history", "fills", "positions", "funds", "portfolio", "ledger"}) {
+                browser.click("#tab-" + tab);
+                assertThat(browser.findings("order-lists"))
+                        .as(theme + " " + tab)
+                        .isEmpty();
+            }
+            browser.click("#bell");
+            assertThat(browser.findings("#panel-news")).as(theme).isEmpty();
+            browser.click("#bell");
+            assertThat(browser.findings()).as(theme).isEmpty();
+        }
+        browser.click("#tab-open");
+    }
+
+    @Test
+    @Order(3)
+    void shouldSpeakOtherLanguagesOnAPhoneWithoutMisreadingNumbers() {
+        browser.size(390, 800).open(url("?account=1001&market=BTC-USD"));
+        try {
+            browser.click("account-menu button");
+            browser.choose("#language", "es");
+            browser.awaitText(".state", "En vivo");
+            browser.type("#ticket-price", "50.000");
+            browser.type("#ticket-quantity", "0,125");
+            browser.awaitText("[data-field=price] .error", "Escribe 50000 o 50,000.");
+            browser.type("#ticket-price", "50.000,5");
+            browser.awaitText("order-ticket form .submit", "Comprar 0,125 BTC a 50.000,5");
+
+            browser.click("account-menu button");
+            browser.choose("#language", "ar");
+            browser.awaitText(".state", "مباشر");
+            assertThat(browser.run("return `${document.dir} ${document.documentElement.scrollWidth}`"))
+                    .isEqualTo("rtl 390");
+        } finally {
+            browser.run("document.cookie = 'language=; max-age=0'");
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package io.unidatum.exchange.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.node.FreePorts;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+
+/** What the topics of {@link TradingPageTest} share. It starts and stops these parts. */
+abstract class PageCases {
+    static final int PORT = FreePorts.basePort(1);
+
+    static Browser browser;
+    static Exchange exchange;
+    static EdgeGateway gateway;
+
+    @BeforeEach
+    void sitAtADesk() {
+        browser.size(1440, 900);
+    }
+
+    @AfterEach
+    void shouldHaveNothingToComplainOf() {
+        // A gateway that is gone is no fault of the page, and there is no ledger adapter here.
+        assertThat(browser.errors())
+                .allMatch(error -> error.contains("net::ERR_") || error.contains("Failed to load resource"));
+        browser.closeOtherTabs();
+    }
+
+    /** The account buys 0.01 BTC at each of the prices. */
+    static void tradeBitcoin(final long account, final int... prices) {
+        for (final int price : prices) {
+            bitcoin(new RestClient(PORT).as(1010), "sell", price);
+            bitcoin(new RestClient(PORT).as(account), "buy", price);
+        }
+    }
+
+    static void bitcoin(final RestClient trader, final String side, final int price) {
+        final String body =
+                "{\"symbol\":\"BTC/USD\",\"side\":\"%s\",\"type\":\"limit\",\"quantity\":0.01,\"price\":%d}";
+        assertThat(trader.post("/api/v1/orders", body.formatted(side, price)).status())
+                .isEqualTo(201);
+    }
+
+    static String url(final String query) {
+        return "http://localhost:" + PORT + "/" + query;
+    }
+
+    static void startGateway(final boolean testAccounts) {
+        gateway = exchange.gateway(ctx -> {
+            ctx.restPort = PORT;
+            ctx.testAccounts = testAccounts;
+        });
+        OrdersOverRestTest.awaitReady(new RestClient(PORT));
+    }
+}

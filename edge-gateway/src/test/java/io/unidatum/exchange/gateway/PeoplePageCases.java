@@ -1,0 +1,114 @@
+package io.unidatum.exchange.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** Signing up and logging in on the trading page. The first case needs one of the funded accounts. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+abstract class PeoplePageCases extends PeopleExchange {
+    private static final String LOG_OUT_ELSEWHERE = """
+            fetch('/api/v1/people/session', { method: 'DELETE',
+              headers: { 'X-Session-Account': document.querySelector('account-menu').session.person } });
+            """;
+    private static final String TYPED =
+            "return [...document.querySelectorAll('log-in input')].map((field) => field.value).join('')";
+
+    @Test
+    @Order(1)
+    void shouldLetSomebodyTradeWhoJustSignedUp() {
+        final Browser browser = browser();
+        browser.size(1440, 900).open("http://localhost:" + PORT + "/");
+        browser.awaitText("log-in", "Password");
+        // What is not live is grey, and hard to read on purpose.
+        browser.awaitText(".state", "Live");
+        assertThat(browser.findings()).isEmpty();
+        browser.click("#no-password");
+        browser.type("#link-email", "Ann.Example@example.com");
+        browser.click("log-in .submit");
+        browser.awaitText("log-in", "Choose a password and open your new account");
+        browser.click("#message-link");
+        browser.type("#new-password", PASSWORD);
+        assertThat(browser.findings()).isEmpty();
+        browser.click("log-in .submit");
+
+        browser.awaitText("account-menu", "Ann.Example@example.com");
+        assertThat(browser.run(TYPED)).isEqualTo("");
+        browser.type("#ticket-price", "90");
+        browser.type("#ticket-quantity", "1");
+        browser.click("order-ticket form .submit");
+        browser.awaitText("#panel-open", "90");
+        assertThat(browser.run("return document.cookie")).isEqualTo("");
+
+        browser.open("http://localhost:" + PORT + "/");
+        browser.awaitText("#panel-open", "90");
+        browser.click("account-menu button");
+        browser.click("dialog .buttons button:last-child");
+        browser.awaitText("log-in", "Password");
+
+        browser.type("#log-in-email", "ann.example@example.com");
+        browser.type("#log-in-password", PASSWORD);
+        browser.click("log-in .submit");
+        browser.awaitText("#panel-open", "90");
+        browser.click("account-menu button");
+        browser.click("#profile");
+        browser.click("#new-address summary");
+        browser.type("#new-email", "ann@elsewhere.example");
+        browser.click("#new-address .submit");
+        browser.awaitText("#notices", "will be replaced by ann@elsewhere.example");
+        browser.run(LOG_OUT_ELSEWHERE);
+        browser.awaitText("log-in", "Password");
+        assertThat(browser.run("return document.querySelectorAll('dialog').length"))
+                .isEqualTo(0L);
+        assertThat(browser.run(TYPED)).isEqualTo("");
+    }
+
+    @Test
+    @Order(2)
+    void shouldLogInWithAPasskeyAndNeedItBesideThePassword() {
+        final Person ivy = signUp("ivy@example.com");
+        final Browser browser = browser();
+        browser.size(1440, 900).open("http://localhost:" + PORT + "/");
+        browser.addAuthenticator();
+        browser.type("#log-in-email", "ivy@example.com");
+        browser.type("#log-in-password", PASSWORD);
+        browser.click("log-in .submit");
+        browser.awaitText("account-menu", "ivy@example.com");
+        browser.click("account-menu button");
+        browser.click("#profile");
+        browser.awaitText(".profile", "Withdrawals can go to any address");
+        browser.run("document.querySelectorAll('.profile details').forEach((part) => part.open = true)");
+        assertThat(browser.findings()).isEmpty();
+        browser.type("#passkey-label", "laptop");
+        browser.run("document.querySelector('#passkey-label').form.requestSubmit()");
+        browser.awaitText("#recovery-codes", " ");
+        browser.awaitText(".profile", "laptop");
+
+        assertThat(logIn("ivy@example.com", PASSWORD).code()).isEqualTo("CODE_NEEDED");
+        browser.run("document.querySelectorAll('dialog').forEach((box) => box.close())");
+        browser.click("account-menu button");
+        browser.click("dialog .buttons button:last-child");
+        browser.click("#passkey");
+        browser.awaitText("account-menu", "ivy@example.com");
+
+        browser.click("account-menu button");
+        browser.click("#profile");
+        browser.awaitText(".profile", "Create an API key");
+        browser.run("document.querySelector('#key-label').closest('details').open = true");
+        browser.type("#key-label", "agent");
+        browser.click("#add-limit");
+        browser.type(".limit input", "0,5");
+        browser.run("document.querySelector('#key-label').form.requestSubmit()");
+        browser.awaitText("dialog:last-of-type", "I have saved it");
+        browser.click("dialog:last-of-type .submit");
+        browser.awaitText(".profile", "0.5 BTC per day, 0.5 left");
+        browser.click("#second-factor");
+        browser.awaitText(".profile", "Scan this");
+        assertThat(browser.findings()).isEmpty();
+        // There is no ledger adapter here.
+        assertThat(browser.errors()).allMatch(error -> error.contains("Failed to load resource"));
+    }
+}

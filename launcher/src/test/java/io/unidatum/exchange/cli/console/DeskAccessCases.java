@@ -1,0 +1,93 @@
+package io.unidatum.exchange.cli.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.accounts.OneTimeCodes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
+
+/** How operators get in, and who lets them. */
+abstract class DeskAccessCases extends DeskCases {
+    @Test
+    void shouldLetTheInvitedInAndAskForPasswordAndCodeAfterwards() {
+        final String token = exchange.invite("ivy");
+        operator = null;
+        browser.open(exchange.url("#invitation=" + token));
+        browser.awaitText("#view", "You are ivy");
+        final byte[] secret = exchange.secretOf(token);
+        assertThat(browser.text("#secret")).isEqualTo(OneTimeCodes.base32(secret));
+        assertThat(browser.findings()).isEmpty();
+        browser.type("#password", PASSWORD);
+        browser.type("#code", OneTimeCodes.codeAt(secret, Instant.now()) + Keys.ENTER);
+        browser.awaitText("#view", "node-0 leads");
+
+        browser.click("#log-out");
+        browser.type("#name", "ivy");
+        browser.type("#password", PASSWORD + "?");
+        browser.type("#code", "123456" + Keys.ENTER);
+        browser.awaitText("#view", "code is wrong");
+        browser.type("#password", PASSWORD);
+        browser.type("#code", OneTimeCodes.codeAt(secret, Instant.now().plusSeconds(30)) + Keys.ENTER);
+        browser.awaitText("#who", "ivy");
+        browser.open(exchange.url("#invitation=" + token));
+        browser.awaitText("#notices", "has been used or has expired");
+    }
+
+    @Test
+    void shouldLetAnOwnerInviteWithAnotherOne() {
+        visit("people");
+        browser.click("#invite");
+        browser.type("#field-name", "Cy");
+        browser.click("#choice-support");
+        browser.click("#choice-markets");
+        browser.type("#reason", "joins on Monday" + Keys.ENTER);
+        browser.awaitText("dialog [role=alert]", "is not a name");
+        browser.type("#field-name", "cy");
+        confirm("joins on Monday", "waiting for a second person");
+
+        enter("dora", Role.OWNER);
+        approve("cy can log in as support, markets");
+        browser.awaitText("#result", exchange.url("#invitation="));
+        operator = null;
+        browser.open(browser.text("#result").lines().skip(1).findFirst().orElseThrow());
+        browser.awaitText("#view", "You are cy");
+    }
+
+    @Test
+    void shouldMakeAnApiKeyAndLiftItsLimitsInSightOfASecondPerson() throws IOException {
+        visit("customer/1006/access");
+        browser.click("#new-api-key");
+        browser.type("#field-spend", "100");
+        browser.choose("#field-spend + select", "USD");
+        confirm("for a bot", "waiting for a second person");
+
+        enter("eve", Role.OWNER);
+        approve("A new API key of account 1006 is set: read, trade. It may spend USD=100/day");
+        browser.awaitText("#result", "secret:");
+        final String made = browser.text("#result");
+        final String id = made.replaceFirst("(?s).*X-API-Key: (\\d+).*", "$1");
+        final String secret = made.replaceFirst("(?s).*secret: +(\\p{XDigit}{64}).*", "$1");
+        assertThat(secret).hasSize(64);
+        browser.press(Keys.ESCAPE);
+
+        browser.click("#to-actions");
+        browser.click("#do-api-key");
+        browser.type("#field-account", "1006");
+        browser.type("#field-id", id);
+        browser.click("#field-spend-freely");
+        confirm("the bot has proved itself", "waiting for a second person");
+
+        visit("overview");
+        browser.awaitText(".waiting", "is set: read, trade. It may spend without limit");
+        approve("exchange admin api-key --id=" + id + " --spend-freely -- 1006");
+        browser.awaitText("#result", "It may spend without limit (sequence ");
+        assertThat(browser.text("#result")).doesNotContain(secret);
+        browser.press(Keys.ESCAPE);
+        assertThat(Files.readString(folder.resolve("audit.jsonl")))
+                .contains("API key " + id + " of account 1006 is set")
+                .doesNotContain(secret);
+    }
+}

@@ -1,0 +1,96 @@
+package io.unidatum.exchange.cli.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.accounts.OneTimeCodes;
+import io.unidatum.exchange.gateway.Browser;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.openqa.selenium.Keys;
+
+/** What the topics of {@link DeskPageTest} share: the parts that it starts, and the steps of an operator. */
+abstract class DeskCases {
+    static final String PASSWORD = "correct horse battery";
+    static final String MARKUP = "<img src=x onerror=alert(1)>";
+    private static final Role[] ALL = Role.values();
+
+    static Path folder;
+    static Browser browser;
+    static DeskExchange exchange;
+    static String operator;
+
+    private static int logIns;
+
+    @AfterEach
+    void shouldHaveNothingToComplainOf() {
+        // Being refused something is no fault of the page.
+        assertThat(browser.errors()).allMatch(error -> error.contains("the server responded with a status of 40"));
+    }
+
+    /** As somebody with all roles. */
+    static void visit(final String view) {
+        if (operator == null || !operator.startsWith("ana")) {
+            // A name can log in only once in half a minute.
+            enter("ana" + ++logIns, ALL);
+        }
+        // Also if it is shown already.
+        browser.run("history.replaceState(null, '', '#" + view + "'); dispatchEvent(new Event('hashchange'))");
+    }
+
+    static void enter(final String name, final Role... roles) {
+        final String token = exchange.invite(name, roles);
+        browser.open(exchange.url("#invitation=" + token));
+        browser.awaitText("#view", "You are " + name);
+        // Those of the test before may cover a button.
+        browser.run("document.querySelector('#notices').replaceChildren()");
+        browser.type("#password", PASSWORD);
+        browser.type("#code", OneTimeCodes.codeAt(exchange.secretOf(token), Instant.now()) + Keys.ENTER);
+        browser.awaitText("#who", name);
+        operator = name;
+    }
+
+    static void find(final String text) {
+        browser.type("#find", text + Keys.ENTER);
+        browser.awaitText("#view h2", "Results for “" + text.strip());
+    }
+
+    static void awaitRow(final String cells) {
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(20))
+                .pollInterval(Duration.ofMillis(50))
+                .untilAsserted(() -> assertThat(
+                                browser.run("return document.querySelector('#view').innerText.replace(/\\s+/g, ' ')"))
+                        .asString()
+                        .contains(cells));
+    }
+
+    static void choose(final String row, final String action) {
+        browser.click("#menu-" + row);
+        browser.click("[data-action=" + action + "]");
+    }
+
+    static void confirm(final String reason, final String result) {
+        review(reason);
+        carryOut(result);
+    }
+
+    static void review(final String reason) {
+        browser.type("#reason", reason + Keys.ENTER);
+        browser.awaitText("#command", "exchange ");
+    }
+
+    static void carryOut(final String result) {
+        browser.press(Keys.ENTER);
+        browser.awaitText("#result", result);
+        browser.press(Keys.ENTER);
+    }
+
+    static void approve(final String shown) {
+        browser.click("[id^=approve-request]");
+        browser.awaitText("dialog", shown);
+        browser.click("dialog .submit");
+    }
+}

@@ -1,0 +1,127 @@
+package io.unidatum.exchange.cli.console;
+
+import static io.unidatum.exchange.cli.console.DeskExchange.ONE;
+import static io.unidatum.exchange.node.ExchangeTestCluster.USD;
+import static io.unidatum.exchange.node.TestCommands.limitOrder;
+import static io.unidatum.exchange.node.TestCommands.requestWithdrawal;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.node.TestCommands;
+import io.unidatum.exchange.sbe.common.Side;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
+
+/** Finding customers and looking after their accounts. */
+abstract class DeskCustomerCases extends DeskCases {
+    @Test
+    void shouldFindACustomerAndShowAllOfThem() throws SQLException {
+        final List<TestCommands.Command> commands = new ArrayList<>();
+        for (int i = 0; i < 51; i++) {
+            commands.add(limitOrder(1001, 1, Side.SELL, 100 * ONE, ONE));
+        }
+        commands.add(limitOrder(1002, 1, Side.BUY, 100 * ONE, ONE));
+        commands.add(requestWithdrawal(1001, USD, 5 * ONE, "DE02120300000000202051"));
+        exchange.trade(commands);
+        final long order = exchange.number("SELECT min(order_id) FROM orders WHERE account_id = 1001");
+        // As the accounts service and the networks have them.
+        exchange.execute("""
+                INSERT INTO people.person (email, email_key, account)
+                VALUES ('Zoe.Lang@example.org', 'zoe.lang@example.org', 1001);
+                INSERT INTO people.market_key (key_id, person_id, account, generation, is_session, label, may_trade,
+                  may_withdraw) SELECT 7, person_id, 1001, 1, true, 'Firefox on Linux', true, true
+                  FROM people.person WHERE account = 1001;
+                INSERT INTO network_addresses VALUES ('eth', '0x' || repeat('ab', 20), 1001);
+                INSERT INTO network_deposits (deposit_id, network, transaction_id, address, account_id, asset, units,
+                  amount, state)
+                VALUES (sha256(''), 'eth', '0x' || repeat('cd', 32), '', 1001, 'ETH', 1, 1, 'seen')""");
+
+        visit("customer/1001");
+        awaitRow("5 USD 1 Held DE02120300000000202051");
+        browser.type("#note", "Called about " + MARKUP);
+        browser.click("[aria-label=Notes] .submit");
+        browser.awaitText(".note", "Called about " + MARKUP + "\n" + operator);
+        choose("customer", "rename");
+        browser.type("#text", "Zoë O'Müller" + Keys.ENTER);
+        browser.awaitText("[aria-label=Customer]", "Zoë O'Müller");
+        assertThat(browser.findings()).isEmpty();
+        browser.click("#tab-fills");
+        awaitRow("DEC/USD Sell 100 1 0.1 USD maker " + order);
+        browser.click("#tab-access");
+        awaitRow("Firefox on Linux 7");
+        browser.click("#tab-limits");
+        browser.click("#set-risk-limits");
+        browser.type("#field-max-position", "1 500");
+        confirm("asked for it", "limits of account 1001 are set");
+        awaitRow("All no limit no limit 1,500");
+        Awaitility.await().until(() -> exchange.number("SELECT count(*) FROM account_limits") == 1);
+        browser.click("#tab-checks");
+        browser.awaitText("#view", operator + ": asked for it");
+        browser.click("#tab-orders");
+        browser.click("#older-orders");
+        awaitRow("DEC/USD Sell limit 100 1 1 at 100 Filled");
+
+        Map.of(
+                        " ZOE.lang@example.org",
+                        "E-mail address",
+                        "lan",
+                        "E-mail address",
+                        "muller zo",
+                        "Name",
+                        "1001",
+                        "Account number",
+                        "#" + order,
+                        "Order " + order,
+                        "0x" + "AB".repeat(20),
+                        "Deposit address",
+                        "de02120300000000202051",
+                        "Withdrawal address",
+                        "cd".repeat(32),
+                        "Deposit")
+                .forEach((text, match) -> {
+                    find(text);
+                    awaitRow("1001 Zoë O'Müller Zoe.Lang@example.org " + match);
+                });
+        find("' | !:* \\ " + MARKUP);
+        browser.awaitText("#view", "Nothing was found");
+        visit("audit");
+        browser.awaitText("#view", "looked for customers: muller zo");
+        assertThat(browser.text("#view"))
+                .contains("wrote a note on account 1001")
+                .doesNotContain("Called about");
+
+        enter("lou");
+        find("zoe");
+        browser.awaitText("#view", "Nothing was found");
+        find("1001");
+        browser.click("#show-1001");
+        browser.awaitText("#view", "DE02120300000000202051");
+        assertThat(browser.run("""
+                const ask = (path) => fetch(path, {headers: {'X-Desk': 1}}).then((answer) => answer.text());
+                return Promise.all(['account/lists?account=1001&lists=person,name,notes,sessions', 'search?find=1001',
+                  'audit'].map((path) => ask(`api/${path}`))).then(String)""").toString())
+                .contains("\"person\":[]", "\"account\":\"1001\"")
+                .doesNotContainIgnoringCase("zoe", "müller", "Called", "Firefox");
+
+        exchange.execute("DELETE FROM people.person WHERE account = 1001");
+        assertThat(exchange.number("SELECT (SELECT count(*) FROM desk.notes) + (SELECT count(*) FROM desk.names)"))
+                .as("erased with their customer")
+                .isZero();
+    }
+
+    @Test
+    void shouldBlockAnAccountWithItsOrders() {
+        exchange.trade(List.of(limitOrder(1003, 1, Side.SELL, 200 * ONE, ONE)));
+        visit("accounts");
+        choose("account-1003", "block");
+        confirm("runaway quoting", "blocked and 1 orders are cancelled");
+        awaitRow("1003 Blocked 0 0");
+        choose("account-1003", "unblock");
+        confirm("cleared by phone", "Account 1003 is changed");
+        awaitRow("1003 Active 0 0");
+    }
+}

@@ -1,0 +1,106 @@
+package io.unidatum.exchange.cli.console;
+
+import static io.unidatum.exchange.cli.console.DeskExchange.ONE;
+import static io.unidatum.exchange.node.ExchangeTestCluster.USD;
+import static io.unidatum.exchange.node.TestCommands.requestWithdrawal;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
+
+/** Decisions about money, by one person or two. */
+abstract class DeskMoneyCases extends DeskCases {
+    @Test
+    void shouldMoveMoneyAboveASumByTwoPersons() {
+        visit("customer/1004");
+        choose("balance-usd", "correct");
+        browser.type("#field-amount", "a lot");
+        browser.type("#reason", "booked twice" + Keys.ENTER);
+        browser.awaitText("dialog [role=alert]", "Correction: “a lot” is not a number");
+        browser.type("#field-amount", "500");
+        browser.choose("#direction", "-");
+        review("booked twice");
+        assertThat(browser.text("dialog")).contains("adjusted by -500 USD", "one person may move 100 USD a day");
+        carryOut("waiting for a second person");
+        browser.click("#to-overview");
+        browser.awaitText(".waiting", "needs another person with the role treasury");
+        final Object own = browser.run("""
+                const id = document.querySelector('[id^=reject-request]').id.split('-').pop();
+                return fetch('api/actions/approve', {method: 'POST', headers: {'X-Desk': 1},
+                  body: JSON.stringify({id})}).then((answer) => answer.text())""");
+        assertThat(own).asString().contains("another person must approve");
+
+        enter("ben", Role.TREASURY);
+        approve("booked twice");
+        browser.awaitText("#notices", "is adjusted by -500 USD (sequence ");
+        browser.open(exchange.url("#customer/1004"));
+        awaitRow("USD 999,500");
+        assertThat(browser.run("return document.querySelector('#menu-account-1004')"))
+                .as("not with this role")
+                .isNull();
+        browser.click("#to-audit");
+        browser.awaitText("#view", ", approved by ben");
+        try (AuditLog log = new AuditLog(folder.resolve("audit.jsonl"), Instant::now)) {
+            assertThat(log.newest())
+                    .anyMatch(entry -> entry.reason().equals("booked twice")
+                            && entry.second().equals("ben")
+                            && entry.amount() == 500 * ONE
+                            && entry.done());
+        }
+    }
+
+    @Test
+    void shouldDecideOnCustomersAndWithdrawalsOnTheFirstScreen() throws SQLException {
+        exchange.trade(List.of(
+                requestWithdrawal(1005, USD, 59 * ONE, "DE03"),
+                requestWithdrawal(1005, USD, 39 * ONE, "DE03"),
+                requestWithdrawal(1005, USD, 500 * ONE, "DE03")));
+        final long first = exchange.number("SELECT min(withdrawal_id) FROM withdrawals WHERE account_id = 1005");
+        // As the ledger adapter and the accounts service have them when the operator's program gives no answer.
+        exchange.execute("""
+                INSERT INTO withdrawal_checks
+                SELECT withdrawal_id, 'waiting', '', 'checks' FROM withdrawals WHERE account_id = 1005;
+                INSERT INTO people.person (email, email_key)
+                SELECT e, e FROM unnest(ARRAY['hal@example.com', 'ida@example.com']) e;
+                INSERT INTO people.customer_check
+                SELECT person_id, 'waiting', '', 'checks' FROM people.person WHERE account IS NULL""");
+
+        enter("gil", Role.TREASURY);
+        browser.awaitText(".waiting", "New customer ida@example.com");
+        assertThat(browser.findings(".waiting")).isEmpty();
+        decide("#accept-customer-halexamplecom", "The customer hal@example.com is accepted");
+        decide("#refuse-customer-idaexamplecom", "The customer ida@example.com is refused");
+
+        // What an operator has accepted and pays by hand counts once.
+        decide("#accept-withdrawal-" + first, "The withdrawal " + first + " is accepted");
+        browser.click("#to-money");
+        choose("withdrawal-" + first, "mark-as-paid");
+        browser.type("#field-completed", "wire-2");
+        assertThat(browser.run("return document.querySelector('#field-completed').required"))
+                .isEqualTo(true);
+        assertThat(browser.run("return document.querySelector('#field-failed')"))
+                .isNull();
+        confirm("paid", "of 59 USD of account 1005 is completed");
+        browser.click("#to-overview");
+        decide("#accept-withdrawal-" + (first + 1), "is accepted");
+        decide("#accept-withdrawal-" + (first + 2), "waiting for a second person");
+
+        visit("overview");
+        approve("gil, ");
+        browser.awaitText("#notices", "The withdrawal " + (first + 2) + " is accepted");
+        browser.click("#to-money");
+        awaitRow("withdrawal " + (first + 2) + " Accepted gil");
+        Awaitility.await().until(() -> exchange.number("SELECT count(transaction_id) FROM withdrawals") == 1);
+        find("wire-2");
+        awaitRow("1005 – Withdrawal " + first);
+    }
+
+    private static void decide(final String button, final String result) {
+        browser.click(button);
+        confirm("checked", result);
+    }
+}
