@@ -5,20 +5,16 @@ import static io.unidatum.exchange.engine.Exchange.accept;
 import static io.unidatum.exchange.engine.Exchange.d;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.AccountStatus;
-import io.unidatum.exchange.sbe.common.CommandHeaderEncoder;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
-import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.common.OriginDecoder;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.SpendingPeriod;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
 import io.unidatum.exchange.sbe.event.JournalFrameDecoder;
-import io.unidatum.exchange.sbe.order.KillSwitchEncoder;
-import io.unidatum.exchange.sbe.order.MassCancelEncoder;
-import io.unidatum.exchange.sbe.order.SetAccountLimitsEncoder;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,16 +46,19 @@ class AuditTest {
         add(1001, c -> c.deposit(1, d("5"), 99));
         add(1001, c -> c.adjust(1, -d("5"), "why"));
         add(0, Commands::recordStateHash);
-        add(0, c -> c.setEncodingVersion(7));
+        add(0, c -> c.setEncodingVersion(EncodingVersions.LAST));
         add(0, c -> c.raiseIds(1, 1, 1));
         add(0, c -> c.setWithdrawalRules(1, 1, 2, 3, true, "why"));
         add(1001, c -> c.endWithdrawal(1, WithdrawalState.FAILED, 0, 0, "why"));
         add(0, c -> c.setConsumer("other", true, "why"));
         add(0, c -> c.setRetention(Exchange.SECOND, 1));
-        add(1001, AuditTest::limits);
+        add(1001, c -> c.setAccountLimits(0, 1, 2, 3));
+        add(1001, c -> c.setSubAccount(0, "desk"));
+        add(0, c -> c.setVolumeTier(0, 1, 1));
+        add(0, c -> c.setMarketFees(DEC_USD, 0, -1, 1, true));
         add(1001, c -> c.setSpendingLimit(5, "USD", 1, SpendingPeriod.DAY));
-        add(1001, AuditTest::massCancel);
-        add(1001, AuditTest::killSwitch);
+        add(1001, c -> c.massCancel(0, Side.NULL_VAL));
+        add(1001, c -> c.killSwitch("why"));
     }
 
     @Test
@@ -94,7 +93,7 @@ class AuditTest {
 
     private static Exchange exchange() {
         final Exchange exchange = SampleCommands.exchange();
-        accept(exchange.operate(c -> c.setEncodingVersion(7)));
+        accept(exchange.operate(c -> c.setEncodingVersion(EncodingVersions.LAST)));
         accept(exchange.operate(1001, c -> c.setApiKey(5, 1, true)));
         return exchange;
     }
@@ -116,45 +115,5 @@ class AuditTest {
         final OriginDecoder origin = new OriginDecoder()
                 .wrap(new UnsafeBuffer(frame.bytes()), HEADER + JournalFrameDecoder.BLOCK_LENGTH + HEADER);
         return new long[] {origin.requestIdHigh(), origin.requestIdLow()};
-    }
-
-    private static byte[] limits(final Commands commands) {
-        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[HEADER + SetAccountLimitsEncoder.BLOCK_LENGTH]);
-        final SetAccountLimitsEncoder encoder =
-                new SetAccountLimitsEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-        header(commands, encoder.header());
-        encoder.instrumentId(0)
-                .maxOrderQuantity(1)
-                .maxOrderNotional(2)
-                .maxPosition(3)
-                .reason("why");
-        return buffer.byteArray();
-    }
-
-    private static byte[] massCancel(final Commands commands) {
-        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[HEADER + MassCancelEncoder.BLOCK_LENGTH]);
-        final MassCancelEncoder encoder =
-                new MassCancelEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-        header(commands, encoder.header());
-        encoder.instrumentId(0).side(Side.NULL_VAL);
-        return buffer.byteArray();
-    }
-
-    private static byte[] killSwitch(final Commands commands) {
-        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[HEADER + KillSwitchEncoder.BLOCK_LENGTH]);
-        final KillSwitchEncoder encoder =
-                new KillSwitchEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-        header(commands, encoder.header());
-        encoder.reason("why");
-        return buffer.byteArray();
-    }
-
-    private static void header(final Commands commands, final CommandHeaderEncoder header) {
-        header.requestIdHigh(commands.requestIdHigh)
-                .requestIdLow(commands.requestId)
-                .account(commands.account)
-                .actor(0)
-                .connectionId(0)
-                .validUntil(commands.validUntil);
     }
 }

@@ -71,7 +71,11 @@ class FieldExtremesTest {
                 "WITHDRAW",
                 "END_WITHDRAWAL",
                 "ADMIN",
-                "RETENTION"
+                "RETENTION",
+                "SUB_ACCOUNT",
+                "TRANSFER",
+                "FEES",
+                "PROTECTION"
             })
     void shouldAnswerEveryExtremeOfEveryFieldAsTheModelDoes(final Step.Kind kind) {
         // Numbers that make a command which is accepted, or nearly; admin commands differ by the first.

@@ -6,6 +6,7 @@ import static io.unidatum.exchange.engine.Exchange.accept;
 import static io.unidatum.exchange.engine.Exchange.d;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.common.OrderType;
@@ -110,6 +111,19 @@ final class Market {
 
     Instrument instrument() {
         return exchange.machine.state().instruments.get(DEC_USD);
+    }
+
+    /** Switches on all that this build knows. */
+    static Market newest() {
+        final Market market = new Market();
+        accept(market.exchange.operate(c -> c.setEncodingVersion(EncodingVersions.LAST)));
+        market.take();
+        return market;
+    }
+
+    long available(final long account, final int asset) {
+        final ExchangeState state = exchange.machine.state();
+        return state.accounts.get(account).available(state.assets.get(asset));
     }
 
     void assertEvents(final String... expected) {

@@ -20,7 +20,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** Quotes, batches, lists, mass cancels, timers and spending limits allocate nothing once the tables have grown. */
+/** Quotes and their protection, batches, lists, timers, limits and fees allocate nothing once tables have grown. */
 class QuoteAllocationTest {
     private static final int COMMANDS = 5_000;
     private static final int ACCOUNTS = 10;
@@ -31,9 +31,14 @@ class QuoteAllocationTest {
 
     @Test
     void shouldQuoteInBatchesAndCancelWithoutAllocating() {
-        exchange.operate(c -> c.setEncodingVersion(EncodingVersions.LISTS_AND_LIMITS));
+        exchange.operate(c -> c.setEncodingVersion(EncodingVersions.FIRMS));
+        Exchange.accept(exchange.operate(c -> c.setVolumeTier(0, Exchange.USD, 1)));
+        Exchange.accept(exchange.operate(c -> c.setMarketFees(DEC_USD, 0, -500, 1_000, true)));
         for (int i = 0; i < ACCOUNTS; i++) {
             exchange.fund(1000 + i, "1000000", "100000000");
+            Exchange.accept(exchange.trade(1000 + i, c -> c.setSubAccount(0, "desk")));
+            Exchange.accept(exchange.trade(
+                    1000 + i, c -> c.setMakerProtection(DEC_USD, 20_000_000L, Exchange.SECOND, STEP_NS)));
             if (i % 2 == 0) {
                 exchange.operate(1000 + i, c -> c.setAccountLimits(0, 0, 0, Long.MAX_VALUE));
             }

@@ -1,0 +1,159 @@
+package io.unidatum.exchange.engine;
+
+import static io.unidatum.exchange.engine.Exchange.DEC;
+import static io.unidatum.exchange.engine.Exchange.USD;
+import static io.unidatum.exchange.engine.Exchange.accept;
+import static io.unidatum.exchange.engine.Exchange.d;
+import static io.unidatum.exchange.engine.Market.MAKER;
+import static io.unidatum.exchange.engine.Market.TAKER;
+import static io.unidatum.exchange.sbe.common.Side.BUY;
+import static io.unidatum.exchange.sbe.common.Side.SELL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.protocol.ProtocolLimits;
+import io.unidatum.exchange.protocol.ReservedAccounts;
+import io.unidatum.exchange.sbe.common.CancelReason;
+import io.unidatum.exchange.sbe.common.Role;
+import io.unidatum.exchange.sbe.common.SpendingPeriod;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The maker's firm has one sub-account, to which it has given 10 DEC and 1,000 USD. */
+class FirmTest {
+    private final Market market = Market.newest();
+    private final Exchange exchange = market.exchange;
+    private final long desk = create(MAKER, "desk").orderId();
+
+    @BeforeEach
+    void fundTheDesk() {
+        accept(transfer(MAKER, desk, DEC, "10"));
+        accept(transfer(MAKER, desk, USD, "1000"));
+        market.take();
+    }
+
+    @Test
+    void shouldNumberSubAccountsPastIdsThatAreTaken() {
+        exchange.fund(desk + 1, "0", "0");
+
+        assertThat(desk).isEqualTo(2_000_000_000L);
+        assertThat(create(TAKER, "desk").orderId()).isEqualTo(desk + 2);
+    }
+
+    @Test
+    void shouldRefuseWhatIsNoSubAccount() {
+        market.assertRejected(RejectReason.ALREADY_EXISTS, create(MAKER, "desk"));
+        market.assertRejected(RejectReason.INVALID_NAME, create(MAKER, ""));
+        market.assertRejected(RejectReason.MASTER_ACCOUNT_ONLY, create(desk, "deeper"));
+        market.assertRejected(
+                RejectReason.UNKNOWN_SUB_ACCOUNT, exchange.trade(TAKER, c -> c.setSubAccount(desk, "mine")));
+
+        IntStream.range(1, ProtocolLimits.MAX_SUB_ACCOUNTS).forEach(i -> accept(create(MAKER, "desk " + i)));
+        assertThat(create(MAKER, "one more").reason()).isEqualTo(RejectReason.TOO_MANY_SUB_ACCOUNTS);
+        accept(exchange.trade(MAKER, c -> c.setSubAccount(desk, "renamed")));
+    }
+
+    @Test
+    void shouldMoveOnlyWhatIsAvailableAndOnlyWithinTheFirm() {
+        exchange.limit(desk, SELL, "4", "100");
+        market.take();
+
+        market.assertRejected(RejectReason.INSUFFICIENT_BALANCE, transfer(desk, MAKER, DEC, "6.00000001"));
+        market.assertRejected(RejectReason.UNKNOWN_SUB_ACCOUNT, transfer(desk, TAKER, DEC, "1"));
+        market.assertRejected(RejectReason.UNKNOWN_SUB_ACCOUNT, transfer(TAKER, desk, DEC, "1"));
+        market.assertRejected(
+                RejectReason.MASTER_ACCOUNT_ONLY, exchange.trade(desk, c -> c.transfer(MAKER, desk, DEC, 1)));
+        accept(transfer(desk, MAKER, DEC, "6"));
+        assertThat(market.available(desk, DEC)).isZero();
+        assertThat(market.available(MAKER, DEC)).isEqualTo(d("999996"));
+    }
+
+    @Test
+    void shouldPreventSelfTradesAcrossTheFirm() {
+        market.sell("1", "100");
+
+        assertThat(exchange.limit(desk, BUY, "1", "100").cancelReason()).isEqualTo(CancelReason.SELF_TRADE);
+    }
+
+    @Test
+    void shouldBindTheWholeFirmByTheMastersLimits() {
+        accept(exchange.operate(MAKER, c -> c.setAccountLimits(0, d("4"), 0, d("6"))));
+        accept(exchange.trade(desk, c -> c.setAccountLimits(0, d("9"), 0, 0)));
+        market.sell("3", "100");
+        market.buy("2", "100");
+        market.take();
+
+        market.assertRejected(RejectReason.ACCOUNT_QUANTITY_LIMIT, exchange.limit(desk, SELL, "5", "101"));
+        market.assertRejected(RejectReason.POSITION_LIMIT, exchange.limit(desk, SELL, "3.01", "101"));
+        market.assertRejected(RejectReason.NOT_AUTHORISED, exchange.trade(MAKER, c -> c.setAccountLimits(0, 0, 0, 0)));
+        accept(exchange.limit(desk, SELL, "3", "101"));
+    }
+
+    @Test
+    void shouldStopTheWholeFirmByTheMastersKillSwitch() {
+        final long order = exchange.limit(desk, SELL, "1", "100").orderId();
+        accept(exchange.trade(MAKER, c -> c.killSwitch("stop")));
+
+        assertThat(market.take()).endsWith("cancelled " + order + " 1 KILL_SWITCH");
+        market.assertRejected(RejectReason.ACCOUNT_BLOCKED, exchange.limit(desk, SELL, "1", "100"));
+        market.assertRejected(RejectReason.ACCOUNT_BLOCKED, transfer(MAKER, desk, DEC, "1"));
+        market.assertRejected(RejectReason.ACCOUNT_BLOCKED, create(MAKER, "way out"));
+    }
+
+    @Test
+    void shouldLetOnlyTheMasterWithdraw() {
+        accept(exchange.operate(c -> c.setWithdrawalRules(DEC, 0, 1, 0, true, "")));
+
+        assertThat(exchange.trade(desk, c -> c.requestWithdrawal(DEC, 1, 0, "DECab"))
+                        .reason())
+                .isEqualTo(RejectReason.MASTER_ACCOUNT_ONLY);
+    }
+
+    @Test
+    void shouldLetNoLimitedKeySpendThroughASubAccount() {
+        accept(exchange.operate(MAKER, c -> c.setApiKey(77, 1, true)));
+        accept(exchange.operate(MAKER, c -> c.setSpendingLimit(77, "USD", d("100"), SpendingPeriod.DAY)));
+        exchange.commands.actor = 77;
+
+        accept(transfer(MAKER, desk, USD, "100"));
+        market.take();
+        market.assertRejected(RejectReason.SPENDING_LIMIT, transfer(MAKER, desk, USD, "0.01"));
+        market.assertRejected(RejectReason.SPENDING_LIMIT, create(MAKER, "other"));
+        market.assertRejected(RejectReason.SPENDING_LIMIT, exchange.trade(desk, c -> c.setAccountLimits(0, 0, 0, 0)));
+    }
+
+    @Test
+    void shouldLetThePeoplesProcessMakeKeysOnlyInPeoplesFirms() {
+        final PrincipalKey people = new PrincipalKey(7, 7, 7, 7);
+        accept(exchange.operate(c -> c.setPrincipal(people, Role.ACCOUNTS, true)));
+        exchange.fund(ReservedAccounts.FIRST_PERSON, "0", "0");
+        final long ofPerson = create(ReservedAccounts.FIRST_PERSON, "savings").orderId();
+
+        accept(exchange.send(people, ofPerson, c -> c.setApiKey(5, 1, true)));
+        assertThat(exchange.send(people, desk, c -> c.setApiKey(6, 1, true)).reason())
+                .isEqualTo(RejectReason.NOT_AUTHORISED);
+    }
+
+    @Test
+    void shouldRestoreAFirmWhoseMasterHasTheHigherId() {
+        final long master = 5_000_000_000L;
+        exchange.fund(master, "0", "0");
+        accept(exchange.operate(master, c -> c.setAccountLimits(0, 1, 0, 0)));
+        final long sub = create(master, "early").orderId();
+        final ExchangeStateMachine restored = new ExchangeStateMachine(new RecordedJournal());
+
+        Exchange.restore(restored, exchange.snapshot());
+
+        assertThat(restored.stateHash()).isEqualTo(exchange.machine.stateHash());
+        assertThat(restored.state().accounts.get(sub).limited).isTrue();
+    }
+
+    private Answer create(final long master, final String name) {
+        return exchange.trade(master, c -> c.setSubAccount(0, name));
+    }
+
+    private Answer transfer(final long from, final long to, final int asset, final String amount) {
+        return exchange.trade(MAKER, c -> c.transfer(from, to, asset, d(amount)));
+    }
+}
