@@ -74,6 +74,8 @@ export function readModel(docs) {
         schemas[result] ??= output;
         schemas[`${pascal(name)}Arguments`] = input;
         const answer = flat(output).properties ?? {};
+        // A schema that several operations share may have a field that only one of them returns.
+        const ownFields = (_, node) => (node?.['x-only-in'] ?? name) === name ? node : undefined;
         const trades = operation.tags.includes('Orders') || TRADING.includes(name);
         return {
             name,
@@ -87,7 +89,7 @@ export function readModel(docs) {
             repeatable: method !== 'post' || 'idempotency_key' in input.properties,
             // A change that is not known to be trading needs the highest permission, so a new one is safe by default.
             needs: method === 'get' ? 'read' : trades ? 'trade' : 'withdraw',
-            confidential: /"\w*(secret|password)":/.test(JSON.stringify(inlined([input, output]))),
+            confidential: /"\w*(secret|password)":/.test(JSON.stringify(inlined([input, output]), ownFields)),
         };
     }
 

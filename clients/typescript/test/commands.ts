@@ -59,6 +59,12 @@ describe("the MCP server", () => {
     assert.deepEqual(await openOrders(), []);
   });
 
+  it("manages webhooks, but does not register one, which returns a secret", async (test) => {
+    const { tools } = await mcp(test, "--allow", "withdraw");
+    assert.deepEqual(tools.map((tool) => tool.name).filter((name) => name.includes("webhook")).sort(),
+      ["delete_webhook", "list_webhooks", "pause_webhook", "replay_webhook", "resume_webhook", "test_webhook"]);
+  });
+
   it("trades when it is allowed to, but does not withdraw", async (test) => {
     const { tools, call } = await mcp(test, "--allow", "trade");
     assert.ok(!tools.some((tool) => tool.name === "withdraw"));
