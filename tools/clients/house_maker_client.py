@@ -18,6 +18,7 @@ from unidatum import Client
 
 CLIENTS = pathlib.Path(__file__).resolve().parents[2] / "clients"
 SYMBOL = "DEC/USD"
+MAX_AGE = 10
 sys.path.append(str(CLIENTS / "python" / "tests"))
 
 from relay import Relay  # noqa: E402
@@ -47,13 +48,14 @@ class Trial:
         addresses = addresses.replace("VENUE", self.to_venue.url)
         known = {name: value for name, value in json.loads(addresses).items() if name in ("urls", "options")}
         settings.assert_here(ccxt.binance(known).urls["api"], self.to_venue.url)
-        (folder / "venue.json").write_text(json.dumps(known))
+        # So that it is not ccxt's timeout that keeps old prices out.
+        (folder / "venue.json").write_text(json.dumps(known | {"timeout": 120_000}))
         for one in self.house, self.customer:
             one.cancel_orders(symbol=SYMBOL)
         self.before = totals(self.house), totals(self.hedger)
 
     def start(self):
-        options = "--size 1 --levels 2 --max-inventory 4 --max-loss 5 --max-age 10 --hedge-expiry 25".split()
+        options = f"--size 1 --levels 2 --max-inventory 4 --max-loss 5 --max-age {MAX_AGE} --hedge-expiry 25".split()
         command = [sys.executable, CLIENTS / "bots" / "python" / "house_maker.py", SYMBOL, "binance", *options]
         environment = {"EXCHANGE_URL": self.to_here.url, "EXCHANGE_KEY": settings.KEY}
         environment |= {"EXCHANGE_SECRET": settings.SECRET, "VENUE_KEY": self.key[0], "VENUE_SECRET": self.key[1]}
@@ -118,11 +120,37 @@ class Trial:
         until("the hedge is sent", died.is_set)
         self.to_venue.passes_request = self.to_venue.passes_response = lambda _: True
 
+    def delay_prices(self):
+        """The venue's book arrives when it is too old. Returns the prices that the house quotes next."""
+        held_at, released = [], threading.Event()
+
+        def hold(data):
+            if b'"bids"' in data and not held_at:
+                held_at.append(time.monotonic())
+                released.wait()
+            return True
+
+        self.to_venue.passes_response = hold
+        until("no quotes", lambda: held_at and not self.quotes())
+        until("the book is too old", lambda: time.monotonic() > held_at[0] + MAX_AGE)
+        earlier = {order["order_id"] for order in self.house.iter_orders(symbol=SYMBOL)}
+        self.move_prices(101)
+        released.set()
+        until("quotes", self.quotes)
+        return {Decimal(o["price"]) for o in self.house.iter_orders(symbol=SYMBOL) if o["order_id"] not in earlier}
+
     def run(self):
         self.move_prices(100)
+        started = time.monotonic()
         self.start()
         mirror = [(Decimal(price), 1) for price in ("99.4005", "99.4502", "100.5503", "100.6005")]
         until("the venue's book with a margin", lambda: self.quotes() == mirror, 60)
+        print(f"a two-sided book after {time.monotonic() - started:.0f} s", flush=True)
+
+        print("the other venue does not answer, then with old prices", flush=True)
+        assert self.delay_prices().isdisjoint(price for price, _ in mirror)
+        self.move_prices(100)
+        until("the venue's book again", lambda: self.quotes() == mirror)
         self.trade("sell", "1")
         assert self.count_money(1, hedges=1) > 0
 
