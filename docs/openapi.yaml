@@ -106,6 +106,7 @@ paths:
         - {$ref: "#/components/parameters/after"}
         - {$ref: "#/components/parameters/limit"}
         - {$ref: "#/components/parameters/minSequence"}
+        - {$ref: "#/components/parameters/subAccount"}
       responses:
         "200":
           description: A page of orders
@@ -153,6 +154,7 @@ paths:
         - {name: side, in: query, schema: {$ref: "#/components/schemas/Side"}}
         - {name: all, in: query, schema: {type: boolean}}
         - {$ref: "#/components/parameters/idempotencyKey"}
+        - {$ref: "#/components/parameters/subAccount"}
       responses:
         "200": {$ref: "#/components/responses/Cancelled"}
         default: {$ref: "#/components/responses/Error"}
@@ -163,7 +165,7 @@ paths:
       summary: Get an order
       operationId: getOrder
       tags: [Orders]
-      parameters: [{$ref: "#/components/parameters/minSequence"}]
+      parameters: [{$ref: "#/components/parameters/minSequence"}, {$ref: "#/components/parameters/subAccount"}]
       responses:
         "200": {$ref: "#/components/responses/Order"}
         default: {$ref: "#/components/responses/Error"}
@@ -183,6 +185,7 @@ paths:
       parameters:
         - {name: symbol, in: query, schema: {type: string}, description: "If given, the order must be in this symbol"}
         - {$ref: "#/components/parameters/idempotencyKey"}
+        - {$ref: "#/components/parameters/subAccount"}
       responses:
         "200": {$ref: "#/components/responses/Order"}
         default: {$ref: "#/components/responses/Error"}
@@ -383,7 +386,7 @@ paths:
       summary: Get the account's balances
       operationId: getBalance
       tags: [Account]
-      parameters: [{$ref: "#/components/parameters/minSequence"}]
+      parameters: [{$ref: "#/components/parameters/minSequence"}, {$ref: "#/components/parameters/subAccount"}]
       responses:
         "200":
           description: One balance per asset
@@ -398,21 +401,21 @@ paths:
       summary: Get the account's positions
       operationId: getPositions
       tags: [Account]
-      parameters: [{$ref: "#/components/parameters/minSequence"}]
+      parameters: [{$ref: "#/components/parameters/minSequence"}, {$ref: "#/components/parameters/subAccount"}]
       responses: {"200": {$ref: "#/components/responses/Positions"}, default: {$ref: "#/components/responses/Error"}}
   /api/v1/account/info:
     get:
       summary: Get the account's status, fees and limits, and the API key's permissions
       operationId: getAccount
       tags: [Account]
-      parameters: [{$ref: "#/components/parameters/minSequence"}]
+      parameters: [{$ref: "#/components/parameters/minSequence"}, {$ref: "#/components/parameters/subAccount"}]
       responses: {"200": {$ref: "#/components/responses/Account"}, default: {$ref: "#/components/responses/Error"}}
   /api/v1/account/risk:
     get:
       summary: Get holds, open quantities, limits, the dead-man timer and connections
       operationId: getRisk
       tags: [Account]
-      parameters: [{$ref: "#/components/parameters/minSequence"}]
+      parameters: [{$ref: "#/components/parameters/minSequence"}, {$ref: "#/components/parameters/subAccount"}]
       responses: {"200": {$ref: "#/components/responses/Risk"}, default: {$ref: "#/components/responses/Error"}}
 
   /api/v1/account/limits:
@@ -482,6 +485,7 @@ paths:
         - {$ref: "#/components/parameters/after"}
         - {$ref: "#/components/parameters/manyRows"}
         - {$ref: "#/components/parameters/minSequence"}
+        - {$ref: "#/components/parameters/subAccount"}
       responses:
         "200":
           description: A page of fills
@@ -511,6 +515,8 @@ paths:
         - {$ref: "#/components/parameters/after"}
         - {$ref: "#/components/parameters/manyRows"}
         - {$ref: "#/components/parameters/minSequence"}
+        - {$ref: "#/components/parameters/subAccount"}
+        - {$ref: "#/components/parameters/firm"}
       responses:
         "200":
           description: A page of entries; the entries of one event are always on the same page
@@ -528,19 +534,104 @@ paths:
                   sequence: {type: integer, format: int64}
         default: {$ref: "#/components/responses/Error"}
 
+  /api/v1/account/fees:
+    get:
+      summary: Get your fee rates in every market, your 30-day volume, and what is missing to the next tier
+      operationId: getFees
+      tags: [Account]
+      parameters: [{$ref: "#/components/parameters/minSequence"}]
+      responses:
+        "200": {description: Rates of new orders, content: {application/json: {schema: {$ref: "#/components/schemas/Fees"}}}}
+        default: {$ref: "#/components/responses/Error"}
+  /api/v1/account/maker-protection:
+    get:
+      summary: List the market-maker protections that are on
+      operationId: listMakerProtections
+      tags: [Account]
+      parameters: [{$ref: "#/components/parameters/minSequence"}, {$ref: "#/components/parameters/subAccount"}]
+      responses:
+        "200": {description: One per symbol, content: {application/json: {schema: {$ref: "#/components/schemas/MakerProtections"}}}}
+        default: {$ref: "#/components/responses/Error"}
+    put:
+      summary: Set market-maker protection in a symbol, which also ends a freeze
+      operationId: setMakerProtection
+      tags: [Account]
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/NewMakerProtection"}}}}
+      responses:
+        "200": {description: The protection, content: {application/json: {schema: {$ref: "#/components/schemas/MakerProtection"}}}}
+        default: {$ref: "#/components/responses/Error"}
+
+  /api/v1/account/sub-accounts:
+    get:
+      summary: List your sub-accounts with their balances and limits
+      operationId: listSubAccounts
+      tags: [Account]
+      parameters: [{$ref: "#/components/parameters/minSequence"}]
+      responses:
+        "200": {description: Oldest first, content: {application/json: {schema: {$ref: "#/components/schemas/SubAccounts"}}}}
+        default: {$ref: "#/components/responses/Error"}
+    post:
+      summary: Create a sub-account
+      operationId: createSubAccount
+      tags: [Account]
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/SubAccountName"}}}}
+      responses:
+        "201": {description: The sub-account, content: {application/json: {schema: {$ref: "#/components/schemas/SubAccount"}}}}
+        default: {$ref: "#/components/responses/Error"}
+  /api/v1/account/sub-accounts/{id}:
+    put:
+      summary: Rename a sub-account
+      operationId: renameSubAccount
+      tags: [Account]
+      parameters: [{$ref: "#/components/parameters/id"}, {$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/SubAccountName"}}}}
+      responses:
+        "200": {description: The sub-account, content: {application/json: {schema: {$ref: "#/components/schemas/SubAccount"}}}}
+        default: {$ref: "#/components/responses/Error"}
+  /api/v1/account/sub-accounts/{id}/limits:
+    put:
+      summary: Replace a sub-account's risk limits
+      operationId: setSubAccountLimits
+      tags: [Account]
+      parameters: [{$ref: "#/components/parameters/id"}, {$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/NewLimits"}}}}
+      responses:
+        "200": {description: The sub-account, content: {application/json: {schema: {$ref: "#/components/schemas/SubAccount"}}}}
+        default: {$ref: "#/components/responses/Error"}
+  /api/v1/account/transfers:
+    get:
+      summary: List the transfers within your firm, newest first
+      operationId: listTransfers
+      tags: [Funds]
+      parameters: [{$ref: "#/components/parameters/from"}, {$ref: "#/components/parameters/to"}, {$ref: "#/components/parameters/before"}, {$ref: "#/components/parameters/after"}, {$ref: "#/components/parameters/manyRows"}, {$ref: "#/components/parameters/minSequence"}]
+      responses:
+        "200": {description: A page of transfers, content: {application/json: {schema: {$ref: "#/components/schemas/Transfers"}}}}
+        default: {$ref: "#/components/responses/Error"}
+    post:
+      summary: Move funds between two accounts of your firm
+      operationId: transfer
+      tags: [Funds]
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/NewTransfer"}}}}
+      responses:
+        "201": {description: The funds have moved, content: {application/json: {schema: {$ref: "#/components/schemas/Transfer"}}}}
+        default: {$ref: "#/components/responses/Error"}
+
   /api/v1/account/statement.csv:
     get:
       summary: Download every change of the account's balances as CSV
       operationId: downloadStatement
       tags: [Account]
-      parameters: [{$ref: "#/components/parameters/from"}, {$ref: "#/components/parameters/to"}, {$ref: "#/components/parameters/zone"}]
+      parameters: [{$ref: "#/components/parameters/from"}, {$ref: "#/components/parameters/to"}, {$ref: "#/components/parameters/zone"}, {$ref: "#/components/parameters/subAccount"}, {$ref: "#/components/parameters/firm"}]
       responses: {"200": {$ref: "#/components/responses/Csv"}, default: {$ref: "#/components/responses/Error"}}
   /api/v1/account/fills.csv:
     get:
       summary: Download the account's fills as CSV
       operationId: downloadFills
       tags: [Account]
-      parameters: [{$ref: "#/components/parameters/from"}, {$ref: "#/components/parameters/to"}, {$ref: "#/components/parameters/zone"}]
+      parameters: [{$ref: "#/components/parameters/from"}, {$ref: "#/components/parameters/to"}, {$ref: "#/components/parameters/zone"}, {$ref: "#/components/parameters/subAccount"}]
       responses: {"200": {$ref: "#/components/responses/Csv"}, default: {$ref: "#/components/responses/Error"}}
   /api/v1/account/deposits.csv:
     get:
@@ -632,6 +723,16 @@ paths:
       security: []
       parameters: [{$ref: "#/components/parameters/minSequence"}]
       responses: {"200": {$ref: "#/components/responses/Assets"}, default: {$ref: "#/components/responses/Error"}}
+  /api/v1/market/fees:
+    get:
+      summary: Get the fee schedule
+      operationId: getFeeSchedule
+      tags: [Market]
+      security: []
+      parameters: [{$ref: "#/components/parameters/minSequence"}]
+      responses:
+        "200": {description: Tier 0 and the tiers that volume earns, content: {application/json: {schema: {$ref: "#/components/schemas/FeeSchedule"}}}}
+        default: {$ref: "#/components/responses/Error"}
   /api/v1/market/symbols:
     get:
       summary: List symbols and their trading rules
@@ -1074,6 +1175,8 @@ components:
     from: {name: from, in: query, schema: {type: string}, description: "Start time, inclusive: ISO 8601, a date in UTC, or milliseconds since 1970"}
     to: {name: to, in: query, schema: {type: string}, description: "End time, exclusive; same formats as from"}
     minSequence: {name: min_sequence, in: query, schema: {type: integer, format: int64}, description: Wait until the gateway has processed this event}
+    subAccount: {name: sub_account, in: query, schema: {type: string}, description: "For a master account: do this for the sub-account with this id"}
+    firm: {name: firm, in: query, schema: {type: boolean}, description: "For a master account: include all sub-accounts, and name each entry's account"}
     idempotencyKey: {name: Idempotency-Key, in: header, schema: {type: string, maxLength: 64}, description: "A request repeated with the same key within 25 s is executed only once"}
     connection: {name: X-Connection-Id, in: header, schema: {type: string}, description: Cancel the order when this logical connection is lost}
 
@@ -1365,7 +1468,7 @@ components:
         price: {type: string}
         quantity: {type: string}
         quote_quantity: {type: string}
-        fee: {type: string, description: In the quote asset}
+        fee: {type: string, description: In the quote asset; negative for a rebate}
         auction: {type: boolean, description: True if it traded in a call auction; absent otherwise}
         time: {type: string, format: date-time}
     LedgerEntry:
@@ -1376,7 +1479,9 @@ components:
         entry: {type: integer, description: Position within the event}
         asset: {type: string}
         amount: {type: string, description: Negative if it left the account}
-        kind: {type: string, enum: [trade, fee, deposit, adjustment, withdrawal]}
+        kind: {type: string, enum: [trade, fee, deposit, adjustment, withdrawal, transfer], description: A fee above 0 is a rebate}
+        account: {type: string, description: Only with firm=true}
+        transfer_id: {type: string}
         trade_id: {type: string}
         deposit_id: {type: string}
         withdrawal_id: {type: string}
@@ -1647,8 +1752,9 @@ components:
         account: {type: string}
         status: {type: string, enum: [active, blocked]}
         fee_tier: {type: integer}
-        maker_rate: {type: string, nullable: true, description: 0.001 means 0.1 %}
+        maker_rate: {type: string, nullable: true, description: 0.001 means 0.1 %; getFees has the markets with other rates}
         taker_rate: {type: string, nullable: true}
+        sub_account_name: {type: string, nullable: true, description: Null unless it is a sub-account}
         limits: {$ref: "#/components/schemas/Limits"}
         api_key:
           type: object
@@ -1658,6 +1764,139 @@ components:
             id: {type: string}
             permissions: {type: array, items: {type: string, enum: [read, trade, withdraw]}}
         test_account: {type: boolean, description: True in development mode without an API key; absent otherwise}
+        warning: {$ref: "#/components/schemas/Warning"}
+        sequence: {type: integer, format: int64}
+    MarketRates:
+      type: object
+      required: [symbol, maker_rate, taker_rate]
+      properties:
+        symbol: {type: string}
+        maker_rate: {type: string, description: "0.001 means 0.1 %; negative for a rebate"}
+        taker_rate: {type: string}
+    Fees:
+      type: object
+      required: [account, fee_tier, earned_tier, maker_rate, taker_rate, by_symbol, volume, sequence]
+      properties:
+        account: {type: string}
+        fee_tier: {type: integer, description: "Given by the operator"}
+        earned_tier: {type: integer, nullable: true, description: "Earned by volume; you pay the lower rates of the two tiers"}
+        maker_rate: {type: string, description: "0.001 means 0.1 %; negative for a rebate"}
+        taker_rate: {type: string}
+        by_symbol: {type: array, items: {$ref: "#/components/schemas/MarketRates"}, description: "Every symbol"}
+        volume:
+          type: object
+          nullable: true
+          description: The firm's; null for a sub-account, or if the exchange has no tiers by volume
+          required: [asset, amount, tier_tomorrow, next_tier, missing]
+          properties:
+            asset: {type: string}
+            amount: {type: string, description: Of today and the 29 UTC days before}
+            tier_tomorrow: {type: integer, nullable: true, description: The tier that this amount earns}
+            next_tier: {type: integer, nullable: true}
+            missing: {type: string, nullable: true, description: The volume that is missing to next_tier}
+        warning: {$ref: "#/components/schemas/Warning"}
+        sequence: {type: integer, format: int64}
+    FeeSchedule:
+      type: object
+      required: [volume_asset, tiers]
+      properties:
+        volume_asset: {type: string, nullable: true, description: "The asset in which volumes are counted"}
+        tiers: {type: array, items: {$ref: "#/components/schemas/FeeTier"}}
+    FeeTier:
+      type: object
+      required: [tier, min_volume, maker_rate, taker_rate, by_symbol]
+      properties:
+        tier: {type: integer}
+        min_volume: {type: string, nullable: true, description: "The 30-day volume that earns it"}
+        maker_rate: {type: string, description: "0.001 means 0.1 %; negative for a rebate"}
+        taker_rate: {type: string}
+        by_symbol: {type: array, items: {$ref: "#/components/schemas/MarketRates"}, description: "Symbols with other rates"}
+    NewMakerProtection:
+      type: object
+      required: [symbol, quantity]
+      properties:
+        symbol: {type: string}
+        quantity: {$ref: "#/components/schemas/Amount"}
+        window_ms: {type: integer, format: int64, minimum: 1, maximum: 3600000, description: "Required unless quantity is 0, which switches the protection off"}
+        freeze_ms: {type: integer, format: int64, minimum: 0, maximum: 3600000, description: "How long new quotes are rejected; 0 or absent: until it is set again"}
+    MakerProtection:
+      type: object
+      required: [symbol, quantity, window_ms, freeze_ms, frozen, frozen_until]
+      properties:
+        symbol: {type: string}
+        quantity: {type: string, description: "Your quotes are cancelled once they fill for this much within window_ms; 0: off"}
+        window_ms: {type: integer, format: int64}
+        freeze_ms: {type: integer, format: int64}
+        frozen: {type: boolean, description: "It has fired, and new quotes are rejected"}
+        frozen_until: {type: string, format: date-time, nullable: true, description: Null unless a freeze will end by itself}
+        sequence: {type: integer, format: int64}
+    MakerProtections:
+      type: object
+      required: [account, protections, sequence]
+      properties:
+        account: {type: string}
+        protections: {type: array, items: {$ref: "#/components/schemas/MakerProtection"}}
+        warning: {$ref: "#/components/schemas/Warning"}
+        sequence: {type: integer, format: int64}
+    SubAccountName:
+      type: object
+      required: [name]
+      properties:
+        name: {type: string, maxLength: 64, description: Printable ASCII; unique in your firm}
+    NewLimits:
+      type: object
+      description: A limit that is left out is lifted
+      properties:
+        symbol: {type: string, description: "By default, all symbols without limits of their own"}
+        max_order_quantity: {$ref: "#/components/schemas/Amount"}
+        max_order_notional: {$ref: "#/components/schemas/Amount"}
+        max_position: {$ref: "#/components/schemas/Amount"}
+    SubAccount:
+      type: object
+      description: The response to a change has only account and sequence if the gateway is behind
+      required: [account]
+      properties:
+        account: {type: string}
+        name: {type: string}
+        status: {type: string, enum: [active, blocked]}
+        open_orders: {type: integer}
+        balances: {type: array, items: {$ref: "#/components/schemas/Balance"}}
+        limits: {$ref: "#/components/schemas/Limits"}
+        sequence: {type: integer, format: int64}
+    SubAccounts:
+      type: object
+      required: [account, sub_accounts, sequence]
+      properties:
+        account: {type: string}
+        sub_accounts: {type: array, items: {$ref: "#/components/schemas/SubAccount"}}
+        sequence: {type: integer, format: int64}
+    NewTransfer:
+      type: object
+      required: [from_account, to_account, asset, amount]
+      properties:
+        from_account: {type: string}
+        to_account: {type: string}
+        asset: {type: string}
+        amount: {$ref: "#/components/schemas/Amount"}
+    Transfer:
+      type: object
+      required: [transfer_id, from_account, to_account, asset, amount, time]
+      properties:
+        transfer_id: {type: string}
+        from_account: {type: string}
+        to_account: {type: string}
+        asset: {type: string}
+        amount: {type: string}
+        time: {type: string, format: date-time}
+        sequence: {type: integer, format: int64}
+    Transfers:
+      type: object
+      required: [account, transfers, sequence]
+      properties:
+        account: {type: string}
+        transfers: {type: array, items: {$ref: "#/components/schemas/Transfer"}}
+        next_before: {$ref: "#/components/schemas/NextBefore"}
+        next_after: {$ref: "#/components/schemas/NextAfter"}
         warning: {$ref: "#/components/schemas/Warning"}
         sequence: {type: integer, format: int64}
     Limits:

@@ -64,6 +64,7 @@
       <field name="CancelOnDisconnect" required="N"/>
       <field name="GracePeriod" required="N"/>
       <field name="FundingEvents" required="N"/>
+      <field name="SubAccounts" required="N"/>
       <group name="NoFurtherKeys" required="N">
         <field name="FurtherKey" required="Y"/>
         <field name="FurtherSignature" required="N"/>
@@ -531,10 +532,13 @@
       <value enum="2" description="WITHDRAWAL_HELD"/>
       <value enum="3" description="WITHDRAWAL_COMPLETED"/>
       <value enum="4" description="WITHDRAWAL_FAILED"/>
+      <value enum="5" description="TRANSFER_OUT"/>
+      <value enum="6" description="TRANSFER_IN"/>
     </field>
     <field number="25206" name="FundingID" type="STRING"/>
     <field number="25207" name="FundingAmt" type="QTY"/>
     <field number="25208" name="FundingFee" type="QTY"/>
     <field number="25209" name="ChainTransactionID" type="STRING"/>
+    <field number="25210" name="SubAccounts" type="BOOLEAN"/>
   </fields>
 </fix>

@@ -9,7 +9,7 @@
   All messages are fixed blocks: no groups, no variable data. Fields are only ever added at the end of a block.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.unidatum.exchange.sbe.session" id="5" version="0" semanticVersion="1.0"
+                   package="io.unidatum.exchange.sbe.session" id="5" version="1" semanticVersion="1.1"
                    description="Sessions of the binary gateway" byteOrder="littleEndian" headerType="messageHeader">
     <xi:include href="common-types.xml"/>
     <types>
@@ -133,7 +133,7 @@
         <field name="leavesQuantity" id="8" type="int64"/>
         <field name="filledQuantity" id="9" type="int64"/>
         <field name="filledNotional" id="10" type="int64"/>
-        <field name="fee" id="11" type="int64"/>
+        <field name="fee" id="11" type="int64" description="Less rebates; signed"/>
         <field name="instrumentId" id="12" type="uint32"/>
         <field name="flags" id="13" type="OrderFlags"/>
         <field name="side" id="14" type="Side"/>
@@ -151,7 +151,7 @@
         <field name="price" id="5" type="int64"/>
         <field name="quantity" id="6" type="int64"/>
         <field name="notional" id="7" type="int64"/>
-        <field name="fee" id="8" type="int64"/>
+        <field name="fee" id="8" type="int64" description="Negative: a rebate"/>
         <field name="instrumentId" id="9" type="uint32"/>
         <field name="side" id="10" type="Side"/>
         <field name="role" id="11" type="FillRole"/>
@@ -169,5 +169,20 @@
         <field name="maxOrdersPerSecond" id="3" type="uint32" description="0: no limit"/>
         <field name="status" id="4" type="AccountStatus"/>
         <field name="feeTier" id="5" type="uint8"/>
+    </sbe:message>
+    <sbe:message name="TransferUpdate" id="16" sinceVersion="1" description="Funds moved within the firm; follows its BalanceUpdate">
+        <field name="sequence" id="1" type="int64"/>
+        <field name="transferId" id="2" type="uint64"/>
+        <field name="amount" id="3" type="int64" description="Negative if it left the account"/>
+        <field name="assetId" id="4" type="uint16"/>
+    </sbe:message>
+    <sbe:message name="ProtectionUpdate" id="17" sinceVersion="1" description="Market-maker protection was set, or has fired: then
+        the cancels of the quotes follow. A snapshot has those that are on">
+        <field name="sequence" id="1" type="int64"/>
+        <field name="quantity" id="2" type="int64" description="0: off"/>
+        <field name="windowNs" id="3" type="int64"/>
+        <field name="freezeNs" id="4" type="int64"/>
+        <field name="frozenUntil" id="5" type="int64" description="0: it has not fired. Else cluster time, ns; 2^63 - 1: until it is set again"/>
+        <field name="instrumentId" id="6" type="uint32"/>
     </sbe:message>
 </sbe:messageSchema>

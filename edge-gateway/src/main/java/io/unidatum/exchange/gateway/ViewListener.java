@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway;
 
+import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.client.view.ApiKeyView;
 import io.unidatum.exchange.client.view.ConnectionView;
 import io.unidatum.exchange.client.view.ExchangeView;
@@ -47,6 +48,10 @@ final class ViewListener extends AccountFeed {
         loaded.instruments()
                 .forEach(instrument -> instruments.traded(instrument.instrumentId(), instrument.lastPrice()));
         apiKeys.replace(loaded.apiKeys());
+        loaded.accounts().stream()
+                .filter(AccountView::isSubAccount)
+                .forEach(
+                        sub -> apiKeys.putSubAccount(sub.account(), sub.master().account()));
         connections.replace(loaded);
         smallest.encodingVersion(loaded.encodingVersion());
         loaded.accounts().forEach(account -> frameConnections.addAll(account.connections()));
@@ -61,6 +66,12 @@ final class ViewListener extends AccountFeed {
     @Override
     public void onApiKey(final ApiKeyView apiKey) {
         apiKeys.put(apiKey);
+    }
+
+    @Override
+    public void onSubAccount(final AccountView subAccount) {
+        apiKeys.putSubAccount(subAccount.account(), subAccount.master().account());
+        super.onSubAccount(subAccount);
     }
 
     @Override

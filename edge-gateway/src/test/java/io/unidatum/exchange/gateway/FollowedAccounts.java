@@ -63,7 +63,7 @@ final class FollowedAccounts implements AutoCloseable {
     /** Begins to listen behind a position. */
     Told follow(final Set<Long> accounts, final long afterPosition) {
         final Told told = new Told();
-        told.following = executions.followAll(accounts, afterPosition, told::add, () -> true);
+        told.following = executions.followAll(accounts, false, afterPosition, told::add, () -> true);
         return told;
     }
 

@@ -43,6 +43,7 @@ final class EveryOperation {
         askOrders();
         askAccount();
         askFunds(tradeId);
+askFirm();
         askWebhooks();
         askPeople();
         return new TreeSet<>(missing);
@@ -54,7 +55,7 @@ final class EveryOperation {
         ask("GET", "/api/v1/ping", "", null);
         ask("GET", "/api/v1/status", "", null);
         ask("GET", "/api/v1/candles", "?symbol=DEC-USD&interval=1m", null);
-        for (final String what : new String[] {"assets", "symbols", "tickers", "best-prices"}) {
+        for (final String what : new String[] {"assets", "symbols", "tickers", "best-prices", "fees"}) {
             ask("GET", "/api/v1/market/" + what, "", null);
         }
         for (final String what : new String[] {"orderbook", "trades", "ticker", "average-price", "auction"}) {
@@ -91,7 +92,7 @@ final class EveryOperation {
     private void askAccount() throws IOException, InterruptedException {
         final String account = "/api/v1/account/";
         for (final String what : new String[] {
-            "balance", "positions", "info", "risk", "limits", "spending-limits", "fills", "ledger", "deposits"
+            "balance", "positions", "info", "risk", "limits", "spending-limits", "fills", "ledger", "deposits", "fees"
         }) {
             ask("GET", account + what, "", null);
         }
@@ -136,7 +137,21 @@ final class EveryOperation {
         ask(1001, "GET", "/api/v1/settlement/trades/{trade_id}", "", null, tradeId);
     }
 
-    /** No sender runs, so nothing is sent. */
+    private void askFirm() throws IOException, InterruptedException {
+final String account = "/api/v1/account/";
+final String id = ask("POST", account + "sub-accounts", "", "{'name':'described'}").path("account").asText();
+ask("PUT", account + "sub-accounts/{id}", "", "{'name':'renamed'}", id);
+ask("PUT", account + "sub-accounts/{id}/limits", "", "{'symbol':'DEC/USD','max_position':5}", id);
+ask("POST", account + "transfers", "", "{'from_account':'" + ACCOUNT + "','to_account':'" + id + "','asset':'USD','amount':1}");
+ask("GET", account + "sub-accounts", "", null);
+ask("GET", account + "transfers", "", null);
+ask("GET", account + "ledger", "?firm=true", null);
+ask("GET", account + "info", "?sub_account=" + id, null);
+ask("PUT", account + "maker-protection", "", "{'symbol':'DEC/USD','quantity':1000,'window_ms':100}");
+ask("GET", account + "maker-protection", "", null);
+}
+
+/** No sender runs, so nothing is sent. */
     private void askWebhooks() throws IOException, InterruptedException {
         final String webhooks = "/api/v1/account/webhooks";
         final String id = ask("POST", webhooks, "", "{'url':'https://hooks.example.test','events':['fill']}")

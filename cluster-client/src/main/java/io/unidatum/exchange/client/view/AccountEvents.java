@@ -21,8 +21,12 @@ final class AccountEvents {
 
     void onAccount(final AccountChangedDecoder account) {
         final AccountView view = changes.accountChanged(account.account(), account.accountSequence());
+        final boolean bindsFirm = view.status() != account.status() || view.feeTier() != account.feeTier();
         view.terms(account.status(), account.feeTier(), account.maxOpenOrders(), account.maxOrdersPerSecond());
         changes.listener.onAccount(view);
+        if (bindsFirm) {
+            view.subAccounts().forEach(changes.listener::onAccount);
+        }
     }
 
     void onSubAccount(final SubAccountChangedDecoder sub) {
@@ -88,9 +92,12 @@ final class AccountEvents {
     }
 
     void onSpendingLimit(final SpendingLimitChangedDecoder limit) {
-        changes.accountChanged(limit.account(), limit.accountSequence());
+        final AccountView owner = changes.accountChanged(limit.account(), limit.accountSequence());
         if (limit.assetId() == 0) {
             changes.state.spending.remove(limit.apiKeyId());
+            owner.openOrders().stream()
+                    .filter(order -> order.chargedKey() == limit.apiKeyId())
+                    .forEach(order -> order.chargedKey(0));
         }
     }
 

@@ -205,8 +205,8 @@ public final class AccountView {
     }
 
     /**
-     * The global sequence of the last deposit, withdrawal or end of a withdrawal; after a state image, the image's
-     * sequence, which may be later.
+     * The global sequence of the last deposit, withdrawal or end of a withdrawal, or transfer within a master's firm;
+     * after a state image, the image's sequence, which may be later.
      */
     public long fundsSequence() {
         return fundsSequence;

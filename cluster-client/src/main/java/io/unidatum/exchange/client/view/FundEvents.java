@@ -42,6 +42,7 @@ final class FundEvents {
                     changes.time,
                     changes.sequence));
         } else if (balance.kind() == BalanceChangeKind.TRANSFER) {
+            account.master().fundsSequence(changes.sequence);
             changes.listener.onTransfer(new TransferView(
                     balance.transferId(),
                     balance.account(),

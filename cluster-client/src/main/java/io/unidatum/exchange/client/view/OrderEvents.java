@@ -49,7 +49,7 @@ final class OrderEvents {
                 changes.sequence);
         order.flags(accepted.selfTradePrevention(), accepted.flags());
         order.terms(accepted.price(), accepted.quantity(), accepted.quantity());
-        order.apiKeyId(accepted.origin().actor());
+        charge(order, accepted.origin().actor());
         state.open(order);
         changes.listener.onOrder(order);
         changes.setHeldAsset(
@@ -114,6 +114,10 @@ final class OrderEvents {
             } else {
                 state.restingOrders(order).remove(order);
             }
+            if (amended.priorityKept() != BooleanType.TRUE
+                    && !order.specialTerms().list().isExit(order.orderId())) {
+                charge(order, amended.origin().actor());
+            }
             if (order.isPending()) {
                 order.wake(changes.sequence);
             }
@@ -155,6 +159,10 @@ final class OrderEvents {
         }
         changes.setHeldAsset(
                 reduced.account(), reduced.instrumentId(), reduced.side(), reduced.available(), reduced.held());
+    }
+
+    private void charge(final OrderView order, final long apiKeyId) {
+        order.chargedKey(state.spending.containsKey(apiKeyId) ? apiKeyId : 0);
     }
 
     private void touched(final OrderView order) {

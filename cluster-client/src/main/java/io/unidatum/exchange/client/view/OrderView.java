@@ -41,7 +41,7 @@ public final class OrderView {
     private SpecialTerms specialTerms = SpecialTerms.NONE;
     private boolean waiting;
     private boolean pending;
-    private long apiKeyId;
+    private long chargedKey;
     private long wokenSequence;
     private long triggeredTime;
     private long updatedTime;
@@ -221,9 +221,9 @@ public final class OrderView {
         return Collections.unmodifiableList(fills);
     }
 
-    /** The API key that placed the order; 0 if none did, or a state image does not tell. */
-    public long apiKeyId() {
-        return apiKeyId;
+    /** The API key whose spending limit the order counts against; 0 if there is none. */
+    public long chargedKey() {
+        return chargedKey;
     }
 
     /** Whether the order can still trade. */
@@ -237,8 +237,8 @@ public final class OrderView {
         this.leaves = newLeaves;
     }
 
-    void apiKeyId(final long key) {
-        apiKeyId = key;
+    void chargedKey(final long key) {
+        chargedKey = key;
     }
 
     void displayed(final long newDisplayed) {

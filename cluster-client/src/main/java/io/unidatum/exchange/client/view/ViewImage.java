@@ -132,7 +132,7 @@ final class ViewImage {
             case ListedOrderStateDecoder.TEMPLATE_ID -> onListed(listed.wrap(buffer, offset, blockLength, version));
             case ChargedOrderStateDecoder.TEMPLATE_ID -> {
                 charged.wrap(buffer, offset, blockLength, version);
-                state.orders.get(charged.orderId()).apiKeyId(charged.apiKeyId());
+                state.orders.get(charged.orderId()).chargedKey(charged.apiKeyId());
             }
             default -> firms.onMessage(templateId, buffer, offset, blockLength, version);
         }

@@ -7,11 +7,11 @@ import io.unidatum.exchange.client.view.ApiKeyView;
 import io.unidatum.exchange.client.view.BalanceView;
 import io.unidatum.exchange.client.view.ConnectionView;
 import io.unidatum.exchange.client.view.ExchangeView;
-import io.unidatum.exchange.client.view.FeeTierView;
 import io.unidatum.exchange.client.view.InstrumentView;
 import io.unidatum.exchange.client.view.LimitsView;
 import io.unidatum.exchange.client.view.OrderView;
 import io.unidatum.exchange.client.view.PositionView;
+import io.unidatum.exchange.client.view.ProtectionView;
 import io.unidatum.exchange.client.view.SpendingView;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.Json;
@@ -20,6 +20,7 @@ import io.unidatum.exchange.gateway.api.Times;
 import io.unidatum.exchange.gateway.view.AssetNetworks;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.gateway.view.ReadModel;
+import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.protocol.Position;
 import io.unidatum.exchange.protocol.SpendingLimit;
 import io.unidatum.exchange.sbe.common.AccountStatus;
@@ -74,6 +75,23 @@ public final class AccountFacts {
         return this;
     }
 
+    /** Fails with 403 if it is a sub-account. */
+    public AccountFacts requireMaster() {
+        if (isSubAccount()) {
+            throw RejectTable.of(RejectReason.MASTER_ACCOUNT_ONLY).exception();
+        }
+        return this;
+    }
+
+    public boolean isSubAccount() {
+        return account().isSubAccount();
+    }
+
+    /** What it has to do with its firm. */
+    public FirmFacts firm() {
+        return new FirmFacts(view, account());
+    }
+
     private AccountView account() {
         return ReadModel.requireAccount(view, id);
     }
@@ -92,24 +110,42 @@ public final class AccountFacts {
         return view.time();
     }
 
+    /** A sub-account is blocked while its master is. */
     public AccountStatus status() {
-        return account().status();
+        return account().isActive() ? AccountStatus.ACTIVE : AccountStatus.BLOCKED;
     }
 
     public int feeTier() {
         return account().feeTier();
     }
 
-    /** What the account pays if its order was resting, parts per million of a trade's worth. */
-    public int makerRate() {
-        final FeeTierView tier = view.feeTier(feeTier());
-        return tier == null ? 0 : tier.makerRate();
+    /** What its new orders pay in an instrument; with id 0, wherever a market has no rates of its own. */
+    public FeeSchedule.Rates rates(final int instrumentId) {
+        return view.rates(account(), instrumentId);
     }
 
-    /** What the account pays if its order was not resting, parts per million of a trade's worth. */
-    public int takerRate() {
-        final FeeTierView tier = view.feeTier(feeTier());
-        return tier == null ? 0 : tier.takerRate();
+    /** Its rates everywhere, and its way to the next tier at a time, in ns. */
+    public ObjectNode fees(final long now) {
+        return FeeFacts.of(view, account(), now);
+    }
+
+    /** The market-maker protections that are on, at a time in ns. */
+    public ArrayNode protections(final long now) {
+        return Json.array(
+                account().protections().values(),
+                protection -> protection(protection, symbol(protection.instrumentId()), now));
+    }
+
+    /** A market-maker protection as clients see it at a time, in ns. */
+    public static ObjectNode protection(final ProtectionView protection, final String symbol, final long now) {
+        final boolean isTimed = protection.isFrozenAt(now) && protection.frozenUntil() != Long.MAX_VALUE;
+        return Json.object()
+                .put("symbol", symbol)
+                .put("quantity", Amounts.text(protection.quantity()))
+                .put("window_ms", protection.windowNs() / NS_PER_MS)
+                .put("freeze_ms", protection.freezeNs() / NS_PER_MS)
+                .put("frozen", protection.isFrozenAt(now))
+                .put("frozen_until", isTimed ? Times.text(protection.frozenUntil()) : null);
     }
 
     /** The most orders that may be open, 0 for the exchange's own limit. */

@@ -8,6 +8,8 @@ import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.ExchangeViewListener;
 import io.unidatum.exchange.client.view.FillView;
 import io.unidatum.exchange.client.view.OrderView;
+import io.unidatum.exchange.client.view.ProtectionView;
+import io.unidatum.exchange.client.view.TransferView;
 import io.unidatum.exchange.client.view.WithdrawalView;
 import io.unidatum.exchange.gateway.account.Execution.Kind;
 import io.unidatum.exchange.gateway.view.Fill;
@@ -233,6 +235,32 @@ public class AccountFeed implements ExchangeViewListener {
     @Override
     public void onWithdrawal(final WithdrawalView withdrawal) {
         tell(Funding.of(withdrawal, view.asset(withdrawal.assetId()).name()));
+    }
+
+    @Override
+    public void onTransfer(final TransferView transfer) {
+        if (recorder != null) {
+            recorder.onTransfer(transfer);
+        }
+        tell(Funding.of(transfer, view.asset(transfer.assetId()).name()));
+    }
+
+    @Override
+    public void onSubAccount(final AccountView subAccount) {
+        for (final AccountListener follower : followersOf(subAccount.master().account())) {
+            follower.onSubAccount(subAccount.account());
+        }
+    }
+
+    @Override
+    public void onProtection(final ProtectionView protection) {
+        if (recorder != null) {
+            recorder.onProtection(protection);
+        }
+        final String symbol = view.instrument(protection.instrumentId()).symbol();
+        for (final AccountListener follower : followersOf(protection.account())) {
+            follower.onProtection(protection.account(), AccountFacts.protection(protection, symbol, view.time()));
+        }
     }
 
     private void tell(final Funding funding) {

@@ -36,11 +36,17 @@ public interface AccountListener {
 
     default void onBalance(final Balance balance) {}
 
-    /** A deposit was credited, or a withdrawal was asked for or has ended; {@link #onBalance} came before. */
+    /** Funds came or left, or a withdrawal was asked for or has failed; {@link #onBalance} came before. */
     default void onFunding(final Funding funding) {}
 
     /** The account was created, or its status, tier or limits changed. */
     default void onAccount(final AccountFacts account) {}
+
+    /** A master account has a new sub-account, or has renamed one. */
+    default void onSubAccount(final long subAccount) {}
+
+    /** A market-maker protection, given as clients see it, was set or has fired. */
+    default void onProtection(final long account, final ObjectNode protection) {}
 
     /** The account's dead-man timer was set or switched off, or has run out. */
     default void onDeadManTimer(final AccountFacts account) {}

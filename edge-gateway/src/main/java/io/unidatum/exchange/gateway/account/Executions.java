@@ -15,6 +15,7 @@ public interface Executions {
     /**
      * Tells of orders and funds, and how far that is all there is.
      *
+     * @param withSubAccounts whether the accounts' sub-accounts are followed too, those to come included.
      * @param afterPosition the {@link AccountChange#position} of the last change that the listener knows; 0 for all
      *     there ever was.
      * @param listener called by one thread at a time; must not block.
@@ -22,7 +23,11 @@ public interface Executions {
      * @return to be closed when nobody listens any more.
      */
     Following followAll(
-            Set<Long> accounts, long afterPosition, Consumer<AccountChange> listener, BooleanSupplier hasRoom);
+            Set<Long> accounts,
+            boolean withSubAccounts,
+            long afterPosition,
+            Consumer<AccountChange> listener,
+            BooleanSupplier hasRoom);
 
     /** Those of an account feed, whose thread the executor runs tasks on. */
     static Executions of(
@@ -31,8 +36,9 @@ public interface Executions {
             final InstrumentDirectory instruments,
             final Consumer<Runnable> viewThread) {
         final StoredChanges stored = new StoredChanges(history, instruments);
-        return (accounts, afterPosition, listener, hasRoom) -> {
-            final Follower follower = new Follower(feed, accounts, afterPosition, stored, listener, hasRoom);
+        return (accounts, withSubAccounts, afterPosition, listener, hasRoom) -> {
+            final Follower follower =
+                    new Follower(feed, accounts, withSubAccounts, afterPosition, stored, listener, hasRoom);
             viewThread.accept(follower::begin);
             return () -> {
                 follower.close();

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -19,7 +20,8 @@ final class Follower implements AccountListener {
     private static final long PAUSE_MS = 5;
 
     private final AccountFeed feed;
-    private final Set<Long> accounts;
+    private final Set<Long> accounts = ConcurrentHashMap.newKeySet();
+    private final boolean withSubAccounts;
     private final Consumer<AccountChange> listener;
     private final BooleanSupplier hasRoom;
     private final StoredChanges stored;
@@ -35,12 +37,14 @@ final class Follower implements AccountListener {
     Follower(
             final AccountFeed feed,
             final Set<Long> accounts,
+            final boolean withSubAccounts,
             final long afterPosition,
             final StoredChanges stored,
             final Consumer<AccountChange> listener,
             final BooleanSupplier hasRoom) {
         this.feed = feed;
-        this.accounts = Set.copyOf(accounts);
+        this.accounts.addAll(accounts);
+        this.withSubAccounts = withSubAccounts;
         this.told = afterPosition;
         this.stored = stored;
         this.listener = listener;
@@ -51,6 +55,7 @@ final class Follower implements AccountListener {
     void begin() {
         accounts.forEach(account -> feed.follow(account, this));
         if (feed.hasView()) {
+            List.copyOf(accounts).forEach(this::followSubAccounts);
             jump(0, feed.sequence());
         }
     }
@@ -66,7 +71,25 @@ final class Follower implements AccountListener {
 
     @Override
     public void onLoaded(final long account, final long toldUntil) {
+        if (withSubAccounts) {
+            // All of them at once: reading what is stored begins with the first account's call.
+            List.copyOf(accounts).forEach(this::followSubAccounts);
+        }
         jump(toldUntil, feed.sequence());
+    }
+
+    @Override
+    public void onSubAccount(final long subAccount) {
+        if (withSubAccounts && accounts.add(subAccount)) {
+            feed.follow(subAccount, this);
+        }
+    }
+
+    private void followSubAccounts(final long account) {
+        final AccountFacts master = feed.account(account);
+        if (master.exists()) {
+            master.firm().subAccounts().forEach(sub -> onSubAccount(sub.id()));
+        }
     }
 
     /** Notes that the view has jumped, and that what lies between is stored. */
@@ -143,7 +166,7 @@ final class Follower implements AccountListener {
             goLive();
             return;
         }
-        stored.read(accounts, cursor, until).thenAccept(page -> {
+        stored.read(Set.copyOf(accounts), cursor, until).thenAccept(page -> {
             tellAll(page.changes());
             told = Math.max(told, AccountChange.positionBehind(page.next().after()));
             read(page.next());

@@ -1,13 +1,14 @@
 package io.unidatum.exchange.gateway.account;
 
 import io.unidatum.exchange.client.view.DepositView;
+import io.unidatum.exchange.client.view.TransferView;
 import io.unidatum.exchange.client.view.WithdrawalView;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
 
 /**
- * A deposit that was credited, or a withdrawal that was asked for or has ended. Immutable.
+ * A deposit that was credited, a withdrawal that was asked for or has ended, or one side of a transfer. Immutable.
  *
- * @param id of the deposit, 64 hex digits, or of the withdrawal.
+ * @param id of the deposit, 64 hex digits, or of the withdrawal or transfer.
  * @param amount units of 10<sup>-8</sup>.
  * @param fee of a withdrawal, units of 10<sup>-8</sup>.
  * @param transactionId on the chain, of a withdrawal that was paid; else empty.
@@ -55,6 +56,33 @@ public record Funding(
                 kind == Kind.WITHDRAWAL_HELD ? withdrawal.requestedTime() : withdrawal.endedTime());
     }
 
+    static Funding of(final TransferView transfer, final String asset) {
+        return new Funding(
+                transfer.amount() < 0 ? Kind.TRANSFER_OUT : Kind.TRANSFER_IN,
+                transfer.account(),
+                Long.toString(transfer.transferId()),
+                asset,
+                Math.abs(transfer.amount()),
+                0,
+                "",
+                "",
+                transfer.sequence(),
+                transfer.time());
+    }
+
+    /** By how much it changed the account's total; negative if funds left. */
+    public long change() {
+        return switch (kind) {
+            case DEPOSIT, TRANSFER_IN -> amount;
+            case WITHDRAWAL_COMPLETED, TRANSFER_OUT -> -amount - fee;
+            case WITHDRAWAL_HELD, WITHDRAWAL_FAILED -> 0;
+        };
+    }
+
+    public boolean isTransfer() {
+        return kind == Kind.TRANSFER_OUT || kind == Kind.TRANSFER_IN;
+    }
+
     /** What can happen to funds without a trade. */
     public enum Kind {
         /** A deposit was credited. */
@@ -64,7 +92,11 @@ public record Funding(
         /** A withdrawal was paid. */
         WITHDRAWAL_COMPLETED,
         /** A withdrawal failed: its amount and fee are available again. */
-        WITHDRAWAL_FAILED;
+        WITHDRAWAL_FAILED,
+        /** Funds left for another account of the firm. */
+        TRANSFER_OUT,
+        /** Funds came from another account of the firm. */
+        TRANSFER_IN;
 
         private static Kind of(final WithdrawalState state) {
             return switch (state) {

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Reads deposits, and withdrawals at their beginning and their end. Stateless. */
+/** Reads deposits, withdrawals at their beginning and end, and transfers: the credit follows the debit. Stateless. */
 final class StoredFunds {
     private static final String FUNDS = """
             SELECT f.*, a.name AS asset FROM (
@@ -26,11 +26,19 @@ final class StoredFunds {
               SELECT CASE state WHEN 2 THEN 'WITHDRAWAL_COMPLETED' ELSE 'WITHDRAWAL_FAILED' END, ended_sequence,
                 account_id, withdrawal_id::text, asset_id, amount, fee, coalesce(encode(transaction_id, 'hex'), ''),
                 coalesce(reason, ''), ended_at
-              FROM withdrawals WHERE account_id = ANY (?) AND ended_sequence > ? AND ended_sequence <= ?) f
+              FROM withdrawals WHERE account_id = ANY (?) AND ended_sequence > ? AND ended_sequence <= ?
+                UNION ALL
+                SELECT 'TRANSFER_OUT', transfer_id, from_account, transfer_id::text, asset_id, amount, 0, '', '',
+                    transferred_at
+                FROM transfers WHERE from_account = ANY (?) AND transfer_id > ? AND transfer_id <= ?
+                UNION ALL
+                SELECT 'TRANSFER_IN', transfer_id + 1, to_account, transfer_id::text, asset_id, amount, 0, '', '',
+                    transferred_at
+                FROM transfers WHERE to_account = ANY (?) AND transfer_id >= ? AND transfer_id < ?) f
             JOIN assets a USING (asset_id)
             """;
 
-    private static final int PARTS = 3;
+    private static final int PARTS = 5;
 
     private StoredFunds() {}
 

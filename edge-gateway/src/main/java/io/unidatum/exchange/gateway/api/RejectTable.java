@@ -202,6 +202,23 @@ public final class RejectTable {
                 : of(reason);
     }
 
+    /** The same for transfers and market-maker protection. */
+    public static ApiError ofFirm(final RejectReason reason) {
+        return switch (reason) {
+            case UNSUPPORTED -> of(422, reason, "this exchange has not switched this feature on: contact its operator");
+            case INSUFFICIENT_BALANCE ->
+                of(422, reason, "the available balance of from_account does not cover the amount");
+            default -> of(reason);
+        };
+    }
+
+    /** The same for changes of sub-accounts. */
+    public static ApiError ofManagement(final RejectReason reason) {
+        return reason == RejectReason.SPENDING_LIMIT
+                ? of(422, reason, "an API key with spending limits cannot manage sub-accounts: use another")
+                : ofFirm(reason);
+    }
+
     private static ApiError of(final int status, final RejectReason reason, final String message) {
         return new ApiError(status, reason.name(), message);
     }

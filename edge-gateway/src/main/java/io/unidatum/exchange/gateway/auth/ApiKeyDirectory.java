@@ -6,9 +6,10 @@ import java.util.Collection;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
-/** The API keys as the journal last said they are. Written by the read model's thread, read by any. */
+/** API keys and firms as the journal last said they are. Written by the read model's thread, read by any. */
 public final class ApiKeyDirectory {
     private final ConcurrentHashMap<Long, ApiKeyView> keys = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<Long, Long> masters = new ConcurrentHashMap<>();
     private volatile BooleanSupplier isComplete = () -> true;
 
     /**
@@ -22,6 +23,17 @@ public final class ApiKeyDirectory {
     /** Takes in a key that was created or changed. */
     public void put(final ApiKeyView key) {
         keys.put(key.apiKeyId(), key);
+    }
+
+    /** Takes in a sub-account. It never changes its firm. */
+    public void putSubAccount(final long account, final long master) {
+        masters.put(account, master);
+    }
+
+    /** The master of a sub-account; any other account itself. */
+    public long firmOf(final long account) {
+        final Long master = masters.get(account);
+        return master == null ? account : master;
     }
 
     /** Starts over with what a state image holds. */

@@ -24,6 +24,11 @@ public record Caller(long account, ApiKeyView key, byte[] signature) {
         return new Caller(account, key, otherSignature);
     }
 
+    /** A master, with its own key, as one of its sub-accounts. */
+    public Caller actingFor(final long subAccount) {
+        return new Caller(subAccount, key, signature);
+    }
+
     /** The id of the API key that signed the request; 0 for a test account's request without credentials. */
     public long apiKeyId() {
         return key == null ? 0 : key.apiKeyId();

@@ -3,9 +3,12 @@ package io.unidatum.exchange.gateway.auth;
 import io.unidatum.exchange.client.view.ApiKeyView;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 
 /** Decides for all protocols which API keys are good now and from where. How they sign is theirs. Thread safe. */
 public final class KeyCheck {
+    private static final int FIRM_SESSIONS_FACTOR = 3;
+
     private final ApiSecrets secrets;
     private final ApiKeyDirectory keys;
     private final LongSupplier clockMs;
@@ -80,6 +83,12 @@ public final class KeyCheck {
     /** Today's secret of a key. */
     byte[] secretOf(final long apiKeyId, final int generation) {
         return secrets.secretOf(apiKeyId, generation);
+    }
+
+    /** Whether one more session fits an account's firm, which may have three times as many as one account. */
+    public boolean hasRoomInFirm(final long account, final LongStream sessionAccounts, final int perAccount) {
+        final long firm = keys.firmOf(account);
+        return sessionAccounts.filter(other -> keys.firmOf(other) == firm).count() < FIRM_SESSIONS_FACTOR * perAccount;
     }
 
     /** Whether the keys are what the journal says now; if not, one may be missing or have changed since. */

@@ -14,6 +14,7 @@ import io.unidatum.exchange.sbe.order.NewOcoDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderListDecoder;
 import io.unidatum.exchange.sbe.order.SetDeadManTimerDecoder;
+import io.unidatum.exchange.sbe.order.SetMakerProtectionDecoder;
 import io.unidatum.exchange.sbe.session.RejectCode;
 import java.nio.ByteOrder;
 import org.agrona.MutableDirectBuffer;
@@ -68,6 +69,7 @@ final class CommandGate {
                             NewOcoDecoder.TEMPLATE_ID,
                             MassCancelDecoder.TEMPLATE_ID,
                             KillSwitchDecoder.TEMPLATE_ID,
+                            SetMakerProtectionDecoder.TEMPLATE_ID,
                             SetDeadManTimerDecoder.TEMPLATE_ID ->
                         BLOCK + blockLength == length && length <= CommandRules.MAX_FIXED_LENGTH
                                 ? RejectCode.NULL_VAL

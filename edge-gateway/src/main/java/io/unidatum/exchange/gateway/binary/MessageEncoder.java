@@ -4,9 +4,12 @@ import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.client.view.BalanceView;
 import io.unidatum.exchange.client.view.FillView;
 import io.unidatum.exchange.client.view.OrderView;
+import io.unidatum.exchange.client.view.ProtectionView;
+import io.unidatum.exchange.client.view.TransferView;
 import io.unidatum.exchange.gateway.auth.Caller;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.protocol.SimpleOpenFraming;
+import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.session.AccountUpdateEncoder;
@@ -21,9 +24,11 @@ import io.unidatum.exchange.sbe.session.LogonAcceptedEncoder;
 import io.unidatum.exchange.sbe.session.LogoutEncoder;
 import io.unidatum.exchange.sbe.session.LogoutReason;
 import io.unidatum.exchange.sbe.session.OrderUpdateEncoder;
+import io.unidatum.exchange.sbe.session.ProtectionUpdateEncoder;
 import io.unidatum.exchange.sbe.session.RejectCode;
 import io.unidatum.exchange.sbe.session.RejectEncoder;
 import io.unidatum.exchange.sbe.session.StreamKind;
+import io.unidatum.exchange.sbe.session.TransferUpdateEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -47,6 +52,8 @@ final class MessageEncoder {
     private final FillEncoder fill = new FillEncoder();
     private final BalanceUpdateEncoder balance = new BalanceUpdateEncoder();
     private final AccountUpdateEncoder account = new AccountUpdateEncoder();
+    private final TransferUpdateEncoder transfer = new TransferUpdateEncoder();
+    private final ProtectionUpdateEncoder protection = new ProtectionUpdateEncoder();
     private final EventsStartEncoder start = new EventsStartEncoder();
     private final EventsThroughEncoder through = new EventsThroughEncoder();
 
@@ -180,9 +187,30 @@ final class MessageEncoder {
                 .sequence(sequence)
                 .maxOpenOrders(view.maxOpenOrders())
                 .maxOrdersPerSecond(view.maxOrdersPerSecond())
-                .status(view.status())
+                .status(view.isActive() ? AccountStatus.ACTIVE : AccountStatus.BLOCKED)
                 .feeTier((short) view.feeTier());
         return framed(account.encodedLength());
+    }
+
+    int transfer(final TransferView view) {
+        transfer.wrapAndApplyHeader(buffer, MESSAGE, header)
+                .sequence(view.sequence())
+                .transferId(view.transferId())
+                .amount(view.amount())
+                .assetId(view.assetId());
+        return framed(transfer.encodedLength());
+    }
+
+    int protection(final ProtectionView view, final long sequence) {
+        protection
+                .wrapAndApplyHeader(buffer, MESSAGE, header)
+                .sequence(sequence)
+                .quantity(view.quantity())
+                .windowNs(view.windowNs())
+                .freezeNs(view.freezeNs())
+                .frozenUntil(view.frozenUntil())
+                .instrumentId(view.instrumentId());
+        return framed(protection.encodedLength());
     }
 
     /** The beginning of a stream of private events. */

@@ -5,6 +5,8 @@ import io.unidatum.exchange.client.view.BalanceView;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.FillView;
 import io.unidatum.exchange.client.view.OrderView;
+import io.unidatum.exchange.client.view.ProtectionView;
+import io.unidatum.exchange.client.view.TransferView;
 import io.unidatum.exchange.gateway.account.AccountFeed;
 import io.unidatum.exchange.gateway.binary.EventBatch.AccountFrames;
 import io.unidatum.exchange.gateway.view.ReadModel;
@@ -129,6 +131,16 @@ final class PrivateEvents implements AccountFeed.Recorder {
     }
 
     @Override
+    public void onTransfer(final TransferView transfer) {
+        add(transfer.account(), transfer.sequence(), encoder.transfer(transfer));
+    }
+
+    @Override
+    public void onProtection(final ProtectionView protection) {
+        add(protection.account(), view.eventSequence(), encoder.protection(protection, view.eventSequence()));
+    }
+
+    @Override
     public void onFrameEnd(final long lastSequence, final boolean lastOfCommand) {
         final long nowNs = System.nanoTime();
         if (!frames.isEmpty() || nowNs - nextMarkNs >= 0) {
@@ -164,6 +176,9 @@ final class PrivateEvents implements AccountFeed.Recorder {
             out.write(encoder.frame(), 0, encoder.account(found, sequence));
             found.balances().forEach(balance -> out.write(encoder.frame(), 0, encoder.balance(balance, sequence)));
             found.openOrders().forEach(order -> out.write(encoder.frame(), 0, encoder.order(order, sequence)));
+            found.protections()
+                    .values()
+                    .forEach(protection -> out.write(encoder.frame(), 0, encoder.protection(protection, sequence)));
         }
         out.write(encoder.frame(), 0, encoder.through(sequence, current.time()));
         return out.toByteArray();

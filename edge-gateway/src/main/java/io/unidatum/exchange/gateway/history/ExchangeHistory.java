@@ -19,7 +19,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /** The history of this exchange: the ledger's tables, behind them the feed's latest trades and the read model. */
 public final class ExchangeHistory implements TradingHistory, LedgerHistory {
@@ -100,13 +102,41 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
 
     @Override
     public CompletableFuture<Page<LedgerEntry>> ledger(
-            final long account, final String asset, final Span span, final long minSequence) {
+            final long account,
+            final boolean withSubAccounts,
+            final String asset,
+            final Span span,
+            final long minSequence) {
+        final Function<AccountView, Stream<AccountView>> owners = owner ->
+                Stream.concat(Stream.of(owner), withSubAccounts ? owner.subAccounts().stream() : Stream.empty());
         return readModel
-                .ask(account, 0, wait, view -> asset == null ? null : ReadModel.requireAsset(view, asset))
-                .thenCompose(known -> askAccount(
-                        account, minSequence, ExchangeHistory::lastChange, LedgerRows.of(account, asset, span)))
+                .ask(account, minSequence, wait, view -> {
+                    if (asset != null) {
+                        ReadModel.requireAsset(view, asset);
+                    }
+                    return owners.apply(ReadModel.requireAccount(view, account))
+                            .map(AccountView::account)
+                            .toList();
+                })
+                .thenCompose(accounts -> askAccount(
+                        account,
+                        minSequence,
+                        owner -> owners.apply(owner)
+                                .mapToLong(ExchangeHistory::lastChange)
+                                .reduce(0, Math::max),
+                        LedgerRows.of(accounts, asset, span)))
                 .thenApply(answer -> Page.ofWhole(
                         answer.value(), span.limit(), LedgerEntry::sequence, readModel.warning(), answer.sequence()));
+    }
+
+    @Override
+    public CompletableFuture<Page<TransferRow>> transfers(final long master, final Span span, final long minSequence) {
+        return askAccount(
+                        master,
+                        minSequence,
+                        AccountView::fundsSequence,
+                        connection -> TransferRow.read(connection, master, span))
+                .thenApply(answer -> Page.of(answer.value(), span.limit(), readModel.warning(), answer.sequence()));
     }
 
     @Override

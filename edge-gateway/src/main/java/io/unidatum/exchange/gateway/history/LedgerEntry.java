@@ -12,11 +12,12 @@ import java.util.Locale;
  * @param amount signed units of 10<sup>-8</sup>.
  * @param timeNs cluster time, ns.
  */
-public record LedgerEntry(long sequence, int entry, String asset, long amount, Kind kind, Cause cause, long timeNs) {
+public record LedgerEntry(
+        long account, long sequence, int entry, String asset, long amount, Kind kind, Cause cause, long timeNs) {
     /**
      * Why a balance changed.
      *
-     * @param idField {@code trade_id}, {@code deposit_id} or {@code withdrawal_id}; null if it has no id.
+     * @param idField {@code trade_id}, {@code deposit_id}, {@code withdrawal_id} or {@code transfer_id}; null for none.
      * @param symbol of the trade's market, null if it was none.
      * @param reason that the operator gave, null if there is none.
      */
@@ -29,14 +30,16 @@ public record LedgerEntry(long sequence, int entry, String asset, long amount, K
     public enum Kind {
         /** Bought or sold. */
         TRADE,
-        /** Of a trade or a withdrawal. */
+        /** Of a trade or a withdrawal; a rebate is above 0. */
         FEE,
         /** Came from outside. */
         DEPOSIT,
         /** Made by the operator. */
         ADJUSTMENT,
         /** Left the exchange. */
-        WITHDRAWAL;
+        WITHDRAWAL,
+        /** Within a firm. */
+        TRANSFER;
 
         /** The name in public texts, in lower case. */
         public String text() {

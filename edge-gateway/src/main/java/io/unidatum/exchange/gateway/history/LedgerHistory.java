@@ -5,8 +5,17 @@ import java.util.concurrent.CompletableFuture;
 
 /** What has changed accounts' balances; in all else as {@link TradingHistory}. */
 public interface LedgerHistory {
-    /** Changes of an account's balances; the asset is null for all. Those of one event are on one page. */
-    CompletableFuture<Page<LedgerEntry>> ledger(long account, String asset, Span span, long minSequence);
+    /**
+     * Changes of an account's balances. Those of one event are on one page.
+     *
+     * @param withSubAccounts whether those of its sub-accounts are among them.
+     * @param asset null for all.
+     */
+    CompletableFuture<Page<LedgerEntry>> ledger(
+            long account, boolean withSubAccounts, String asset, Span span, long minSequence);
+
+    /** Transfers within a master's firm. */
+    CompletableFuture<Page<TransferRow>> transfers(long master, Span span, long minSequence);
 
     /** What was credited to an account from outside, oldest first, in a span of {@link FundRow#cursor}s and times. */
     CompletableFuture<Page<FundRow>> deposits(long account, Span span);

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.history;
 
 import io.unidatum.exchange.gateway.view.Span;
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -19,72 +20,82 @@ final class LedgerRows {
 
     /** By asset, as the index is. */
     private static final String ENTRIES = """
-            SELECT e.sequence, e.entry, a.name, e.amount, e.kind, e.booked_at
-            FROM assets a CROSS JOIN LATERAL (
+            SELECT e.account_id, e.sequence, e.entry, a.name, e.amount, e.kind, e.booked_at
+            FROM unnest(?) AS owner (id) CROSS JOIN assets a CROSS JOIN LATERAL (
               SELECT * FROM ledger_entries
-              WHERE account_id = ? AND asset_id = a.asset_id AND sequence >= ? AND sequence < ?$time
+              WHERE account_id = owner.id AND asset_id = a.asset_id AND sequence >= ? AND sequence < ?$time
               ORDER BY sequence $order, entry LIMIT ?) e
             WHERE ?::text IS NULL OR a.name = ?
             ORDER BY e.sequence $order, e.entry LIMIT ?
             """;
 
     private static final String CAUSES = """
-            WITH span AS (SELECT ?::bigint AS account, ?::bigint AS first, ?::bigint AS last)
+            WITH span AS (SELECT ?::bigint[] AS accounts, ?::bigint AS first, ?::bigint AS last)
             SELECT t.sequence, 'trade_id' AS id_field, t.trade_id::text AS id, i.symbol, NULL AS reason
             FROM (
               SELECT sequence, trade_id, instrument_id FROM trades
-              WHERE maker_account = ? AND trade_id >= ? AND trade_id < ? AND traded_at >= ? AND traded_at < ?
+              WHERE maker_account = ANY (?) AND trade_id >= ? AND trade_id < ?
+                    AND traded_at >= ? AND traded_at < ?
               UNION
               SELECT sequence, trade_id, instrument_id FROM trades
-              WHERE taker_account = ? AND trade_id >= ? AND trade_id < ? AND traded_at >= ? AND traded_at < ?) t
+              WHERE taker_account = ANY (?) AND trade_id >= ? AND trade_id < ?
+                    AND traded_at >= ? AND traded_at < ?) t
             JOIN instruments i USING (instrument_id) JOIN span ON t.sequence BETWEEN first AND last
             UNION ALL
             SELECT sequence, 'deposit_id', encode(deposit_id, 'hex'), NULL, NULL
-            FROM deposits JOIN span ON account_id = account AND sequence BETWEEN first AND last
+            FROM deposits JOIN span ON account_id = ANY (accounts) AND sequence BETWEEN first AND last
             UNION ALL
             SELECT ended_sequence, 'withdrawal_id', withdrawal_id::text, NULL, NULL
-            FROM withdrawals JOIN span ON account_id = account AND ended_sequence BETWEEN first AND last
+            FROM withdrawals JOIN span ON account_id = ANY (accounts) AND ended_sequence BETWEEN first AND last
             UNION ALL
             SELECT sequence, NULL, NULL, NULL, details ->> 'reason'
-            FROM admin_audit JOIN span ON account_id = account AND sequence BETWEEN first AND last
+            FROM admin_audit JOIN span ON account_id = ANY (accounts) AND sequence BETWEEN first AND last
             WHERE event = 'BalanceAdjusted'
             """;
 
     private LedgerRows() {}
 
-    private record Row(long sequence, int entry, String asset, long amount, int kind, long timeNs) {}
+    private record Row(long account, long sequence, int entry, String asset, long amount, int kind, long timeNs) {}
 
-    /** Asks for an account's entries in a span, in its order; more than its limit if there are more. */
-    static History.Question<List<LedgerEntry>> of(final long account, final String asset, final Span span) {
-        return new GrowingRows<>(span, MAX_OF_ONE_EVENT, connection -> read(connection, account, asset, span));
+    /** Asks for the entries of some accounts in a span, in its order; more than its limit if there are more. */
+    static History.Question<List<LedgerEntry>> of(final List<Long> accounts, final String asset, final Span span) {
+        return new GrowingRows<>(
+                span,
+                MAX_OF_ONE_EVENT,
+                connection -> read(connection, connection.createArrayOf("bigint", accounts.toArray()), asset, span));
     }
 
     private static List<LedgerEntry> read(
-            final Connection connection, final long account, final String asset, final Span asked) throws SQLException {
-        final List<Row> rows = rows(connection, account, asset, TimedTable.LEDGER_ENTRIES.bounded(connection, asked));
+            final Connection connection, final Array accounts, final String asset, final Span asked)
+            throws SQLException {
+        final List<Row> rows = rows(connection, accounts, asset, TimedTable.LEDGER_ENTRIES.bounded(connection, asked));
         if (rows.isEmpty()) {
             return List.of();
         }
-        final Map<Long, LedgerEntry.Cause> causes = causes(connection, account, rows);
+        final Map<Long, LedgerEntry.Cause> causes = causes(connection, accounts, rows);
         return rows.stream()
                 .map(row -> new LedgerEntry(
+                        row.account(),
                         row.sequence(),
                         row.entry(),
                         row.asset(),
                         row.amount(),
                         KINDS[row.kind() - 1],
-                        causes.getOrDefault(row.sequence(), LedgerEntry.Cause.UNKNOWN),
+                        KINDS[row.kind() - 1] == LedgerEntry.Kind.TRANSFER
+                                ? new LedgerEntry.Cause("transfer_id", Long.toString(row.sequence()), null, null)
+                                : causes.getOrDefault(row.sequence(), LedgerEntry.Cause.UNKNOWN),
                         row.timeNs()))
                 .toList();
     }
 
-    private static List<Row> rows(final Connection connection, final long account, final String asset, final Span span)
+    private static List<Row> rows(
+            final Connection connection, final Array accounts, final String asset, final Span span)
             throws SQLException {
         final String sql = ENTRIES.replace("$order", span.oldestFirst() ? "" : "DESC")
                 .replace("$time", TimeBounds.condition("booked_at", span));
         try (PreparedStatement statement = History.prepare(connection, sql)) {
             int index = 1;
-            statement.setLong(index++, account);
+            statement.setArray(index++, accounts);
             statement.setLong(index++, span.fromId());
             statement.setLong(index++, span.beforeId());
             index = TimeBounds.set(statement, index, span);
@@ -96,6 +107,7 @@ final class LedgerRows {
             try (ResultSet rows = statement.executeQuery()) {
                 while (rows.next()) {
                     found.add(new Row(
+                            rows.getLong("account_id"),
                             rows.getLong("sequence"),
                             rows.getInt("entry"),
                             rows.getString("name"),
@@ -109,7 +121,7 @@ final class LedgerRows {
     }
 
     private static Map<Long, LedgerEntry.Cause> causes(
-            final Connection connection, final long account, final List<Row> rows) throws SQLException {
+            final Connection connection, final Array accounts, final List<Row> rows) throws SQLException {
         final Row one = rows.get(0);
         final Row other = rows.get(rows.size() - 1);
         final Span trades = TimedTable.TRADES.bounded(
@@ -120,12 +132,12 @@ final class LedgerRows {
                                 Math.max(one.timeNs(), other.timeNs()) + TimeBounds.NS_PER_US));
         final Map<Long, LedgerEntry.Cause> causes = new HashMap<>();
         try (PreparedStatement statement = History.prepare(connection, CAUSES)) {
-            statement.setLong(1, account);
+            statement.setArray(1, accounts);
             statement.setLong(2, Math.min(one.sequence(), other.sequence()));
             statement.setLong(3, Math.max(one.sequence(), other.sequence()));
             int index = 4;
             for (int side = 0; side < 2; side++) {
-                statement.setLong(index++, account);
+                statement.setArray(index++, accounts);
                 statement.setLong(index++, trades.fromId());
                 statement.setLong(index++, trades.beforeId());
                 index = TimeBounds.set(statement, index, trades);

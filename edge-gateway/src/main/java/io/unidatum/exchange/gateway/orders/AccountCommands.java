@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.orders;
 
+import io.unidatum.exchange.client.view.ProtectionView;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.auth.Access;
@@ -11,13 +12,21 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 
 /**
- * Commands that concern many of an account's orders at once. Thread safe; never blocks.
+ * Commands that concern an account or a firm as a whole. Thread safe; never blocks.
  *
  * <p>Results fail with an {@link io.unidatum.exchange.gateway.api.ApiException}.
  */
 public final class AccountCommands {
+    private static final int CHANGES_PER_SECOND = 200;
+    private static final int CHANGES_PER_SECOND_PER_FIRM = 20;
+
+    /** Every node checks the signature of a change of a sub-account, which holds up matching. */
+    private final OrderRateLimit changes =
+            new OrderRateLimit(CHANGES_PER_SECOND, CHANGES_PER_SECOND_PER_FIRM, LongUnaryOperator.identity());
+
     private final CommandSender sender;
     private final ReadModel readModel;
 
@@ -70,6 +79,43 @@ public final class AccountCommands {
      */
     public CompletableFuture<Receipt> deadManTimer(final CommandOrigin origin, final long timeoutNs) {
         return send(Command.deadManTimer(sender.header(origin, Access.CANCEL, 1), timeoutNs));
+    }
+
+    /** Sets or ends market-maker protection in one instrument, and ends a freeze. */
+    CompletableFuture<Receipt> protect(final CommandOrigin origin, final ProtectionView protection) {
+        return send(Command.protection(sender.header(origin, Access.TRADE, 1), protection), RejectTable::ofFirm);
+    }
+
+    /** Renames a sub-account, or creates one if the id is 0. The receipt has its id. */
+    public CompletableFuture<Receipt> subAccount(final CommandOrigin origin, final long subAccount, final String name) {
+        return send(Command.subAccount(change(origin.account(), origin), subAccount, name), RejectTable::ofManagement);
+    }
+
+    /** Replaces a sub-account's limits. Only the caller knows, and must have checked, that the origin is its master. */
+    public CompletableFuture<Receipt> limits(
+            final CommandOrigin origin, final long subAccount, final FirmRequests.Limits limits) {
+        final CommandOrigin forSubAccount =
+                new CommandOrigin(origin.caller().actingFor(subAccount), origin.requestId(), 0);
+        return send(Command.limits(change(origin.account(), forSubAccount), limits), RejectTable::ofManagement);
+    }
+
+    private Command.Header change(final long master, final CommandOrigin origin) {
+        if (!changes.tryAdmit(master, 1)) {
+            throw new ApiError(429, "RATE_LIMITED", "too many changes of sub-accounts a second: slow down", 1, null)
+                    .exception();
+        }
+        return sender.header(origin, Access.TRADE, 1);
+    }
+
+    /** Moves funds within the origin's firm; what both accounts read from now on here has that in it. */
+    public CompletableFuture<Receipt> transfer(
+            final CommandOrigin origin, final int assetId, final FirmRequests.Transfer transfer) {
+        return send(Command.transfer(sender.header(origin, Access.TRADE, 1), assetId, transfer), RejectTable::ofFirm)
+                .thenApply(receipt -> {
+                    readModel.expect(transfer.from(), receipt.sequence());
+                    readModel.expect(transfer.to(), receipt.sequence());
+                    return receipt;
+                });
     }
 
     /** Tells the cluster how a logical connection stands. */

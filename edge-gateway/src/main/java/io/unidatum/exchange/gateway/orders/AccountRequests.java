@@ -1,12 +1,16 @@
 package io.unidatum.exchange.gateway.orders;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.client.view.ProtectionView;
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.view.Instrument;
+import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.sbe.common.Side;
 
 /** Reads requests that concern an account as a whole. Stateless. */
 public final class AccountRequests {
     private static final int MAX_REASON = 64;
+    private static final long NS_PER_MS = 1_000_000;
     private static final long LEAST_TIMEOUT_MS = 1_000;
     private static final long MOST_TIMEOUT_MS = 86_400_000;
 
@@ -55,5 +59,27 @@ public final class AccountRequests {
             throw ApiError.badRequest("INVALID_FIELD", "reason must be 1 to 64 printable ASCII characters");
         }
         return reason;
+    }
+
+    /** Reads a market-maker protection. */
+    static ProtectionView protection(final long account, final Instrument instrument, final ObjectNode json) {
+        if (!Fields.isGiven(json, "quantity")) {
+            throw ApiError.missing("quantity");
+        }
+        final long quantity = Fields.amount(json, "quantity", "INVALID_QUANTITY");
+        if (quantity == 0) {
+            return new ProtectionView(account, instrument.instrumentId(), 0, 0, 0, 0);
+        }
+        if (!Fields.isGiven(json, "window_ms")) {
+            throw ApiError.missing("window_ms");
+        }
+        final long mostMs = ProtocolLimits.MAX_PROTECTION_NS / NS_PER_MS;
+        return new ProtectionView(
+                account,
+                instrument.instrumentId(),
+                quantity,
+                Fields.number(json, "window_ms", 0, 1, mostMs) * NS_PER_MS,
+                Fields.number(json, "freeze_ms", 0, 0, mostMs) * NS_PER_MS,
+                0);
     }
 }

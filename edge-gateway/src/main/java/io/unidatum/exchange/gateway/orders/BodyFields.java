@@ -57,6 +57,16 @@ public final class BodyFields {
 
     public static final KnownNames WITHDRAWAL = KnownNames.of("asset", "amount", "address", "network", "max_fee");
 
+    public static final KnownNames PROTECTION = KnownNames.of("symbol", "quantity", "window_ms", "freeze_ms");
+
+    public static final KnownNames SUB_ACCOUNT = KnownNames.of("name");
+
+    /** Of a sub-account's risk limits. */
+    public static final KnownNames LIMITS =
+            KnownNames.of("symbol", "max_order_quantity", "max_order_notional", "max_position");
+
+    public static final KnownNames TRANSFER = KnownNames.of("from_account", "to_account", "asset", "amount");
+
     static final KnownNames BATCHED_CANCEL = KnownNames.of("op", "order_id", "client_order_id");
     static final KnownNames BATCHED_AMENDMENT =
             KnownNames.of("op", "order_id", "client_order_id", "price", "quantity", "stop_price");

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.orders;
 
+import io.unidatum.exchange.client.view.ProtectionView;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.sbe.common.CommandHeaderEncoder;
@@ -150,6 +151,43 @@ record Command(DirectBuffer buffer, int length) {
                 .amount(withdrawal.amount())
                 .maxFee(withdrawal.maxFee())
                 .address(withdrawal.address());
+        return of(command);
+    }
+
+    static Command protection(final Header header, final ProtectionView protection) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.setMakerProtection()
+                .instrumentId(protection.instrumentId())
+                .quantity(protection.quantity())
+                .windowNs(protection.windowNs())
+                .freezeNs(protection.freezeNs());
+        return of(command);
+    }
+
+    static Command subAccount(final Header header, final long subAccount, final String name) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.setSubAccount().subAccount(subAccount).name(name);
+        return of(command);
+    }
+
+    static Command limits(final Header header, final FirmRequests.Limits request) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.setAccountLimits()
+                .instrumentId(request.instrumentId())
+                .maxOrderQuantity(request.limits().maxOrderQuantity())
+                .maxOrderNotional(request.limits().maxOrderNotional())
+                .maxPosition(request.limits().maxPosition())
+                .reason("set by the master account");
+        return of(command);
+    }
+
+    static Command transfer(final Header header, final int assetId, final FirmRequests.Transfer transfer) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.transfer()
+                .fromAccount(transfer.from())
+                .toAccount(transfer.to())
+                .assetId(assetId)
+                .amount(transfer.amount());
         return of(command);
     }
 

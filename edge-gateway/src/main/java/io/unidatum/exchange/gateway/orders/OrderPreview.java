@@ -4,26 +4,27 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.client.view.BalanceView;
 import io.unidatum.exchange.client.view.ExchangeView;
-import io.unidatum.exchange.client.view.FeeTierView;
 import io.unidatum.exchange.client.view.InstrumentView;
 import io.unidatum.exchange.client.view.LimitsView;
 import io.unidatum.exchange.client.view.OrderView;
+import io.unidatum.exchange.client.view.ProtectionView;
 import io.unidatum.exchange.client.view.SpendingView;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.view.ReadModel;
+import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.protocol.OrderTerms;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.protocol.SpecialTerms;
-import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Says what would become of an order, by what this gateway knows of the account and the book, and changes nothing. What
@@ -37,7 +38,7 @@ final class OrderPreview {
     private final AccountView account;
     private final InstrumentView instrument;
     private final long bestPrice;
-    private final FeeTierView fees;
+    private final FeeSchedule.Rates fees;
     private final boolean isConditional;
     private final boolean isMarket;
     private final boolean isTrailing;
@@ -68,7 +69,7 @@ final class OrderPreview {
         this.account = ReadModel.requireAccount(view, accountId);
         this.instrument = view.instrument(order.instrument().instrumentId());
         this.bestPrice = instrument.resting().bestPrice(order.side() == Side.BUY ? Side.SELL : Side.BUY);
-        this.fees = view.feeTier(account.feeTier());
+        this.fees = view.rates(account, instrument.instrumentId());
         this.isConditional = OrderTypes.isConditional(order.type());
         this.isMarket = !isConditional && !OrderTypes.hasLimitPrice(order.type());
         this.isTrailing = OrderTerms.Term.TRAILING_DISTANCE.isOf(order.type());
@@ -97,9 +98,10 @@ final class OrderPreview {
                 !OrderTerms.isSupported(order.type(), order.timeInForce(), order.postOnly(), isByAmount),
                 RejectReason.UNSUPPORTED);
         checkValues();
-        refuse(account.status() != AccountStatus.ACTIVE, RejectReason.ACCOUNT_BLOCKED);
+        refuse(!account.isActive(), RejectReason.ACCOUNT_BLOCKED);
         checkMarket();
         checkRoom();
+        checkProtection();
         final long worstPrice = worstPrice();
         final long lots = isByAmount ? lotsForAmount(worstPrice) : order.quantity() / instrument.lotSize();
         checkFlags(worstPrice);
@@ -114,7 +116,7 @@ final class OrderPreview {
     private long lotsForAmount(final long worstPrice) {
         final BigInteger budget = BigInteger.valueOf(order.terms().quoteAmount())
                 .multiply(PARTS_PER_MILLION)
-                .divide(PARTS_PER_MILLION.add(BigInteger.valueOf(fees.takerRate())));
+                .divide(PARTS_PER_MILLION.add(BigInteger.valueOf(fees.taker())));
         final long lots = book(worstPrice, instrument.maxOrderQuantity() / instrument.lotSize())
                 .lotsFor(budget, order.prevention());
         refuse(lots == 0, RejectReason.INVALID_QUOTE_AMOUNT);
@@ -135,7 +137,8 @@ final class OrderPreview {
     /** Copied once: an order by amount asks it how much that buys, and then what it trades. */
     private PreviewBook book(final long worstPrice, final long lots) {
         if (book == null) {
-            book = new PreviewBook(view, instrument, order.side(), account.account(), worstPrice, lots);
+            book = new PreviewBook(
+                    view, instrument, order.side(), account.master().account(), worstPrice, lots);
         }
         return book;
     }
@@ -222,6 +225,17 @@ final class OrderPreview {
                 RejectReason.TOO_MANY_OPEN_ORDERS);
     }
 
+    private void checkProtection() {
+        final ProtectionView protection = account.protections().get(instrument.instrumentId());
+        refuse(
+                protection != null
+                        && protection.isFrozenAt(now)
+                        && order.postOnly()
+                        && !isConditional
+                        && exits.isEmpty(),
+                RejectReason.MAKER_PROTECTION);
+    }
+
     /** The limit; of what is or becomes a market order the price that it does not trade beyond. */
     private long worstPrice() {
         if (order.price() != 0) {
@@ -250,12 +264,24 @@ final class OrderPreview {
     }
 
     private long position() {
-        final var held = account.position(instrument.instrumentId());
+        return position(account);
+    }
+
+    private long position(final AccountView owner) {
+        final var held = owner.position(instrument.instrumentId());
         return held == null ? 0 : held.position().quantity();
     }
 
+    /** A master's limits bind its whole firm. */
     private void checkLimits(final long worstPrice, final long quantity) {
-        final LimitsView limits = account.limits(instrument.instrumentId());
+        if (account.isSubAccount()) {
+            checkLimits(account, worstPrice, quantity);
+        }
+        checkLimits(account.master(), worstPrice, quantity);
+    }
+
+    private void checkLimits(final AccountView owner, final long worstPrice, final long quantity) {
+        final LimitsView limits = owner.limits(instrument.instrumentId());
         refuse(
                 limits.maxOrderQuantity() != 0 && quantity > limits.maxOrderQuantity(),
                 RejectReason.ACCOUNT_QUANTITY_LIMIT);
@@ -267,17 +293,18 @@ final class OrderPreview {
         refuse(
                 limits.maxPosition() != 0
                         && !order.reduceOnly()
-                        && largestPosition()
-                                        .add(BigInteger.valueOf(quantity))
+                        && Stream.concat(Stream.of(owner), owner.subAccounts().stream())
+                                        .map(this::largestPosition)
+                                        .reduce(BigInteger.valueOf(quantity), BigInteger::add)
                                         .compareTo(BigInteger.valueOf(limits.maxPosition()))
                                 > 0,
                 RejectReason.POSITION_LIMIT);
     }
 
     /** Towards the order's side, if all open orders of that side trade. A pair counts once. */
-    private BigInteger largestPosition() {
-        final BigInteger held = BigInteger.valueOf(order.side() == Side.BUY ? position() : -position());
-        return account.openOrders().stream()
+    private BigInteger largestPosition(final AccountView owner) {
+        final BigInteger held = BigInteger.valueOf(order.side() == Side.BUY ? position(owner) : -position(owner));
+        return owner.openOrders().stream()
                 .filter(open -> open != replaced)
                 .filter(open -> open.instrumentId() == instrument.instrumentId() && open.side() == order.side())
                 .filter(open -> !open.specialTerms().isSecondLeg(open.orderId()))
@@ -294,7 +321,7 @@ final class OrderPreview {
             return BigInteger.valueOf(order.quantity());
         }
         final BigInteger value = PreviewFill.value(worstPrice, order.quantity());
-        final BigInteger hold = value.add(fee(value, Math.max(fees.makerRate(), fees.takerRate())));
+        final BigInteger hold = value.add(fee(value, Math.max(fees.maker(), fees.taker())));
         refuse(hold.bitLength() >= Long.SIZE, RejectReason.NOTIONAL_OVERFLOW);
         return hold;
     }
@@ -321,9 +348,11 @@ final class OrderPreview {
                 RejectReason.INVALID_EXIT);
     }
 
-    /** Which key a replaced order counts against is not known here: it is taken to be this one. */
+    /** A replaced order makes room only in the limit of the key that it counts against. */
     private void checkSpending(final BigInteger hold) {
-        final long freed = freed(account.balance(heldAsset())).longValue();
+        final long freed = replaced == null || replaced.chargedKey() != apiKeyId
+                ? 0
+                : freed(account.balance(heldAsset())).longValue();
         final List<SpendingView> limits = view.spendingLimits(apiKeyId);
         final long remaining = limits.stream()
                 .filter(limit -> limit.assetId() == heldAsset())
@@ -344,7 +373,7 @@ final class OrderPreview {
             return BigInteger.valueOf(replaced.leaves());
         }
         final BigInteger value = PreviewFill.value(replaced.price(), replaced.leaves());
-        return value.add(fee(value, Math.max(fees.makerRate(), fees.takerRate())));
+        return value.add(fee(value, Math.max(fees.maker(), fees.taker())));
     }
 
     private int heldAsset() {
@@ -370,7 +399,7 @@ final class OrderPreview {
                         fill.quantity() == 0
                                 ? null
                                 : Amounts.average(fill.notional(), BigInteger.valueOf(fill.quantity())))
-                .put("fee", Amounts.text(fee(fill.notional(), fees.takerRate())));
+                .put("fee", Amounts.text(fee(fill.notional(), fees.taker())));
         json.putObject("hold").put("asset", view.asset(heldAsset()).name()).put("amount", Amounts.text(hold));
         return json.put("sequence", view.sequence());
     }

@@ -6,9 +6,10 @@ import io.unidatum.exchange.gateway.api.ApiError;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongUnaryOperator;
 
 /**
- * Admits new and amended orders: so many a second through this gateway and, if set, so many an account. Cancels are
+ * Admits new and amended orders: so many a second through this gateway and, if set, so many a firm. Cancels are
  * never held up. Thread safe.
  */
 public final class OrderRateLimit {
@@ -18,6 +19,7 @@ public final class OrderRateLimit {
     private final Bucket all;
     private final int perSecond;
     private final int perAccountPerSecond;
+    private final LongUnaryOperator firmOf;
     private final ConcurrentHashMap<Long, Bucket> accounts = new ConcurrentHashMap<>();
 
     /**
@@ -25,8 +27,10 @@ public final class OrderRateLimit {
      *
      * @param perSecond orders a second through this gateway.
      * @param perAccountPerSecond orders a second of one account; 0 for no such limit.
+     * @param firmOf gives the account whose limit another shares.
      */
-    public OrderRateLimit(final int perSecond, final int perAccountPerSecond) {
+    public OrderRateLimit(final int perSecond, final int perAccountPerSecond, final LongUnaryOperator firmOf) {
+        this.firmOf = firmOf;
         this.perSecond = perSecond;
         this.perAccountPerSecond = perAccountPerSecond;
         this.all = bucket(perSecond);
@@ -97,7 +101,7 @@ public final class OrderRateLimit {
         if (perAccountPerSecond <= 0) {
             return null;
         }
-        final Bucket bucket = accounts.get(account);
+        final Bucket bucket = accounts.get(firmOf.applyAsLong(account));
         return new Left(perAccountPerSecond, bucket == null ? perAccountPerSecond : bucket.getAvailableTokens());
     }
 
@@ -106,7 +110,7 @@ public final class OrderRateLimit {
             // A full bucket is as good as none.
             accounts.values().removeIf(bucket -> bucket.getAvailableTokens() >= perAccountPerSecond);
         }
-        return accounts.computeIfAbsent(account, id -> bucket(perAccountPerSecond));
+        return accounts.computeIfAbsent(firmOf.applyAsLong(account), id -> bucket(perAccountPerSecond));
     }
 
     private static void take(final Bucket bucket, final int orders, final int limit, final String message) {

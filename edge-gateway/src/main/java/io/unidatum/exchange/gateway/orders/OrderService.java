@@ -2,6 +2,8 @@ package io.unidatum.exchange.gateway.orders;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.client.view.ProtectionView;
+import io.unidatum.exchange.gateway.account.AccountFacts;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Failures;
@@ -10,6 +12,7 @@ import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.auth.Access;
 import io.unidatum.exchange.gateway.auth.Caller;
 import io.unidatum.exchange.gateway.view.ConnectionDirectory;
+import io.unidatum.exchange.gateway.view.Instrument;
 import io.unidatum.exchange.sbe.common.ListType;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -119,6 +122,20 @@ public final class OrderService {
                                 .put("cancelled_orders", AccountCommands.cancelledBy(result))
                                 .put("sequence", result.sequence()),
                         result.replayed()));
+    }
+
+    /** Sets market-maker protection in one market. */
+    public CompletableFuture<Answer> protect(final CommandOrigin origin, final ObjectNode json) {
+        admission.permit(origin.caller(), Access.TRADE);
+        BodyFields.PROTECTION.refuseOthers(json);
+        final Instrument instrument = parser.instrument(Fields.requiredText(json, "symbol"));
+        final ProtectionView protection = AccountRequests.protection(origin.account(), instrument, json);
+        return commands.protect(origin, protection)
+                .thenApply(receipt -> new Answer(
+                        200,
+                        AccountFacts.protection(protection, instrument.symbol(), receipt.timeNs())
+                                .put("sequence", receipt.sequence()),
+                        receipt.replayed()));
     }
 
     /** An order that names a connection relies on being cancelled with it: one that is not open is an error. */

@@ -14,6 +14,7 @@ import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.Side;
 import java.math.BigInteger;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.Map;
 
 /**
@@ -26,10 +27,11 @@ final class PreviewBook implements MatchListener<BookOrder> {
 
     private final MatchingBook<BookOrder> book = new MatchingBook<>(this);
     private final Map<Long, Long> tradedByOwner = new HashMap<>();
+    private final Map<BookOrder, Long> holders = new IdentityHashMap<>();
     private final ExchangeView view;
     private final InstrumentView instrument;
     private final BookSide side;
-    private final long account;
+    private final long firm;
     private final long worstPrice;
     private final long wantedLots;
     private long offeredLots;
@@ -42,13 +44,13 @@ final class PreviewBook implements MatchListener<BookOrder> {
             final ExchangeView view,
             final InstrumentView instrument,
             final Side taker,
-            final long account,
+            final long firm,
             final long worstPrice,
             final long wantedLots) {
         this.view = view;
         this.instrument = instrument;
         this.side = taker == Side.BUY ? BookSide.BUY : BookSide.SELL;
-        this.account = account;
+        this.firm = firm;
         this.worstPrice = worstPrice;
         this.wantedLots = wantedLots;
         instrument.resting().visit(taker == Side.BUY ? Side.SELL : Side.BUY, this::add);
@@ -57,14 +59,14 @@ final class PreviewBook implements MatchListener<BookOrder> {
     /**
      * What an order would trade at once.
      *
-     * @param selfTrade what happens when it meets an order of its own account.
+     * @param selfTrade what happens when it meets an order of its own firm.
      * @param isWhole whether it trades all or nothing.
      */
     PreviewFill match(final long lots, final SelfTradePrevention selfTrade, final boolean isWhole) {
         final long wantedTicks = worstPrice / instrument.tickSize();
         final long worstTicks = withinCollar(wantedTicks);
         final BookOrder taker = new BookOrder();
-        taker.open(side, worstTicks, lots, account);
+        taker.open(side, worstTicks, lots, firm);
         taker.prevention(prevention(selfTrade));
         if (isWhole && book.fillable(taker, worstTicks, lots) < lots) {
             return PreviewFill.none(lots * instrument.lotSize(), true);
@@ -106,7 +108,7 @@ final class PreviewBook implements MatchListener<BookOrder> {
      * at the worst price. Orders that may not trade when it comes to it are left out, as the exchange does.
      *
      * @param amount quote asset, without the fee.
-     * @param selfTrade what happens when it meets an order of its own account.
+     * @param selfTrade what happens when it meets an order of its own firm.
      */
     long lotsFor(final BigInteger amount, final SelfTradePrevention selfTrade) {
         final long most = instrument.maxOrderQuantity() / instrument.lotSize();
@@ -138,7 +140,7 @@ final class PreviewBook implements MatchListener<BookOrder> {
     /** A reduce-only order may trade as far as its owner's position goes. */
     @Override
     public long allowed(final BookOrder maker) {
-        final var held = view.account(maker.owner()).position(instrument.instrumentId());
+        final var held = view.account(holders.get(maker)).position(instrument.instrumentId());
         final long position = held == null ? 0 : held.position().quantity();
         final long open = Math.max(0, maker.side() == BookSide.BUY ? -position : position) / instrument.lotSize();
         return Math.max(0, open - tradedByOwner.getOrDefault(maker.owner(), 0L));
@@ -149,13 +151,14 @@ final class PreviewBook implements MatchListener<BookOrder> {
             return false;
         }
         final BookOrder maker = new BookOrder();
-        final boolean isOwn = resting.account() == account;
+        final boolean isOwn = view.account(resting.account()).master().account() == firm;
         final long displayed = resting.displayed() / instrument.lotSize();
         maker.open(
                 side.opposite(),
                 resting.price() / instrument.tickSize(),
                 isOwn ? resting.leaves() / instrument.lotSize() : displayed,
-                resting.account());
+                isOwn ? firm : resting.account());
+        holders.put(maker, resting.account());
         maker.guarded(resting.reduceOnly());
         book.rest(maker);
         offeredLots += isOwn || resting.reduceOnly() ? 0 : displayed;
@@ -165,7 +168,7 @@ final class PreviewBook implements MatchListener<BookOrder> {
     private long onOffer(final PriceLevel level, final boolean withoutOwn) {
         long lots = 0;
         for (BookOrder maker = level.first(); maker != null; maker = maker.behind()) {
-            if (!maker.isGuarded() && !(withoutOwn && maker.owner() == account)) {
+            if (!maker.isGuarded() && !(withoutOwn && maker.owner() == firm)) {
                 lots += maker.leaves();
             }
         }

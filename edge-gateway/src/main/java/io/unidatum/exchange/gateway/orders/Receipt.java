@@ -24,6 +24,11 @@ public record Receipt(long id, RejectReason rejectReason, boolean replayed, long
                 result.time());
     }
 
+    /** Of the first of its events. */
+    public long firstSequence() {
+        return sequence - events + 1;
+    }
+
     public boolean accepted() {
         return rejectReason == RejectReason.NONE;
     }

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.orders;
 
+import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.InstrumentView;
 import io.unidatum.exchange.client.view.OrderView;
@@ -9,7 +10,9 @@ import io.unidatum.exchange.protocol.SpecialTerms;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.math.BigInteger;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 /**
  * Market orders that sell for an amount of the quote asset. The cluster knows only purchases by amount, so this finds
@@ -53,7 +56,7 @@ public final class SaleByAmount {
     /** Goes down the bids. On the read model's thread. */
     private static final class Count {
         private final InstrumentView instrument;
-        private final long account;
+        private final Set<Long> firm;
         private final long mostLots;
         private BigInteger rest;
         private long bestPrice;
@@ -61,7 +64,10 @@ public final class SaleByAmount {
 
         Count(final ExchangeView view, final NewOrderRequest order, final long account) {
             this.instrument = view.instrument(order.instrument().instrumentId());
-            this.account = account;
+            this.firm = ReadModel.requireAccount(view, account)
+                    .firm()
+                    .map(AccountView::account)
+                    .collect(Collectors.toSet());
             this.mostLots = instrument.maxOrderQuantity() / instrument.lotSize();
             this.rest = BigInteger.valueOf(order.terms().quoteAmount());
         }
@@ -80,7 +86,7 @@ public final class SaleByAmount {
         }
 
         private boolean sellTo(final OrderView bid) {
-            if (bid.account() == account) {
+            if (firm.contains(bid.account())) {
                 return true;
             }
             bestPrice = bestPrice == 0 ? bid.price() : bestPrice;

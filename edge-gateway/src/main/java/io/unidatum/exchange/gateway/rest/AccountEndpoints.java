@@ -4,18 +4,20 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.account.AccountFacts;
 import io.unidatum.exchange.gateway.account.Balance;
+import io.unidatum.exchange.gateway.account.FeeFacts;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.auth.Access;
 import io.unidatum.exchange.gateway.auth.Caller;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.orders.OrderRateLimit;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /** What an account has and may do. Thread safe. */
 record AccountEndpoints(Core core) {
-    private static final long PPM_TO_UNITS = 100;
 
     CompletableFuture<Reply> balance(final ApiRequest request) {
         return ask(
@@ -36,9 +38,9 @@ record AccountEndpoints(Core core) {
         return ask(request, caller, (account, json) -> {
             json.put("status", OrderRecord.name(account.status()));
             json.put("fee_tier", account.feeTier());
-            json.put("maker_rate", Amounts.text(account.makerRate() * PPM_TO_UNITS));
-            json.put("taker_rate", Amounts.text(account.takerRate() * PPM_TO_UNITS));
-            json.set("limits", limits(account));
+            FeeFacts.put(json, account.rates(0));
+            json.put("sub_account_name", account.firm().name());
+            json.set("limits", limits(core, account));
             if (!caller.isSigned()) {
                 json.putNull("api_key");
                 json.put("test_account", true);
@@ -72,11 +74,38 @@ record AccountEndpoints(Core core) {
             json.put("waiting_orders", account.waitingOrderCount());
             json.set("dead_man_timer", account.deadManTimer());
             json.set("connections", account.connections());
-            json.set("limits", limits(account));
+            json.set("limits", limits(core, account));
         });
     }
 
-    private ObjectNode limits(final AccountFacts account) {
+    CompletableFuture<Reply> fees(final ApiRequest request) {
+        return ask(request, request.reader(), (account, json) -> json.setAll(account.fees(now(account))));
+    }
+
+    CompletableFuture<Reply> feeSchedule(final ApiRequest request) {
+        return core.readModel()
+                .ask(0, request.minSequence(), core.readWait(), view -> Reply.ok(FeeFacts.schedule(view)));
+    }
+
+    CompletableFuture<Reply> protections(final ApiRequest request) {
+        return ask(
+                request,
+                request.reader(),
+                (account, json) -> json.set("protections", account.protections(now(account))));
+    }
+
+    CompletableFuture<Reply> protect(final ApiRequest request) {
+        return core.orders()
+                .protect(request.origin(Access.TRADE), request.json())
+                .thenApply(answer -> new Reply(answer.status(), answer.json(), answer.replayed(), 0));
+    }
+
+    /** The cluster's time stands still while nothing happens. */
+    private static long now(final AccountFacts account) {
+        return Math.max(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()), account.timeNs());
+    }
+
+    static ObjectNode limits(final Core core, final AccountFacts account) {
         final OrderRateLimit.Left own = core.rateLimit().leftOfAccount(account.id());
         return account.limits()
                 .put(

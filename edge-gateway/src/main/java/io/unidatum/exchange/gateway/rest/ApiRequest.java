@@ -17,10 +17,12 @@ import io.unidatum.exchange.gateway.people.ClientAddress;
 import io.unidatum.exchange.gateway.people.SessionCookie;
 import io.unidatum.exchange.gateway.view.Instrument;
 import io.unidatum.exchange.gateway.view.InstrumentDirectory;
+import io.vertx.core.Context;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
@@ -42,6 +44,7 @@ final class ApiRequest {
     private final byte[] body;
     private final QueryParameters query;
     private final String idempotencyKey;
+    private Caller forSubAccount;
 
     /** Reads what all endpoints have. Throws what is wrong with it, before anything is done. */
     ApiRequest(final RoutingContext ctx, final Authenticator authenticator, final Route route, final byte[] body) {
@@ -151,6 +154,15 @@ final class ApiRequest {
         return value;
     }
 
+    /** A query parameter that is true or false; false if it is not there. */
+    boolean flag(final String name) {
+        final String text = query(name);
+        if (text != null && !text.equals("true") && !text.equals("false")) {
+            throw ApiError.badRequest("INVALID_PARAMETER", name + " must be true or false");
+        }
+        return "true".equals(text);
+    }
+
     /** A query parameter that is a symbol, which must be there. */
     String symbol() {
         final String symbol = query("symbol");
@@ -193,6 +205,9 @@ final class ApiRequest {
 
     /** Who sent it, whatever that one may do. */
     Caller caller() {
+        if (forSubAccount != null) {
+            return forSubAccount;
+        }
         final HttpServerRequest request = ctx.request();
         final Credentials credentials =
                 SessionCookie.credentials(request).from(ClientAddress.of(request, authenticator.isBehindProxy()));
@@ -200,6 +215,18 @@ final class ApiRequest {
                 authenticator.authenticate(credentials, request.method().name(), request.uri(), idempotencyKey, body);
         ctx.put(ACCOUNT, caller.account());
         return caller;
+    }
+
+    /** From now on it is a request of a sub-account, which must be the caller's. */
+    ApiRequest actingFor(final Caller master, final long subAccount) {
+        forSubAccount = master.actingFor(subAccount);
+        return this;
+    }
+
+    /** Runs tasks on its event loop; to be called there. */
+    Executor loop() {
+        final Context loop = ctx.vertx().getOrCreateContext();
+        return task -> loop.runOnContext(turn -> task.run());
     }
 
     private static long id(final String text, final String code, final String kind) {

@@ -29,20 +29,26 @@ record CsvEndpoints(Core core, KnownNetworks networks) {
 
     CompletableFuture<Reply> statement(final ApiRequest request) {
         final long account = request.reader().account();
+        final boolean isOfFirm = request.flag("firm");
         return download(
                 request,
                 "statement.csv",
-                "time,utc_time,kind,asset,amount,symbol,reference,reason,sequence",
-                span -> core.ledger().ledger(account, null, span, 0),
+                "time,utc_time,kind,asset,amount,symbol,reference,reason,sequence" + (isOfFirm ? ",account" : ""),
+                span -> core.ledger().ledger(account, isOfFirm, null, span, 0),
                 LedgerEntry::sequence,
-                (csv, entry) -> csv.time(entry.timeNs())
-                        .text(entry.kind().text())
-                        .text(entry.asset())
-                        .amount(entry.amount())
-                        .text(entry.cause().symbol())
-                        .text(entry.cause().id())
-                        .text(entry.cause().reason())
-                        .id(entry.sequence()));
+                (csv, entry) -> {
+                    csv.time(entry.timeNs())
+                            .text(entry.kind().text())
+                            .text(entry.asset())
+                            .amount(entry.amount())
+                            .text(entry.cause().symbol())
+                            .text(entry.cause().id())
+                            .text(entry.cause().reason())
+                            .id(entry.sequence());
+                    if (isOfFirm) {
+                        csv.id(entry.account());
+                    }
+                });
     }
 
     CompletableFuture<Reply> fills(final ApiRequest request) {

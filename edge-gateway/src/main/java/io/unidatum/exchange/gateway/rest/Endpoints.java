@@ -16,6 +16,7 @@ public final class Endpoints {
 
     private final List<Route> routes = new ArrayList<>();
     private final MountedApi mounted;
+    private final FirmEndpoints firms;
 
     /** Constructs them beside another API, null for none. */
     public Endpoints(
@@ -26,6 +27,7 @@ public final class Endpoints {
             final WebhookEndpoints webhooks,
             final MountedApi mounted) {
         this.mounted = mounted;
+        this.firms = new FirmEndpoints(core);
         // Routes are tried in this order.
         addOrders(new OrderEndpoints(core));
         get("/health", health::health);
@@ -40,6 +42,7 @@ public final class Endpoints {
         addAccount(new AccountEndpoints(core), risk, history);
         addFiles(new CsvEndpoints(core, networks));
         addFunds(funds);
+        addFirms();
         routes.addAll(webhooks.routes());
         get("/api/v1/market/assets", funds::assets, MIN_SEQUENCE);
         addMarkets(new MarketEndpoints(core), history);
@@ -59,6 +62,15 @@ public final class Endpoints {
         routes.add(new Route(HttpMethod.GET, path, endpoint, parameters));
     }
 
+    /** A master may also ask it of its sub-accounts. */
+    private void getOfFirm(final String path, final Endpoint endpoint, final String... parameters) {
+        routes.add(firms.orSubAccount(new Route(HttpMethod.GET, path, endpoint, parameters)));
+    }
+
+    private void put(final String path, final Endpoint endpoint, final KnownNames body) {
+        routes.add(new Route(HttpMethod.PUT, path, endpoint).withBody(body));
+    }
+
     private void post(final String path, final Endpoint endpoint, final KnownNames body) {
         routes.add(new Route(HttpMethod.POST, path, endpoint).withBody(body));
     }
@@ -70,20 +82,20 @@ public final class Endpoints {
         post("/api/v1/orders/test", orders::test, BodyFields.ORDER);
         post("/api/v1/orders/oco", orders::placeOco, BodyFields.OCO);
         post("/api/v1/orders/batch", orders::batch, BodyFields.BATCH);
-        get(all, orders::list, SpanParameters.and("status", "symbol", "client_order_id", MIN_SEQUENCE));
+        getOfFirm(all, orders::list, SpanParameters.and("status", "symbol", "client_order_id", MIN_SEQUENCE));
         routes.add(new Route(HttpMethod.PUT, all, orders::amendNamed, "order_id", "client_order_id")
                 .withBody(BodyFields.AMENDMENT));
-        routes.add(new Route(
-                HttpMethod.DELETE, all, orders::cancelMany, "order_id", "client_order_id", "symbol", "side", "all"));
-        get(one, orders::get, MIN_SEQUENCE);
-        routes.add(new Route(HttpMethod.PUT, one, orders::amend).withBody(BodyFields.AMENDMENT));
-        routes.add(new Route(HttpMethod.DELETE, one, orders::cancel, "symbol"));
+        routes.add(firms.orSubAccount(new Route(
+                HttpMethod.DELETE, all, orders::cancelMany, "order_id", "client_order_id", "symbol", "side", "all")));
+        getOfFirm(one, orders::get, MIN_SEQUENCE);
+        put(one, orders::amend, BodyFields.AMENDMENT);
+        routes.add(firms.orSubAccount(new Route(HttpMethod.DELETE, one, orders::cancel, "symbol")));
     }
 
     private void addQuotes(final RiskEndpoints risk) {
         for (final String symbol : SYMBOL) {
             final String quotes = "/api/v1/quotes/" + symbol;
-            routes.add(new Route(HttpMethod.PUT, quotes, risk::quote).withBody(BodyFields.QUOTE));
+            put(quotes, risk::quote, BodyFields.QUOTE);
             get(quotes, risk::quotes, MIN_SEQUENCE);
             routes.add(new Route(HttpMethod.DELETE, quotes, risk::withdrawQuotes));
         }
@@ -93,20 +105,34 @@ public final class Endpoints {
         final String account = "/api/v1/account/";
         post(account + "cancel-all-after", risk::cancelAllAfter, BodyFields.TIMER);
         post(account + "kill-switch", risk::killSwitch, BodyFields.KILL_SWITCH);
-        get(account + "balance", accounts::balance, MIN_SEQUENCE);
-        get(account + "positions", accounts::positions, MIN_SEQUENCE);
-        get(account + "info", accounts::info, MIN_SEQUENCE);
-        get(account + "risk", accounts::risk, MIN_SEQUENCE);
+        getOfFirm(account + "balance", accounts::balance, MIN_SEQUENCE);
+        getOfFirm(account + "positions", accounts::positions, MIN_SEQUENCE);
+        getOfFirm(account + "info", accounts::info, MIN_SEQUENCE);
+        getOfFirm(account + "risk", accounts::risk, MIN_SEQUENCE);
+        get(account + "fees", accounts::fees, MIN_SEQUENCE);
+        get("/api/v1/market/fees", accounts::feeSchedule, MIN_SEQUENCE);
+        getOfFirm(account + "maker-protection", accounts::protections, MIN_SEQUENCE);
+        put(account + "maker-protection", accounts::protect, BodyFields.PROTECTION);
         get(account + "limits", risk::limits, MIN_SEQUENCE);
         get(account + "spending-limits", risk::spendingLimits, "api_key", MIN_SEQUENCE);
-        get(account + "fills", history::fills, SpanParameters.and("symbol", "order_id", MIN_SEQUENCE));
-        get(account + "ledger", history::ledger, SpanParameters.and("asset", MIN_SEQUENCE));
+        getOfFirm(account + "fills", history::fills, SpanParameters.and("symbol", "order_id", MIN_SEQUENCE));
+        getOfFirm(account + "ledger", history::ledger, SpanParameters.and("asset", "firm", MIN_SEQUENCE));
+    }
+
+    private void addFirms() {
+        final String subAccounts = "/api/v1/account/sub-accounts";
+        get(subAccounts, firms::list, MIN_SEQUENCE);
+        post(subAccounts, firms::create, BodyFields.SUB_ACCOUNT);
+        put(subAccounts + "/:id", firms::rename, BodyFields.SUB_ACCOUNT);
+        put(subAccounts + "/:id/limits", firms::limits, BodyFields.LIMITS);
+        post("/api/v1/account/transfers", firms::transfer, BodyFields.TRANSFER);
+        get("/api/v1/account/transfers", firms::transfers, SpanParameters.and(MIN_SEQUENCE));
     }
 
     private void addFiles(final CsvEndpoints files) {
         final String account = "/api/v1/account/";
-        get(account + "statement.csv", files::statement, CsvEndpoints.PARAMETERS);
-        get(account + "fills.csv", files::fills, CsvEndpoints.PARAMETERS);
+        getOfFirm(account + "statement.csv", files::statement, "from", "to", "zone", "firm");
+        getOfFirm(account + "fills.csv", files::fills, CsvEndpoints.PARAMETERS);
         get(account + "deposits.csv", files::deposits, CsvEndpoints.PARAMETERS);
         get(account + "withdrawals.csv", files::withdrawals, CsvEndpoints.PARAMETERS);
     }

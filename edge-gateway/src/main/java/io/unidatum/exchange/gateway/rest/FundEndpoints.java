@@ -148,7 +148,7 @@ final class FundEndpoints {
         }
         final boolean withCode = "true".equals(request.query("qr"));
         return core.account(caller.account(), request.minSequence(), account -> {
-                    account.requireAsset(name);
+                    account.requireMaster().requireAsset(name);
                     return null;
                 })
                 .thenCompose(exists -> networks.get())

@@ -69,9 +69,22 @@ record HistoryEndpoints(Core core) {
         final long account = request.reader().account();
         final String asset = request.query("asset");
         final Span span = SpanParameters.of(request, DEFAULT_ROWS, TradingHistory.MAX_ROWS);
+        final boolean isOfFirm = request.flag("firm");
         return core.ledger()
-                .ledger(account, asset == null ? null : WithdrawalParser.assetName(asset), span, request.minSequence())
+                .ledger(
+                        account,
+                        isOfFirm,
+                        asset == null ? null : WithdrawalParser.assetName(asset),
+                        span,
+                        request.minSequence())
                 .thenApply(page -> SpanParameters.reply(
-                        Json.ofAccount(account), "entries", span, page, LedgerEntry::sequence, LedgerEntry::toJson));
+                        Json.ofAccount(account),
+                        "entries",
+                        span,
+                        page,
+                        LedgerEntry::sequence,
+                        entry -> isOfFirm
+                                ? entry.toJson().put("account", Long.toUnsignedString(entry.account()))
+                                : entry.toJson()));
     }
 }

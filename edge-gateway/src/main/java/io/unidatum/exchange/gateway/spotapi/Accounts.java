@@ -23,7 +23,7 @@ record Accounts(Core core) {
         final Caller caller = request.caller();
         return core.account(caller.account(), 0, account -> {
             final boolean isActive = account.status() == AccountStatus.ACTIVE;
-            final Fees fees = Fees.of(account);
+            final Fees fees = Fees.of(account, 0);
             final ObjectNode json = Json.object()
                     .put("makerCommission", fees.makerBips())
                     .put("takerCommission", fees.takerBips())
@@ -31,8 +31,8 @@ record Accounts(Core core) {
                     .put("sellerCommission", 0);
             json.set("commissionRates", fees.toJson(true));
             json.put("canTrade", isActive && caller.mayTrade());
-            json.put("canWithdraw", isActive && caller.mayWithdraw());
-            json.put("canDeposit", true);
+            json.put("canWithdraw", isActive && caller.mayWithdraw() && !account.isSubAccount());
+            json.put("canDeposit", !account.isSubAccount());
             json.put("brokered", false);
             json.put("requireSelfTradePrevention", true);
             json.put("preventSor", true);
@@ -49,7 +49,7 @@ record Accounts(Core core) {
         final Instrument instrument = request.parameters().market(core.instruments());
         request.parameters().refuseOthers();
         return core.account(request.account(), 0, account -> {
-            final Fees fees = Fees.of(account);
+            final Fees fees = Fees.of(account, instrument.instrumentId());
             final ObjectNode json = Json.object().put("symbol", MarketNames.joined(instrument.symbol()));
             json.set("standardCommission", fees.toJson(true));
             json.set("specialCommission", Fees.NONE.toJson(true));
@@ -65,13 +65,14 @@ record Accounts(Core core) {
                 core.instruments().oneOrAll(request.parameters().text("symbol"));
         request.parameters().refuseOthers();
         return core.account(request.account(), 0, account -> {
-            final ObjectNode rates = Fees.of(account).toJson(false);
-            final ArrayNode list = Json.array();
-            wanted.forEach(instrument -> list.addObject()
-                    .put("symbol", MarketNames.joined(instrument.symbol()))
-                    .<ObjectNode>set("makerCommission", rates.get("maker"))
-                    .set("takerCommission", rates.get("taker")));
-            return list;
+            return Json.array(wanted, instrument -> {
+                final ObjectNode rates =
+                        Fees.of(account, instrument.instrumentId()).toJson(false);
+                return Json.object()
+                        .put("symbol", MarketNames.joined(instrument.symbol()))
+                        .<ObjectNode>set("makerCommission", rates.get("maker"))
+                        .set("takerCommission", rates.get("taker"));
+            });
         });
     }
 

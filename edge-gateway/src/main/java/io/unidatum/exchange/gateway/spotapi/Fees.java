@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.account.AccountFacts;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.view.Instrument;
+import io.unidatum.exchange.protocol.FeeSchedule;
 
 /** What an account pays as maker and as taker, in parts per million of a trade's worth. */
 record Fees(long maker, long taker) {
@@ -12,8 +13,9 @@ record Fees(long maker, long taker) {
     private static final int UNITS_PER_PPM = 100;
     private static final int PPM_PER_BIP = 100;
 
-    static Fees of(final AccountFacts account) {
-        return new Fees(account.makerRate(), account.takerRate());
+    static Fees of(final AccountFacts account, final int instrumentId) {
+        final FeeSchedule.Rates rates = account.rates(instrumentId);
+        return new Fees(rates.maker(), rates.taker());
     }
 
     long makerBips() {

@@ -71,7 +71,7 @@ record Trading(Core core, OrderOnce once, ClientNames newNames, OrderListJson li
             return preview.thenApply(outcome -> Json.object());
         }
         return preview.thenCompose(outcome -> core.account(request.account(), 0, account -> {
-            final Fees fees = Fees.of(account);
+            final Fees fees = Fees.of(account, wanted.order().instrument().instrumentId());
             final ObjectNode json = Json.object();
             json.set("standardCommissionForOrder", fees.toJson(false));
             json.set("specialCommissionForOrder", Fees.NONE.toJson(false));

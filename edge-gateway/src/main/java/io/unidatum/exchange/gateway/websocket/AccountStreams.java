@@ -9,6 +9,7 @@ import io.unidatum.exchange.gateway.account.AccountListener;
 import io.unidatum.exchange.gateway.account.Balance;
 import io.unidatum.exchange.gateway.account.FundFacts;
 import io.unidatum.exchange.gateway.account.Funding;
+import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.Times;
@@ -147,6 +148,15 @@ public final class AccountStreams implements AccountListener {
     public void onFunding(final Funding funding) {
         if (funding.kind() == Funding.Kind.DEPOSIT) {
             add("deposit", funding.account(), funding.sequence(), FundFacts.deposit(funding));
+        } else if (funding.isTransfer()) {
+            add(
+                    "transfer",
+                    funding.account(),
+                    funding.sequence(),
+                    Json.object()
+                            .put("transfer_id", funding.id())
+                            .put("asset", funding.asset())
+                            .put("amount", Amounts.text(funding.change())));
         } else {
             final long id = Long.parseUnsignedLong(funding.id());
             final ObjectNode withdrawal = feed.account(funding.account()).withdrawal(id, networks.get());
@@ -165,6 +175,11 @@ public final class AccountStreams implements AccountListener {
     @Override
     public void onDeadManTimer(final AccountFacts account) {
         add("dead_man_timer", account.id(), feed.eventSequence(), account.deadManTimer());
+    }
+
+    @Override
+    public void onProtection(final long account, final ObjectNode protection) {
+        add("maker_protection", account, feed.eventSequence(), protection);
     }
 
     @Override
@@ -205,6 +220,7 @@ public final class AccountStreams implements AccountListener {
             json.put("more_orders", texts.size());
         }
         json.set("withdrawals", account.openWithdrawals(networks.get()));
+        json.set("maker_protections", account.protections(account.timeNs()));
         if (warning != null) {
             json.put("warning", warning);
         }

@@ -10,6 +10,7 @@ import io.unidatum.exchange.gateway.auth.Authenticator;
 import io.unidatum.exchange.gateway.auth.Caller;
 import io.unidatum.exchange.gateway.connection.LogicalConnection;
 import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.orders.BodyFields;
 import io.unidatum.exchange.gateway.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.orders.Fields;
 import io.unidatum.exchange.gateway.orders.OrderName;
@@ -39,7 +40,8 @@ final class OrderMessages {
         BATCH("orders"),
         AMEND("order_id", "client_order_id", "price", "quantity", "stop_price"),
         CANCEL("order_id", "client_order_id", "symbol"),
-        CANCEL_ALL("symbol", "side");
+        CANCEL_ALL("symbol", "side"),
+        SET_MAKER_PROTECTION(BodyFields.PROTECTION.all().toArray(String[]::new));
 
         private final KnownNames fields;
 
@@ -106,6 +108,7 @@ final class OrderMessages {
             case CANCEL -> orders.cancel(origin, target(json), ClientMessage.scalar(json, "symbol"));
             case CANCEL_ALL ->
                 orders.cancelMany(origin, ClientMessage.scalar(json, "symbol"), ClientMessage.scalar(json, "side"));
+            case SET_MAKER_PROTECTION -> orders.protect(origin, json.retain(BodyFields.PROTECTION.all()));
         };
     }
 

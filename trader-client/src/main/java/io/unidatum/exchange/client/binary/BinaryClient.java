@@ -83,8 +83,8 @@ public final class BinaryClient implements AutoCloseable {
      * network takes no bytes. The caller has set the request id, fresh and random; account, actor, connection and
      * validUntil are set by client and gateway, whatever they hold.
      *
-     * @param command NewOrder, CancelOrder, AmendOrder, NewOco, MassCancel, MassQuote, KillSwitch or SetDeadManTimer,
-     *     from its SBE message header on.
+     * @param command NewOrder, NewOrderList, NewOco, CancelOrder, AmendOrder, MassCancel, MassQuote, KillSwitch,
+     *     SetDeadManTimer or SetMakerProtection, from its SBE message header on.
      * @param offset at which it begins.
      * @param length in bytes, at most {@link #MAX_COMMAND_LENGTH}.
      * @param timeoutNs until it is given up, at most 25 s; the exchange does not carry it out afterwards.

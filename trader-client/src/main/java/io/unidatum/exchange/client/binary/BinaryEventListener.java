@@ -5,7 +5,9 @@ import io.unidatum.exchange.sbe.session.BalanceUpdateDecoder;
 import io.unidatum.exchange.sbe.session.FillDecoder;
 import io.unidatum.exchange.sbe.session.LogonAcceptedDecoder;
 import io.unidatum.exchange.sbe.session.OrderUpdateDecoder;
+import io.unidatum.exchange.sbe.session.ProtectionUpdateDecoder;
 import io.unidatum.exchange.sbe.session.StreamKind;
+import io.unidatum.exchange.sbe.session.TransferUpdateDecoder;
 
 /**
  * Hears of the session and of the account's private events, in the journal's order. Called on the client's reading
@@ -65,6 +67,20 @@ public interface BinaryEventListener {
      * @param account as it is after the event.
      */
     default void onAccount(final AccountUpdateDecoder account) {}
+
+    /**
+     * Funds were moved within the firm; {@link #onBalance} came before.
+     *
+     * @param transfer this account's side of it.
+     */
+    default void onTransfer(final TransferUpdateDecoder transfer) {}
+
+    /**
+     * Market-maker protection was set, or has fired.
+     *
+     * @param protection as it is after the event.
+     */
+    default void onProtection(final ProtectionUpdateDecoder protection) {}
 
     /**
      * All events up to this sequence have come.

@@ -10,7 +10,9 @@ import io.unidatum.exchange.sbe.session.FillDecoder;
 import io.unidatum.exchange.sbe.session.HeartbeatDecoder;
 import io.unidatum.exchange.sbe.session.LogoutDecoder;
 import io.unidatum.exchange.sbe.session.OrderUpdateDecoder;
+import io.unidatum.exchange.sbe.session.ProtectionUpdateDecoder;
 import io.unidatum.exchange.sbe.session.RejectDecoder;
+import io.unidatum.exchange.sbe.session.TransferUpdateDecoder;
 import java.io.IOException;
 import org.agrona.DirectBuffer;
 
@@ -26,6 +28,8 @@ final class Inbound {
     private final FillDecoder fill = new FillDecoder();
     private final BalanceUpdateDecoder balance = new BalanceUpdateDecoder();
     private final AccountUpdateDecoder account = new AccountUpdateDecoder();
+    private final TransferUpdateDecoder transfer = new TransferUpdateDecoder();
+    private final ProtectionUpdateDecoder protection = new ProtectionUpdateDecoder();
     private final BinaryEventListener events;
     private final Target target;
 
@@ -87,6 +91,9 @@ final class Inbound {
             case FillDecoder.TEMPLATE_ID -> events.onFill(fill.wrapAndApplyHeader(buffer, 0, header));
             case BalanceUpdateDecoder.TEMPLATE_ID -> events.onBalance(balance.wrapAndApplyHeader(buffer, 0, header));
             case AccountUpdateDecoder.TEMPLATE_ID -> events.onAccount(account.wrapAndApplyHeader(buffer, 0, header));
+            case TransferUpdateDecoder.TEMPLATE_ID -> events.onTransfer(transfer.wrapAndApplyHeader(buffer, 0, header));
+            case ProtectionUpdateDecoder.TEMPLATE_ID ->
+                events.onProtection(protection.wrapAndApplyHeader(buffer, 0, header));
             default -> {
                 // Of a later version.
             }

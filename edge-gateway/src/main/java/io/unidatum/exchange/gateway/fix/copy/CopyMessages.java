@@ -39,7 +39,7 @@ final class CopyMessages {
         message.setString(Tags.FUNDING_ID, funding.id());
         message.setString(Currency.FIELD, funding.asset());
         message.setString(Tags.FUNDING_AMOUNT, Words.decimal(funding.amount()));
-        if (funding.kind() != Funding.Kind.DEPOSIT) {
+        if (funding.kind() != Funding.Kind.DEPOSIT && !funding.isTransfer()) {
             message.setString(Tags.FUNDING_FEE, Words.decimal(funding.fee()));
         }
         if (!funding.transactionId().isEmpty()) {

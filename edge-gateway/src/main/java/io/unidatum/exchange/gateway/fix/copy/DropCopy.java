@@ -9,6 +9,7 @@ import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.auth.ApiKeyDirectory;
 import io.unidatum.exchange.gateway.auth.Caller;
 import io.unidatum.exchange.gateway.fix.message.Tags;
+import io.unidatum.exchange.gateway.fix.message.Words;
 import io.unidatum.exchange.gateway.fix.session.FixClient;
 import io.unidatum.exchange.gateway.fix.session.FixService;
 import java.util.HashMap;
@@ -38,11 +39,11 @@ public final class DropCopy implements FixService {
     @Override
     public void onLogon(final FixClient client) {
         final Map<Long, Caller> callers;
-        final boolean wantsFunding;
+        final boolean wantsFunding = Words.isYes(client.logon(), Tags.FUNDING_EVENTS);
+        final boolean withSubAccounts = Words.isYes(client.logon(), Tags.SUB_ACCOUNTS);
         try {
             callers = callersOf(client);
-            wantsFunding = client.logon().isSetField(Tags.FUNDING_EVENTS)
-                    && client.logon().getBoolean(Tags.FUNDING_EVENTS);
+
         } catch (final ApiException ex) {
             client.logout(ex.error().message());
             return;
@@ -54,10 +55,11 @@ public final class DropCopy implements FixService {
                 client,
                 executions.followAll(
                         callers.keySet(),
+                        withSubAccounts,
                         client.position(),
                         change -> {
                             if (wantsFunding || change instanceof Execution) {
-                                tell(client, callers, change);
+                                tell(client, callers, change, withSubAccounts || callers.size() > 1);
                             }
                         },
                         client::hasRoom));
@@ -98,15 +100,20 @@ public final class DropCopy implements FixService {
         return callers;
     }
 
-    private void tell(final FixClient client, final Map<Long, Caller> callers, final AccountChange change) {
+    private void tell(
+            final FixClient client,
+            final Map<Long, Caller> callers,
+            final AccountChange change,
+            final boolean namesAccount) {
         final long account = change instanceof Funding funding
                 ? funding.account()
                 : ((Execution) change).order().account();
-        if (keys.isUnchanged(callers.get(account))) {
-            client.send(CopyMessages.of(change, callers.size() > 1), change.position());
+        final Caller caller = callers.getOrDefault(account, callers.get(keys.firmOf(account)));
+        if (keys.isUnchanged(caller)) {
+            client.send(CopyMessages.of(change, namesAccount), change.position());
         } else {
             onLogout(client);
-            client.logout("the API key of account " + Long.toUnsignedString(account)
+            client.logout("the API key of account " + Long.toUnsignedString(caller.account())
                     + " was changed or has expired: log on with a valid one");
         }
     }

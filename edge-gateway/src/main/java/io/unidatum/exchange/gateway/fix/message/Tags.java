@@ -80,13 +80,16 @@ public final class Tags {
     /** In a log-on, Y: deposits and withdrawals are told of, too. */
     public static final int FUNDING_EVENTS = 25204;
 
+    /** In a log-on, Y: the sub-accounts of each key's account are followed, too. */
+    public static final int SUB_ACCOUNTS = 25210;
+
     /** MsgType (35) of a deposit or a withdrawal. */
     public static final String FUNDING_REPORT = "UFR";
 
-    /** 1 deposit, 2 withdrawal asked for, 3 paid, 4 failed. */
+    /** 1 deposit, 2 withdrawal asked for, 3 paid, 4 failed, 5 transfer out, 6 transfer in. */
     public static final int FUNDING_TYPE = 25205;
 
-    /** Of the deposit or the withdrawal. */
+    /** Of the deposit, withdrawal or transfer. */
     public static final int FUNDING_ID = 25206;
 
     /** What came or left. */

@@ -103,6 +103,7 @@ final class OrderSession {
         following = parts.executions()
                 .followAll(
                         Set.of(client.caller().account()),
+                        false,
                         client.position(),
                         change -> {
                             if (change instanceof Execution execution) {

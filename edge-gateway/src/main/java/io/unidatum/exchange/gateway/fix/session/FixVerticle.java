@@ -117,7 +117,15 @@ public final class FixVerticle extends VerticleBase {
             all++;
             own += other.key().account() == connection.key().account() ? 1 : 0;
         }
-        return all < settings.maxSessions && own < MAX_SESSIONS_OF_ACCOUNT;
+        return all < settings.maxSessions
+                && own < MAX_SESSIONS_OF_ACCOUNT
+                && parts.keys()
+                        .hasRoomInFirm(
+                                connection.key().account(),
+                                connections.stream()
+                                        .filter(other -> other != connection && other.key() != null)
+                                        .mapToLong(other -> other.key().account()),
+                                MAX_SESSIONS_OF_ACCOUNT);
     }
 
     /** Other connections that have the session of this one. */

@@ -72,12 +72,7 @@ final class UserEvents implements AccountListener {
 
     @Override
     public void onFunding(final Funding funding) {
-        final long amount =
-                switch (funding.kind()) {
-                    case DEPOSIT -> funding.amount();
-                    case WITHDRAWAL_COMPLETED -> -funding.amount() - funding.fee();
-                    default -> 0;
-                };
+        final long amount = funding.change();
         if (amount != 0) {
             add(
                     funding.account(),

@@ -161,6 +161,7 @@ class DropCopyTest {
         @Override
         public Following followAll(
                 final Set<Long> whose,
+                final boolean withSubAccounts,
                 final long afterPosition,
                 final Consumer<AccountChange> told,
                 final BooleanSupplier hasRoom) {

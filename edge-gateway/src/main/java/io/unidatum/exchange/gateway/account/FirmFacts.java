@@ -1,0 +1,44 @@
+package io.unidatum.exchange.gateway.account;
+
+import io.unidatum.exchange.client.view.AccountView;
+import io.unidatum.exchange.client.view.ExchangeView;
+import io.unidatum.exchange.gateway.api.RejectTable;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import java.util.List;
+
+/** An account's place in its firm, and a master's sub-accounts. On the view's thread, as {@link AccountFacts}. */
+public final class FirmFacts {
+    private final ExchangeView view;
+    private final AccountView account;
+
+    FirmFacts(final ExchangeView view, final AccountView account) {
+        this.view = view;
+        this.account = account;
+    }
+
+    /** Null unless it is a sub-account. */
+    public String name() {
+        return account.isSubAccount() ? account.name() : null;
+    }
+
+    /** In order of id. */
+    public List<AccountFacts> subAccounts() {
+        return account.subAccounts().stream()
+                .map(sub -> new AccountFacts(view, sub.account()))
+                .toList();
+    }
+
+    /** One of its sub-accounts. Fails with 404 for any other id, so that nobody learns whether that exists. */
+    public AccountFacts subAccount(final long id) {
+        final AccountView sub = view.account(id);
+        if (sub == null || sub == account || sub.master() != account) {
+            throw RejectTable.of(RejectReason.UNKNOWN_SUB_ACCOUNT).exception();
+        }
+        return new AccountFacts(view, id);
+    }
+
+    /** Whether a key has spending limits. */
+    public boolean isLimited(final long apiKeyId) {
+        return !view.spendingLimits(apiKeyId).isEmpty();
+    }
+}

@@ -1,0 +1,64 @@
+package io.unidatum.exchange.gateway.history;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.gateway.api.Amounts;
+import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.Times;
+import io.unidatum.exchange.gateway.view.Span;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Funds that were moved within a firm.
+ *
+ * @param amount units of 10<sup>-8</sup>.
+ * @param timeNs cluster time, ns.
+ */
+public record TransferRow(long id, long from, long to, String asset, long amount, long timeNs) {
+    private static final String TRANSFERS = """
+            SELECT t.*, a.name FROM transfers t JOIN assets a USING (asset_id)
+            WHERE master_account = ? AND transfer_id >= ? AND transfer_id < ?$time
+            ORDER BY transfer_id $order LIMIT ?
+            """;
+
+    /** A firm's transfers in a span, in its order; one more than its limit if there are more. */
+    static List<TransferRow> read(final Connection connection, final long master, final Span span) throws SQLException {
+        final String sql = TRANSFERS
+                .replace("$order", span.oldestFirst() ? "" : "DESC")
+                .replace("$time", TimeBounds.condition("transferred_at", span));
+        try (PreparedStatement statement = History.prepare(connection, sql)) {
+            statement.setLong(1, master);
+            statement.setLong(2, span.fromId());
+            statement.setLong(3, span.beforeId());
+            statement.setInt(TimeBounds.set(statement, 4, span), span.limit() + 1);
+            final List<TransferRow> found = new ArrayList<>();
+            try (ResultSet rows = statement.executeQuery()) {
+                while (rows.next()) {
+                    found.add(new TransferRow(
+                            rows.getLong("transfer_id"),
+                            rows.getLong("from_account"),
+                            rows.getLong("to_account"),
+                            rows.getString("name"),
+                            rows.getLong("amount"),
+                            OrderRows.epochNs(rows, "transferred_at")));
+                }
+            }
+            return found;
+        }
+    }
+
+    /** The transfer as REST answers it. */
+    public ObjectNode toJson() {
+        return Json.object()
+                .put("transfer_id", Long.toString(id))
+                .put("from_account", Long.toUnsignedString(from))
+                .put("to_account", Long.toUnsignedString(to))
+                .put("asset", asset)
+                .put("amount", Amounts.text(amount))
+                .put("time", Times.text(timeNs));
+    }
+}

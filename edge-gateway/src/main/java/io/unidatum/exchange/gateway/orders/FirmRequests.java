@@ -1,0 +1,65 @@
+package io.unidatum.exchange.gateway.orders;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.client.view.LimitsView;
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.Digits;
+import io.unidatum.exchange.gateway.api.RejectTable;
+import io.unidatum.exchange.gateway.view.InstrumentDirectory;
+import io.unidatum.exchange.sbe.order.RejectReason;
+
+/** Reads what a master asks of its firm; all methods throw 400 for what is wrong. Stateless. */
+public final class FirmRequests {
+    private static final int MAX_DIGITS = 19;
+
+    private FirmRequests() {}
+
+    /** An amount in units of 10<sup>-8</sup> of an asset, which is named in upper case. */
+    public record Transfer(long from, long to, String asset, long amount) {}
+
+    /** Risk limits in one instrument; with id 0, in all that have none of their own. */
+    public record Limits(int instrumentId, LimitsView limits) {}
+
+    public static String name(final ObjectNode json) {
+        BodyFields.SUB_ACCOUNT.refuseOthers(json);
+        final String name = Fields.requiredText(json, "name");
+        if (name.isBlank() || !name.matches("[ -~]{1,64}")) {
+            throw RejectTable.of(RejectReason.INVALID_NAME).exception();
+        }
+        return name;
+    }
+
+    public static Limits limits(final ObjectNode json, final InstrumentDirectory instruments) {
+        BodyFields.LIMITS.refuseOthers(json);
+        return new Limits(
+                instruments.idOrAll(Fields.text(json, "symbol")),
+                new LimitsView(
+                        Fields.amount(json, "max_order_quantity", "INVALID_FIELD"),
+                        Fields.amount(json, "max_order_notional", "INVALID_FIELD"),
+                        Fields.amount(json, "max_position", "INVALID_FIELD")));
+    }
+
+    public static Transfer transfer(final ObjectNode json) {
+        BodyFields.TRANSFER.refuseOthers(json);
+        final Transfer transfer = new Transfer(
+                account(json, "from_account"),
+                account(json, "to_account"),
+                WithdrawalParser.assetName(Fields.requiredText(json, "asset")),
+                Fields.requiredAmount(json, "amount", "INVALID_AMOUNT"));
+        if (transfer.from() == transfer.to()) {
+            throw ApiError.badRequest("INVALID_FIELD", "from_account and to_account must differ");
+        }
+        return transfer;
+    }
+
+    private static long account(final ObjectNode json, final String field) {
+        if (!Fields.isGiven(json, field)) {
+            throw ApiError.missing(field);
+        }
+        final long id = Digits.parse(json.get(field).asText(), MAX_DIGITS);
+        if (id <= 0) {
+            throw ApiError.badRequest("INVALID_FIELD", field + " must be the id of an account");
+        }
+        return id;
+    }
+}

@@ -1,0 +1,139 @@
+package io.unidatum.exchange.gateway.rest;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.gateway.account.AccountFacts;
+import io.unidatum.exchange.gateway.account.Balance;
+import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.RejectTable;
+import io.unidatum.exchange.gateway.auth.Access;
+import io.unidatum.exchange.gateway.auth.Caller;
+import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.history.TradingHistory;
+import io.unidatum.exchange.gateway.history.TransferRow;
+import io.unidatum.exchange.gateway.orders.CommandOrigin;
+import io.unidatum.exchange.gateway.orders.FirmRequests;
+import io.unidatum.exchange.gateway.orders.Receipt;
+import io.unidatum.exchange.gateway.view.OrderRecord;
+import io.unidatum.exchange.gateway.view.Span;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** What a master account does with its sub-accounts. Thread safe. */
+record FirmEndpoints(Core core) {
+    private static final String SUB_ACCOUNT = "sub_account";
+    private static final int DEFAULT_ROWS = 100;
+
+    /** Lets a master ask the same of one of its sub-accounts, with the permissions of its own key. */
+    Route orSubAccount(final Route route) {
+        final Endpoint endpoint = request -> {
+            final long id = request.number(SUB_ACCOUNT, 0, 1, Long.MAX_VALUE);
+            if (id == 0) {
+                return route.endpoint().serve(request);
+            }
+            final Caller caller = request.caller();
+            return asMaster(caller, request.minSequence(), master -> master.firm()
+                            .subAccount(id))
+                    .thenComposeAsync(found -> route.endpoint().serve(request.actingFor(caller, id)), request.loop());
+        };
+        return new Route(
+                route.method(), route.path(), endpoint, route.parameters().and(SUB_ACCOUNT), route.fields());
+    }
+
+    CompletableFuture<Reply> list(final ApiRequest request) {
+        return asMaster(request.reader(), request.minSequence(), master -> {
+            final ObjectNode json = Json.ofAccount(master.id());
+            json.set("sub_accounts", Json.array(master.firm().subAccounts(), this::toJson));
+            return Reply.ok(json.put("sequence", master.sequence()));
+        });
+    }
+
+    CompletableFuture<Reply> create(final ApiRequest request) {
+        return name(request, 0, 201);
+    }
+
+    CompletableFuture<Reply> rename(final ApiRequest request) {
+        return name(request, id(request), 200);
+    }
+
+    private CompletableFuture<Reply> name(final ApiRequest request, final long id, final int status) {
+        final CommandOrigin origin = request.origin(Access.TRADE);
+        return core.commands()
+                .subAccount(origin, id, FirmRequests.name(request.json()))
+                .thenCompose(receipt -> changed(receipt.id(), status, receipt));
+    }
+
+    /** The cluster cannot tell who sets a sub-account's limits: that it is the master is checked here alone. */
+    CompletableFuture<Reply> limits(final ApiRequest request) {
+        final CommandOrigin origin = request.origin(Access.TRADE);
+        final long id = id(request);
+        final FirmRequests.Limits limits = FirmRequests.limits(request.json(), core.instruments());
+        return asMaster(origin.caller(), 0, master -> {
+                    if (master.firm().isLimited(origin.caller().apiKeyId())) {
+                        throw RejectTable.ofManagement(RejectReason.SPENDING_LIMIT)
+                                .exception();
+                    }
+                    return master.firm().subAccount(id);
+                })
+                .thenCompose(found -> core.commands().limits(origin, id, limits))
+                .thenCompose(receipt -> changed(id, 200, receipt));
+    }
+
+    /** The change has happened, so a read model that is late must not make it look refused. */
+    private CompletableFuture<Reply> changed(final long id, final int status, final Receipt receipt) {
+        return core.account(id, receipt.sequence(), this::toJson)
+                .exceptionally(failure -> Json.ofAccount(id))
+                .thenApply(json -> new Reply(status, json.put("sequence", receipt.sequence()), receipt.replayed(), 0));
+    }
+
+    CompletableFuture<Reply> transfer(final ApiRequest request) {
+        final CommandOrigin origin = request.origin(Access.TRADE);
+        final FirmRequests.Transfer wanted = FirmRequests.transfer(request.json());
+        return core.readModel()
+                .asset(origin.account(), wanted.asset(), core.readWait())
+                .thenCompose(assetId -> core.commands().transfer(origin, assetId, wanted))
+                .thenApply(receipt -> {
+                    final TransferRow done = new TransferRow(
+                            receipt.firstSequence(),
+                            wanted.from(),
+                            wanted.to(),
+                            wanted.asset(),
+                            wanted.amount(),
+                            receipt.timeNs());
+                    return new Reply(201, done.toJson().put("sequence", receipt.sequence()), receipt.replayed(), 0);
+                });
+    }
+
+    CompletableFuture<Reply> transfers(final ApiRequest request) {
+        final Span span = SpanParameters.of(request, DEFAULT_ROWS, TradingHistory.MAX_ROWS);
+        final Caller caller = request.reader();
+        final long minSequence = request.minSequence();
+        return asMaster(caller, minSequence, AccountFacts::id)
+                .thenCompose(master -> core.ledger().transfers(master, span, minSequence))
+                .thenApply(page -> SpanParameters.reply(
+                        Json.ofAccount(caller.account()),
+                        "transfers",
+                        span,
+                        page,
+                        TransferRow::id,
+                        TransferRow::toJson));
+    }
+
+    private <T> CompletableFuture<T> asMaster(
+            final Caller caller, final long minSequence, final Function<AccountFacts, T> question) {
+        return core.account(caller.account(), minSequence, account -> question.apply(account.requireMaster()));
+    }
+
+    private static long id(final ApiRequest request) {
+        return request.idInPath("id", "INVALID_PARAMETER", "a sub-account's id");
+    }
+
+    private ObjectNode toJson(final AccountFacts sub) {
+        final ObjectNode json = Json.ofAccount(sub.id())
+                .put("name", sub.firm().name())
+                .put("status", OrderRecord.name(sub.status()))
+                .put("open_orders", sub.openOrderCount());
+        json.set("balances", Json.array(sub.balances(), Balance::toJson));
+        return json.set("limits", AccountEndpoints.limits(core, sub));
+    }
+}
