@@ -456,6 +456,7 @@ paths:
       parameters:
         - {name: api_key, in: query, description: Another key of the account; by default the one that signs, schema: {type: string}}
         - {$ref: "#/components/parameters/minSequence"}
+        - {$ref: "#/components/parameters/subAccount"}
       responses:
         "200":
           description: The key's limits

@@ -33,11 +33,17 @@ final class BackOffice extends ApplicationAdapter implements AutoCloseable {
     final List<String> farewells = new CopyOnWriteArrayList<>();
 
     private final long[] apiKeys;
+    private final boolean isOfFirm;
     private final Initiator initiator;
 
     /** Begins to connect; the first key is the session's own. */
     BackOffice(final Path folder, final int port, final long... apiKeys) {
+        this(folder, port, false, apiKeys);
+    }
+
+    private BackOffice(final Path folder, final int port, final boolean isOfFirm, final long... apiKeys) {
         this.apiKeys = apiKeys;
+        this.isOfFirm = isOfFirm;
         final SessionSettings settings = new SessionSettings();
         settings.setString("ConnectionType", "initiator");
         settings.setString("HeartBtInt", "5");
@@ -55,6 +61,15 @@ final class BackOffice extends ApplicationAdapter implements AutoCloseable {
         } catch (final ConfigError ex) {
             throw new AssertionError(ex);
         }
+    }
+
+    /** Follows a master's whole firm, and its funds too. */
+    static BackOffice ofFirm(final Path folder, final int port, final long apiKey) {
+        return new BackOffice(folder, port, true, apiKey);
+    }
+
+    void awaitLogon() {
+        Awaitility.await().atMost(TIMEOUT).until(() -> Session.lookupSession(ID).isLoggedOn());
     }
 
     void await(final Predicate<Message> condition) {
@@ -84,6 +99,10 @@ final class BackOffice extends ApplicationAdapter implements AutoCloseable {
                     header.getString(56),
                     header.getString(34),
                     header.getString(52));
+            if (isOfFirm) {
+                message.setBoolean(25210, true);
+                message.setBoolean(25204, true);
+            }
             message.setString(553, Long.toString(apiKeys[0]));
             final String signature = signature(apiKeys[0], signed);
             message.setInt(95, signature.length());

@@ -20,8 +20,10 @@ import io.unidatum.exchange.sbe.order.NewOrderEncoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.session.FillDecoder;
 import io.unidatum.exchange.sbe.session.OrderUpdateDecoder;
+import io.unidatum.exchange.sbe.session.ProtectionUpdateDecoder;
 import io.unidatum.exchange.sbe.session.RejectCode;
 import io.unidatum.exchange.sbe.session.StreamKind;
+import io.unidatum.exchange.sbe.session.TransferUpdateDecoder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -159,6 +161,16 @@ final class BinaryTrader implements BinaryEventListener, AutoCloseable {
     @Override
     public void onFill(final FillDecoder fill) {
         heard.add("fill " + fill.orderId() + " " + fill.role() + " " + fill.quantity());
+    }
+
+    @Override
+    public void onTransfer(final TransferUpdateDecoder transfer) {
+        heard.add("transfer " + transfer.transferId() + " " + transfer.amount());
+    }
+
+    @Override
+    public void onProtection(final ProtectionUpdateDecoder protection) {
+        heard.add("protection " + protection.quantity() + (protection.frozenUntil() == 0 ? "" : " frozen"));
     }
 
     @Override

@@ -173,12 +173,16 @@ final class Exchange implements AutoCloseable {
     }
 
     void limitSpending(final long account, final long apiKeyId, final SpendingLimit limit) {
+        operate(account, command -> limit.encode(command, apiKeyId));
+    }
+
+    void operate(final long account, final Consumer<CommandEncoder> encoding) {
         final long id = new Random().nextLong();
         final CommandEncoder command = new CommandEncoder()
                 .requestId(id, id)
                 .account(account)
                 .validUntil(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) + TimeUnit.SECONDS.toNanos(25));
-        limit.encode(command, apiKeyId);
+        encoding.accept(command);
         operate(new TestCommands.Command(new UnsafeBuffer(command.buffer(), 0, command.length()), id, id));
     }
 

@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quickfix.DataDictionary;
@@ -64,6 +65,7 @@ class FixFeedsTest {
             ctx.limits.readWait = Duration.ofSeconds(10);
 
             ctx.fix.port = 0;
+            ctx.binary.port = 0;
         });
         OrdersOverRestTest.awaitReady(new RestClient(gateway.restPort()));
         return gateway;
@@ -136,6 +138,13 @@ class FixFeedsTest {
                     .isEqualTo(order.path("filled_quantity").asText() + " of "
                             + order.path("quantity").asText() + ", "
                             + order.path("remaining_quantity").asText()));
+        }
+    }
+
+    @Nested
+    class Firms extends FirmCases {
+        Firms() {
+            super(exchange, first, second);
         }
     }
 

@@ -43,7 +43,7 @@ final class EveryOperation {
         askOrders();
         askAccount();
         askFunds(tradeId);
-askFirm();
+        askFirm();
         askWebhooks();
         askPeople();
         return new TreeSet<>(missing);
@@ -138,20 +138,26 @@ askFirm();
     }
 
     private void askFirm() throws IOException, InterruptedException {
-final String account = "/api/v1/account/";
-final String id = ask("POST", account + "sub-accounts", "", "{'name':'described'}").path("account").asText();
-ask("PUT", account + "sub-accounts/{id}", "", "{'name':'renamed'}", id);
-ask("PUT", account + "sub-accounts/{id}/limits", "", "{'symbol':'DEC/USD','max_position':5}", id);
-ask("POST", account + "transfers", "", "{'from_account':'" + ACCOUNT + "','to_account':'" + id + "','asset':'USD','amount':1}");
-ask("GET", account + "sub-accounts", "", null);
-ask("GET", account + "transfers", "", null);
-ask("GET", account + "ledger", "?firm=true", null);
-ask("GET", account + "info", "?sub_account=" + id, null);
-ask("PUT", account + "maker-protection", "", "{'symbol':'DEC/USD','quantity':1000,'window_ms':100}");
-ask("GET", account + "maker-protection", "", null);
-}
+        final String account = "/api/v1/account/";
+        final String id = ask("POST", account + "sub-accounts", "", "{'name':'described'}")
+                .path("account")
+                .asText();
+        ask("PUT", account + "sub-accounts/{id}", "", "{'name':'renamed'}", id);
+        ask("PUT", account + "sub-accounts/{id}/limits", "", "{'symbol':'DEC/USD','max_position':5}", id);
+        ask(
+                "POST",
+                account + "transfers",
+                "",
+                "{'from_account':'" + ACCOUNT + "','to_account':'" + id + "','asset':'USD','amount':1}");
+        ask("GET", account + "sub-accounts", "", null);
+        ask("GET", account + "transfers", "", null);
+        ask("GET", account + "ledger", "?firm=true", null);
+        ask("GET", account + "info", "?sub_account=" + id, null);
+        ask("PUT", account + "maker-protection", "", "{'symbol':'DEC/USD','quantity':1000,'window_ms':100}");
+        ask("GET", account + "maker-protection", "", null);
+    }
 
-/** No sender runs, so nothing is sent. */
+    /** No sender runs, so nothing is sent. */
     private void askWebhooks() throws IOException, InterruptedException {
         final String webhooks = "/api/v1/account/webhooks";
         final String id = ask("POST", webhooks, "", "{'url':'https://hooks.example.test','events':['fill']}")

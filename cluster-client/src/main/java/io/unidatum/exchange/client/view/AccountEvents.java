@@ -6,6 +6,7 @@ import io.unidatum.exchange.sbe.event.AccountLimitsChangedDecoder;
 import io.unidatum.exchange.sbe.event.ApiKeyChangedDecoder;
 import io.unidatum.exchange.sbe.event.ConnectionChangedDecoder;
 import io.unidatum.exchange.sbe.event.DeadManTimerSetDecoder;
+import io.unidatum.exchange.sbe.event.FeeTierEarnedDecoder;
 import io.unidatum.exchange.sbe.event.MakerProtectionChangedDecoder;
 import io.unidatum.exchange.sbe.event.SpendingChangedDecoder;
 import io.unidatum.exchange.sbe.event.SpendingLimitChangedDecoder;
@@ -33,6 +34,12 @@ final class AccountEvents {
         final AccountView view = changes.state.accountOf(sub.account());
         view.subAccountOf(changes.state.accountOf(sub.masterAccount()), sub.name());
         changes.listener.onSubAccount(view);
+    }
+
+    void onTierEarned(final FeeTierEarnedDecoder earned) {
+        final AccountView master = changes.state.accountOf(earned.account());
+        master.earnedTier(earned.feeTier());
+        master.firm().forEach(changes.listener::onAccount);
     }
 
     void onProtection(final MakerProtectionChangedDecoder now) {

@@ -143,7 +143,7 @@ final class ViewEvents implements EventListener {
 
     @Override
     public void onFeeTierEarned(final FeeTierEarnedDecoder event) {
-        changes.state.accountOf(event.account()).earnedTier(event.feeTier());
+        accounts.onTierEarned(event);
     }
 
     @Override

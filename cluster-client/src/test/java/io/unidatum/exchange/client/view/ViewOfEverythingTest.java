@@ -11,7 +11,7 @@ import net.jqwik.api.Property;
 class ViewOfEverythingTest {
     @Property(tries = 25)
     void shouldBeWhatTheStateMachineIs(@ForAll final long seed) {
-        check(seed, EncodingVersions.LISTS_AND_LIMITS);
+        check(seed, EncodingVersions.LAST);
     }
 
     @Property(tries = 5)

@@ -85,7 +85,8 @@ public final class ViewText {
                 + " notional " + order.filledNotional() + " fee " + order.fee() + " " + order.status()
                 + " accepted at " + order.acceptedTime() + " " + order.selfTradePrevention() + " post "
                 + order.postOnly() + " reduce " + order.reduceOnly() + " quote " + order.massQuote() + " waiting "
-                + order.isWaiting() + " pending " + order.isPending() + " " + terms(view, order);
+                + order.isWaiting() + " pending " + order.isPending() + " charged " + order.chargedKey() + " "
+                + terms(view, order);
     }
 
     /** A trailing stop's trigger moves without events. An image does not tell of a pair's leg that is gone. */

@@ -114,7 +114,7 @@ public final class Endpoints {
         getOfFirm(account + "maker-protection", accounts::protections, MIN_SEQUENCE);
         put(account + "maker-protection", accounts::protect, BodyFields.PROTECTION);
         get(account + "limits", risk::limits, MIN_SEQUENCE);
-        get(account + "spending-limits", risk::spendingLimits, "api_key", MIN_SEQUENCE);
+        getOfFirm(account + "spending-limits", risk::spendingLimits, "api_key", MIN_SEQUENCE);
         getOfFirm(account + "fills", history::fills, SpanParameters.and("symbol", "order_id", MIN_SEQUENCE));
         getOfFirm(account + "ledger", history::ledger, SpanParameters.and("asset", "firm", MIN_SEQUENCE));
     }

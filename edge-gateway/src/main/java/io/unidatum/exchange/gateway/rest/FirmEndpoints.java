@@ -32,8 +32,8 @@ record FirmEndpoints(Core core) {
                 return route.endpoint().serve(request);
             }
             final Caller caller = request.caller();
-            return asMaster(caller, request.minSequence(), master -> master.firm()
-                            .subAccount(id))
+            final long minSequence = route.parameters().contains("min_sequence") ? request.minSequence() : 0;
+            return asMaster(caller, minSequence, master -> master.firm().subAccount(id))
                     .thenComposeAsync(found -> route.endpoint().serve(request.actingFor(caller, id)), request.loop());
         };
         return new Route(
