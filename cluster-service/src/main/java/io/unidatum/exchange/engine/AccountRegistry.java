@@ -1,6 +1,7 @@
 package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.protocol.ReservedAccounts;
+import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -31,6 +32,15 @@ final class AccountRegistry {
         }
         final Account[] page = pages[(int) (id >>> PAGE_BITS)];
         return page == null ? null : page[(int) id & PAGE_SIZE - 1];
+    }
+
+    /** Finds a customer's account; null if the id is reserved or unknown. */
+    Account customer(final long id) {
+        return id < ReservedAccounts.FIRST_CUSTOMER ? null : get(id);
+    }
+
+    static RejectReason whyNoCustomer(final long id) {
+        return id < ReservedAccounts.FIRST_CUSTOMER ? RejectReason.RESERVED_ACCOUNT : RejectReason.UNKNOWN_ACCOUNT;
     }
 
     boolean isFull() {

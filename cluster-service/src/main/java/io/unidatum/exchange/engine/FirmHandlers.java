@@ -1,7 +1,6 @@
 package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.protocol.ProtocolLimits;
-import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetSubAccountDecoder;
 import io.unidatum.exchange.sbe.order.TransferDecoder;
@@ -25,7 +24,7 @@ final class FirmHandlers {
 
     RejectReason setSubAccount(final Command command, final Outcome outcome) {
         naming.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        final Account master = state.accounts.get(command.account());
+        final Account master = state.accounts.customer(command.account());
         final RejectReason reason = checkMaster(command, master);
         if (reason != RejectReason.NONE) {
             return reason;
@@ -61,7 +60,7 @@ final class FirmHandlers {
 
     RejectReason transfer(final Command command, final Outcome outcome) {
         transfer.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        final Account master = state.accounts.get(command.account());
+        final Account master = state.accounts.customer(command.account());
         final RejectReason reason = checkMaster(command, master);
         if (reason != RejectReason.NONE) {
             return reason;
@@ -100,11 +99,9 @@ final class FirmHandlers {
     }
 
     private RejectReason checkMaster(final Command command, final Account master) {
-        if (command.account() < ReservedAccounts.FIRST_CUSTOMER) {
-            return RejectReason.RESERVED_ACCOUNT;
-        }
+
         if (master == null) {
-            return RejectReason.UNKNOWN_ACCOUNT;
+            return AccountRegistry.whyNoCustomer(command.account());
         }
         if (master.isSubAccount()) {
             return RejectReason.MASTER_ACCOUNT_ONLY;

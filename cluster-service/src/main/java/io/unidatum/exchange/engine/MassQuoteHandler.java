@@ -1,7 +1,6 @@
 package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.book.Prevention;
-import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.order.MassQuoteDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -43,12 +42,9 @@ final class MassQuoteHandler implements CommandHandler {
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        if (command.account() < ReservedAccounts.FIRST_CUSTOMER) {
-            return RejectReason.RESERVED_ACCOUNT;
-        }
-        final Account account = state.accounts.get(command.account());
+        final Account account = state.accounts.customer(command.account());
         if (account == null) {
-            return RejectReason.UNKNOWN_ACCOUNT;
+            return AccountRegistry.whyNoCustomer(command.account());
         }
         if (state.retention.isOrderEntrySuspended() && hasLevels(command)) {
             return RejectReason.ORDER_ENTRY_SUSPENDED;

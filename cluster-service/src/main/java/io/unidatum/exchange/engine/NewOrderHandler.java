@@ -1,6 +1,5 @@
 package io.unidatum.exchange.engine;
 
-import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
@@ -30,12 +29,9 @@ final class NewOrderHandler implements CommandHandler {
                 command.blockOffset(),
                 command.blockLength(),
                 command.version(NewOrderDecoder.BLOCK_LENGTH));
-        if (command.account() < ReservedAccounts.FIRST_CUSTOMER) {
-            return RejectReason.RESERVED_ACCOUNT;
-        }
-        final Account account = state.accounts.get(command.account());
+        final Account account = state.accounts.customer(command.account());
         if (account == null) {
-            return RejectReason.UNKNOWN_ACCOUNT;
+            return AccountRegistry.whyNoCustomer(command.account());
         }
         if (state.retention.isOrderEntrySuspended()) {
             return RejectReason.ORDER_ENTRY_SUSPENDED;

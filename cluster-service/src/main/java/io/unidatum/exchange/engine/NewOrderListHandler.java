@@ -1,7 +1,6 @@
 package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.book.BookSide;
-import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
 import io.unidatum.exchange.sbe.common.GroupSizeEncodingDecoder;
 import io.unidatum.exchange.sbe.common.ListType;
@@ -48,12 +47,9 @@ final class NewOrderListHandler implements CommandHandler {
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        if (command.account() < ReservedAccounts.FIRST_CUSTOMER) {
-            return RejectReason.RESERVED_ACCOUNT;
-        }
-        final Account account = state.accounts.get(command.account());
+        final Account account = state.accounts.customer(command.account());
         if (account == null) {
-            return RejectReason.UNKNOWN_ACCOUNT;
+            return AccountRegistry.whyNoCustomer(command.account());
         }
         if (state.retention.isOrderEntrySuspended()) {
             return RejectReason.ORDER_ENTRY_SUSPENDED;

@@ -1,6 +1,5 @@
 package io.unidatum.exchange.engine;
 
-import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.RequestWithdrawalDecoder;
 
@@ -26,12 +25,9 @@ final class RequestWithdrawalHandler implements CommandHandler {
         if (!Ascii.isAddress(decoder.buffer(), addressOffset, RequestWithdrawalDecoder.addressLength())) {
             return RejectReason.INVALID_ADDRESS;
         }
-        if (command.account() < ReservedAccounts.FIRST_CUSTOMER) {
-            return RejectReason.RESERVED_ACCOUNT;
-        }
-        final Account account = state.accounts.get(command.account());
+        final Account account = state.accounts.customer(command.account());
         if (account == null) {
-            return RejectReason.UNKNOWN_ACCOUNT;
+            return AccountRegistry.whyNoCustomer(command.account());
         }
         if (account.isSubAccount()) {
             return RejectReason.MASTER_ACCOUNT_ONLY;

@@ -1,7 +1,6 @@
 package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.protocol.ProtocolLimits;
-import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetConnectionDecoder;
@@ -20,12 +19,9 @@ final class SetConnectionHandler implements CommandHandler {
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        if (command.account() < ReservedAccounts.FIRST_CUSTOMER) {
-            return RejectReason.RESERVED_ACCOUNT;
-        }
-        final Account account = state.accounts.get(command.account());
+        final Account account = state.accounts.customer(command.account());
         if (account == null) {
-            return RejectReason.UNKNOWN_ACCOUNT;
+            return AccountRegistry.whyNoCustomer(command.account());
         }
         final ConnectionState newState = decoder.state();
         if (newState == ConnectionState.SBE_UNKNOWN || newState == ConnectionState.NULL_VAL) {
