@@ -1,6 +1,7 @@
 package io.unidatum.exchange.history;
 
 import io.unidatum.exchange.protocol.CommandEncoder;
+import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.protocol.SpendingLimit;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.BooleanType;
@@ -90,6 +91,52 @@ final class HistoryCommands {
 
     int encodingVersion(final int version) {
         next().setEncodingVersion().encodingVersion(version);
+        return length();
+    }
+
+    /** Not by the account's key, which may have spending limits. */
+    int subAccount(final String name) {
+        next().actor(0).setSubAccount().subAccount(0).name(name);
+        return length();
+    }
+
+    int transfer(final boolean toSubAccount, final int asset, final long amount) {
+        final long sub = ReservedAccounts.FIRST_SUB_ACCOUNT;
+        next().actor(0)
+                .transfer()
+                .fromAccount(toSubAccount ? account : sub)
+                .toAccount(toSubAccount ? sub : account)
+                .assetId(asset)
+                .amount(amount);
+        return length();
+    }
+
+    int feeTier(final int tier, final int makerRate, final int takerRate) {
+        next().setFeeTier().feeTier((short) tier).makerRate(makerRate).takerRate(takerRate);
+        return length();
+    }
+
+    int volumeTier(final int tier, final int asset, final long minVolume) {
+        next().setVolumeTier().feeTier((short) tier).assetId(asset).minVolume(minVolume);
+        return length();
+    }
+
+    int marketFees(final long instrument, final int makerRate, final boolean enabled) {
+        next().setMarketFees()
+                .instrumentId(instrument)
+                .feeTier((short) 0)
+                .makerRate(makerRate)
+                .takerRate(2_000)
+                .enabled(enabled ? BooleanType.TRUE : BooleanType.FALSE);
+        return length();
+    }
+
+    int protection(final long instrument, final long quantity, final long windowNs, final long freezeNs) {
+        next().setMakerProtection()
+                .instrumentId(instrument)
+                .quantity(quantity)
+                .windowNs(windowNs)
+                .freezeNs(freezeNs);
         return length();
     }
 

@@ -4,6 +4,7 @@ import io.unidatum.exchange.engine.ExchangeStateMachine;
 import io.unidatum.exchange.engine.JournalSink;
 import io.unidatum.exchange.engine.PrincipalKey;
 import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.ListType;
@@ -62,7 +63,8 @@ public final class RandomHistory {
      * Opens an exchange with funded accounts.
      *
      * @param seed of the history.
-     * @param encodingVersion 1; 2 for all kinds of orders; 3 for withdrawals, too; 7 for lists and spending limits.
+     * @param encodingVersion 1; 2 for all kinds of orders; 3 for withdrawals, too; 7 for lists and spending limits;
+     *     8 for a sub-account of the first account, transfers, rebates, earned tiers and maker protection.
      * @param journal takes the frames.
      */
     public RandomHistory(final long seed, final int encodingVersion, final JournalSink journal) {
@@ -94,6 +96,14 @@ public final class RandomHistory {
             operate("API key", next(FIRST_ACCOUNT).apiKey());
             for (final String asset : List.of("DEC", "USD", "BTC")) {
                 operate("spending limit", next(FIRST_ACCOUNT).spendingLimit(asset, 100 * ONE));
+            }
+        }
+        if (encodingVersion >= EncodingVersions.FIRMS) {
+            operate("sub-account", next(FIRST_ACCOUNT).subAccount("desk"));
+            operate("fee tier", next().feeTier(1, -1_500, 1_000));
+            operate("volume tier", next().volumeTier(1, 2, 20 * ONE));
+            for (int asset = 1; asset <= ASSETS; asset++) {
+                trade("transfer", FIRST_ACCOUNT, next(FIRST_ACCOUNT).transfer(true, asset, 200 * ONE));
             }
         }
     }
@@ -140,6 +150,10 @@ public final class RandomHistory {
             list(account);
             return;
         }
+        if (encodingVersion >= EncodingVersions.FIRMS && random.nextInt(10) == 0) {
+            firm(account);
+            return;
+        }
         final int dice = random.nextInt(1_000);
         if (dice < 600) {
             newOrder(account);
@@ -163,6 +177,32 @@ public final class RandomHistory {
             adjust(account);
         } else {
             operate("state hash", next().stateHash());
+        }
+    }
+
+    private void firm(final long account) {
+        final int dice = random.nextInt(20);
+        if (dice == 0) {
+            // Tiers are earned overnight.
+            nowNs += 86_400 * SECOND;
+        } else if (dice < 4) {
+            operate("market fees", next().marketFees(anyInstrument(), 1_000 * random.nextInt(-4, 1), dice > 1));
+        } else if (dice < 12) {
+            trade(
+                    "protection",
+                    account,
+                    next(account)
+                            .protection(
+                                    anyInstrument(), CENT * random.nextInt(100), SECOND, SECOND * random.nextInt(2)));
+        } else {
+            trade(
+                    "transfer",
+                    FIRST_ACCOUNT,
+                    next(FIRST_ACCOUNT)
+                            .transfer(
+                                    random.nextBoolean(),
+                                    1 + random.nextInt(ASSETS),
+                                    CENT * (1 + random.nextInt(2_000))));
         }
     }
 
@@ -464,6 +504,9 @@ public final class RandomHistory {
     }
 
     private long anyAccount() {
+        if (encodingVersion >= EncodingVersions.FIRMS && random.nextInt(ACCOUNTS + 1) == 0) {
+            return ReservedAccounts.FIRST_SUB_ACCOUNT;
+        }
         return FIRST_ACCOUNT + random.nextInt(ACCOUNTS);
     }
 
