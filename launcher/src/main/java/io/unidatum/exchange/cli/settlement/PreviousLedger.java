@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.settlement;
 
 import io.unidatum.exchange.cli.settlement.AdoptionOrder.LostPayment;
+import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -57,7 +58,8 @@ public final class PreviousLedger {
      */
     public void skipAccounts(final DataSource restored) throws SQLException {
         final long last = ask(
-                        "SELECT coalesce(max(account_id), 0) FROM accounts WHERE account_id <= 2147483647",
+                        "SELECT coalesce(max(account_id), 0) FROM accounts WHERE account_id < "
+                                + ReservedAccounts.FIRST_SUB_ACCOUNT,
                         row -> row.getLong(1))
                 .orElse(0L);
         try (Connection connection = restored.getConnection()) {

@@ -9,9 +9,11 @@ import io.unidatum.exchange.settlement.decoin.TransferSigner;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -39,11 +41,11 @@ final class OwnAddresses {
     static OwnAddresses load(final RecoveryContext context) throws SQLException {
         final Map<String, Integer> wallets = new HashMap<>();
         final Map<String, Long> deposits = new HashMap<>();
-        final List<Long> accounts = context.database().transact(connection -> {
+        final Set<Long> accounts = context.database().transact(connection -> {
             read(connection, "SELECT address, wallet_id FROM settlement_wallets WHERE kind <> 'deposit'")
                     .forEach((address, id) -> wallets.put(address, id.intValue()));
             deposits.putAll(read(connection, "SELECT address, account_id FROM deposit_addresses"));
-            return accounts(connection);
+            return accounts(connection, context.isSegregated());
         });
         final Set<Long> handedOut = Set.copyOf(deposits.values());
         deposits.putAll(derive(
@@ -104,12 +106,20 @@ final class OwnAddresses {
                         account -> DecoinAddress.of(signer.publicKey(path.apply(account))), Function.identity()));
     }
 
-    private static List<Long> accounts(final Connection connection) throws SQLException {
-        final List<Long> accounts = Sql.list(connection, ACCOUNTS, row -> row.getLong(1));
-        final long last = accounts.isEmpty() ? ReservedAccounts.FIRST_CUSTOMER - 1 : accounts.get(accounts.size() - 1);
-        LongStream.rangeClosed(last + 1, Math.min(Integer.MAX_VALUE, last + BEYOND_THE_LAST))
-                .forEach(accounts::add);
+    /** Customers and sub-accounts are numbered apart, so both may have gone on. The latter have only wallets. */
+    private static NavigableSet<Long> accounts(final Connection connection, final boolean isSegregated)
+            throws SQLException {
+        final NavigableSet<Long> accounts = new TreeSet<>(Sql.list(connection, ACCOUNTS, row -> row.getLong(1)));
+        if (isSegregated || accounts.ceiling(ReservedAccounts.FIRST_SUB_ACCOUNT) != null) {
+            addBeyondTheLast(accounts, ReservedAccounts.FIRST_SUB_ACCOUNT, Integer.MAX_VALUE);
+        }
+        addBeyondTheLast(accounts, ReservedAccounts.FIRST_CUSTOMER, ReservedAccounts.FIRST_SUB_ACCOUNT - 1);
         return accounts;
+    }
+
+    private static void addBeyondTheLast(final NavigableSet<Long> accounts, final long from, final long to) {
+        final long last = Math.max(from - 1, Objects.requireNonNullElse(accounts.floor(to), 0L));
+        LongStream.rangeClosed(last + 1, Math.min(to, last + BEYOND_THE_LAST)).forEach(accounts::add);
     }
 
     private static Map<String, Long> read(final Connection connection, final String sql) throws SQLException {
