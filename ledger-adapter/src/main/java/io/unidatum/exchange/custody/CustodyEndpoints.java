@@ -7,6 +7,7 @@ import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.runtime.JsonAnswer;
 import io.unidatum.exchange.runtime.JsonRequest;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.postgres.LedgerProgress;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -223,9 +224,12 @@ final class CustodyEndpoints {
      * Waits until the tables hold an event. Returns null once they do, and otherwise the answer that says why not. An
      * adapter that is no longer active hears no more of what is committed, so it does not wait in vain.
      */
-    private JsonAnswer refusal(final long minSequence) throws InterruptedException {
+    private JsonAnswer refusal(final long minSequence) throws SQLException, InterruptedException {
         if (terms.current().isEmpty()) {
             return STANDING_BY;
+        }
+        if (!committed.await(minSequence, 0)) {
+            database.transact(connection -> LedgerProgress.request(connection, minSequence));
         }
         return committed.await(minSequence, readWaitMs)
                 ? null

@@ -62,7 +62,7 @@ final class EventTranslator implements EventListener {
     EventTranslator(final StartPoint.Known known) {
         final InstrumentAssets instruments = new InstrumentAssets(known.assetsByInstrument());
         orders = new OrderTranslator(instruments);
-        trades = new TradeTranslator(instruments, known.countsPositions());
+        trades = new TradeTranslator(instruments, known.countsPositions(), known.decAsset());
         admin = new AdminTranslator(instruments);
         risk = new RiskTranslator(known.deadManTimeouts());
     }
@@ -90,6 +90,27 @@ final class EventTranslator implements EventListener {
                     + ") that this ledger adapter does not know. Nothing of it was written: start a newer version "
                     + "of the adapter, which continues from there.");
         }
+        batch.isUrgent |= !isTrading(templateId);
+    }
+
+    /** What traders cause all day. Deposits, withdrawals, transfers and operators' changes are not among them. */
+    private static boolean isTrading(final int templateId) {
+        return switch (templateId) {
+            case TradeDecoder.TEMPLATE_ID,
+                    OrderAcceptedDecoder.TEMPLATE_ID,
+                    OrderTermsDecoder.TEMPLATE_ID,
+                    OrderRestedDecoder.TEMPLATE_ID,
+                    OrderRefilledDecoder.TEMPLATE_ID,
+                    OrderTriggeredDecoder.TEMPLATE_ID,
+                    OrderAmendedDecoder.TEMPLATE_ID,
+                    OrderReducedDecoder.TEMPLATE_ID,
+                    OrderCancelledDecoder.TEMPLATE_ID,
+                    SpendingChangedDecoder.TEMPLATE_ID,
+                    DeadManTimerSetDecoder.TEMPLATE_ID,
+                    ConnectionChangedDecoder.TEMPLATE_ID,
+                    MakerProtectionChangedDecoder.TEMPLATE_ID -> true;
+            default -> false;
+        };
     }
 
     @Override
@@ -109,6 +130,7 @@ final class EventTranslator implements EventListener {
 
     @Override
     public void onAssetCreated(final AssetCreatedDecoder event) {
+        trades.onAsset(event);
         AdminTranslator.onAsset(batch, sequence, time, event);
     }
 

@@ -82,6 +82,11 @@ final class JournalBatch {
             "admin_audit", "sequence", "occurred_at", "event", "account_id", "actor", "request_id", "details");
     final CopyRows stateHashes = new CopyRows("state_hashes", "sequence", "state_hash", "algorithm", "recorded_at");
 
+    /** It has an event other than plain trading: another process may be about to act on it. */
+    boolean isUrgent;
+
+    boolean tradesDec;
+
     private StartPoint origin;
     private JournalPoint start;
     private JournalPoint lastFrame;
@@ -115,6 +120,8 @@ final class JournalBatch {
         end = newStart;
         lastTimeNs = 0;
         isSealed = false;
+        isUrgent = false;
+        tradesDec = false;
     }
 
     /** Notes that a frame's events are all in. */

@@ -25,18 +25,10 @@ final class JournalFollower implements Agent, JournalHandler {
 
     private static final long REPORT_WAIT_AFTER_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** So many rows so soon: they come faster than settlement, and the same balances change again and again. */
-    private static final int BUSY_ROWS = 500;
-
-    private static final int BUSY_FACTOR = 5;
-
-    /** A PostgreSQL that is slow for want of processors is left alone for longer: trading needs them first. */
-    private static final int REST_FACTOR = 3;
-
     private final JournalSource source;
     private final BatchExchange exchange;
     private final int maxBatchRows;
-    private final long handOverIntervalNs;
+    private final BatchPace pace;
     private final FaultListener faults;
     private final NanoClock clock;
     private JournalBatch batch = new JournalBatch();
@@ -55,26 +47,20 @@ final class JournalFollower implements Agent, JournalHandler {
     private volatile boolean verified;
     private volatile boolean paused;
 
-    /**
-     * Constructs a follower.
-     *
-     * @param handOverIntervalNs at least between batches that are not full, and five times as long at most: a
-     *     transaction costs PostgreSQL as much as a hundred rows.
-     */
     JournalFollower(
             final JournalSource source,
             final BatchExchange exchange,
             final int maxBatchRows,
-            final long handOverIntervalNs,
+            final BatchPace pace,
             final FaultListener faults,
             final NanoClock clock) {
         this.source = source;
         this.exchange = exchange;
         this.maxBatchRows = maxBatchRows;
-        this.handOverIntervalNs = handOverIntervalNs;
+        this.pace = pace;
         this.faults = faults;
         this.clock = clock;
-        handedOverNs = clock.nanoTime() - handOverIntervalNs;
+        handedOverNs = clock.nanoTime();
     }
 
     @Override
@@ -263,22 +249,16 @@ final class JournalFollower implements Agent, JournalHandler {
             return false;
         }
         final long nowNs = clock.nanoTime();
-        if (batch.rows() < maxBatchRows && nowNs - handedOverNs < intervalNs()) {
+        if (batch.rows() < maxBatchRows && nowNs - handedOverNs < pace.delayNs(batch, exchange.writeNs())) {
             return false;
         }
         handedOverNs = nowNs;
+        pace.onHandedOver();
         final JournalPoint end = batch.end();
         batch.seal();
         batch = exchange.handOver(batch);
         batch.begin(origin, end);
         return true;
-    }
-
-    private long intervalNs() {
-        final long longestNs = BUSY_FACTOR * handOverIntervalNs;
-        return batch.rows() < BUSY_ROWS
-                ? Math.min(longestNs, Math.max(handOverIntervalNs, REST_FACTOR * exchange.writeNs()))
-                : longestNs;
     }
 
     private void verify(final JournalPoint point) {

@@ -46,7 +46,7 @@ public final class LedgerAdapter implements AutoCloseable {
     /** How often it is looked whether there is something to acknowledge. */
     private static final long ACKNOWLEDGER_PARK_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** How often it is looked whether the lease is to be renewed. */
+    /** How long the lease's thread sleeps while it has no connection to listen on. */
     private static final long LEASE_PARK_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** A call to a PostgreSQL that hangs is cut off when closing takes longer. */
@@ -82,8 +82,9 @@ public final class LedgerAdapter implements AutoCloseable {
         faults = new FaultListener(context.faultHandler);
         companions = List.copyOf(context.companions);
         final BatchExchange exchange = new BatchExchange();
-        final JournalFollower follower = new JournalFollower(
-                source, exchange, context.maxBatchRows, HAND_OVER_NS, faults, SystemNanoClock.INSTANCE);
+        final BatchPace pace = new BatchPace(HAND_OVER_NS, companions.stream().anyMatch(LedgerCompanion::settlesDec));
+        final JournalFollower follower =
+                new JournalFollower(source, exchange, context.maxBatchRows, pace, faults, SystemNanoClock.INSTANCE);
         tracing = Tracing.launch(COMPONENT, context.trace);
         store = new LedgerStore(context, steps, LedgerStore.LOCK_KEY, new CommitTrace(tracing));
         writer = new LedgerWriter(
@@ -106,7 +107,12 @@ public final class LedgerAdapter implements AutoCloseable {
         writerRunner = runner(new SleepingIdleStrategy(WRITER_PARK_NS), writer);
         leaseRunner = runner(
                 new SleepingIdleStrategy(LEASE_PARK_NS),
-                new LedgerLease(PostgresAccess.direct(context), terms, context.takeOverMs, SystemNanoClock.INSTANCE));
+                new LedgerLease(
+                        PostgresAccess.direct(context),
+                        terms,
+                        context.takeOverMs,
+                        pace::hurry,
+                        SystemNanoClock.INSTANCE));
         acknowledgerRunner =
                 acknowledger == null ? null : runner(new SleepingIdleStrategy(ACKNOWLEDGER_PARK_NS), acknowledger);
     }

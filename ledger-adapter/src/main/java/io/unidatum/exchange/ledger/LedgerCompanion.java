@@ -39,6 +39,11 @@ public interface LedgerCompanion extends HealthSection, AutoCloseable {
      */
     default void onCommitted(final long sequence) {}
 
+    /** Whether it settles trades of DEC, which the ledger then never holds back. */
+    default boolean settlesDec() {
+        return false;
+    }
+
     /** Adds the companion's metrics. Called once, before anything is started. */
     default void measure(final Metrics metrics) {}
 

@@ -2,6 +2,7 @@ package io.unidatum.exchange.ledger;
 
 import io.unidatum.exchange.ledger.fence.Term;
 import io.unidatum.exchange.ledger.fence.Terms;
+import io.unidatum.exchange.runtime.postgres.LedgerProgress;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -10,27 +11,37 @@ import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
+import org.postgresql.PGConnection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Shows in the database, over a connection of its own, that the active adapter's process runs, also while its writer
- * waits for a slow commit. Blocks in its calls, so it has a thread of its own.
+ * waits for a slow commit. Between renewals it listens there for readers that wait. Blocks in its calls, so it
+ * has a thread of its own.
  */
 final class LedgerLease implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(LedgerLease.class);
     private static final String RENEW = "UPDATE ledger_lease SET renewed_at = clock_timestamp() WHERE token = ?";
     private static final int PARTS = 4;
     private static final int TIMEOUT_S = 2;
+    private static final int LISTEN_MS = 50;
 
     private final DataSource dataSource;
     private final Terms terms;
+    private final Runnable onWanted;
     private final NanoClock clock;
     private final long intervalNs;
     private Connection connection;
     private long nextNs;
 
-    LedgerLease(final DataSource dataSource, final Terms terms, final long takeOverMs, final NanoClock clock) {
+    LedgerLease(
+            final DataSource dataSource,
+            final Terms terms,
+            final long takeOverMs,
+            final Runnable onWanted,
+            final NanoClock clock) {
+        this.onWanted = onWanted;
         this.dataSource = dataSource;
         this.terms = terms;
         this.clock = clock;
@@ -41,12 +52,22 @@ final class LedgerLease implements Agent {
     @Override
     public int doWork() {
         final Term term = terms.current().orElse(null);
-        if (term == null || clock.nanoTime() - nextNs < 0) {
+        if (term == null) {
+            // A listener that does not read would make the server's queue of notifications grow.
+            close();
             return 0;
         }
-        nextNs = clock.nanoTime() + intervalNs;
         try {
-            renew(term);
+            if (clock.nanoTime() - nextNs >= 0) {
+                nextNs = clock.nanoTime() + intervalNs;
+                renew(term);
+            }
+            if (connection == null) {
+                return 0;
+            }
+            if (connection.unwrap(PGConnection.class).getNotifications(LISTEN_MS).length > 0) {
+                onWanted.run();
+            }
         } catch (final SQLException ex) {
             LOGGER.debug("event=lease_renewal_failed message=\"{}\"", ex.getMessage());
             close();
@@ -69,6 +90,7 @@ final class LedgerLease implements Agent {
             connection = dataSource.getConnection();
             // What is lost of it in a crash of the server is the next one's affair.
             Sql.execute(connection, "SET synchronous_commit = off");
+            Sql.execute(connection, "LISTEN " + LedgerProgress.CHANNEL);
         }
         try (PreparedStatement renew = connection.prepareStatement(RENEW)) {
             renew.setQueryTimeout(TIMEOUT_S);

@@ -81,6 +81,7 @@ final class LedgerStore implements AutoCloseable {
         VALUES (?, 0, 0, 0, 0, 0, 0)
         ON CONFLICT (consumer) DO UPDATE SET committed_at = clock_timestamp()
         """;
+    private static final String DEC = "SELECT asset_id FROM assets WHERE name = 'DEC'";
     private static final String LOAD = """
         SELECT sequence, position, chain_hash, frame_sequence, frame_position, frame_chain_hash
         FROM journal_position WHERE consumer = ?
@@ -244,7 +245,8 @@ final class LedgerStore implements AutoCloseable {
                     final JournalPoint stored = new JournalPoint(row.getLong(1), row.getLong(2), row.getLong(3));
                     final JournalPoint frame = new JournalPoint(row.getLong(4), row.getLong(5), row.getLong(6));
                     final StartPoint.Known known =
-                            new StartPoint.Known(loadInstruments(), loadDeadManTimeouts(), loadCountsPositions());
+                            new StartPoint.Known(loadInstruments(), loadDeadManTimeouts(), loadCountsPositions(), (int)
+                                    Sql.number(connection, DEC));
                     return new StartPoint(stored, frame, known);
                 },
                 CONSUMER);

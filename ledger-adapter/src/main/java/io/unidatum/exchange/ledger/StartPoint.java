@@ -35,8 +35,13 @@ final class StartPoint {
      *
      * @param deadManTimeouts time-outs, ns, of the dead-man timers that run, by account.
      * @param countsPositions encoding version 2, from which positions are counted, is switched on.
+     * @param decAsset the id of DEC; 0 while there is no such asset.
      */
-    record Known(Map<Long, Assets> assetsByInstrument, Map<Long, Long> deadManTimeouts, boolean countsPositions) {
+    record Known(
+            Map<Long, Assets> assetsByInstrument,
+            Map<Long, Long> deadManTimeouts,
+            boolean countsPositions,
+            int decAsset) {
         Known {
             assetsByInstrument = Map.copyOf(assetsByInstrument);
             deadManTimeouts = Map.copyOf(deadManTimeouts);

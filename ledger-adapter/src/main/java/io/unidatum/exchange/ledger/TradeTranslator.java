@@ -4,6 +4,7 @@ import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TradeKind;
+import io.unidatum.exchange.sbe.event.AssetCreatedDecoder;
 import io.unidatum.exchange.sbe.event.EncodingVersionChangedDecoder;
 import io.unidatum.exchange.sbe.event.TradeDecoder;
 
@@ -14,10 +15,18 @@ final class TradeTranslator {
 
     private final InstrumentAssets instruments;
     private boolean countsPositions;
+    private int decAsset;
 
-    TradeTranslator(final InstrumentAssets instruments, final boolean countsPositions) {
+    TradeTranslator(final InstrumentAssets instruments, final boolean countsPositions, final int decAsset) {
         this.instruments = instruments;
         this.countsPositions = countsPositions;
+        this.decAsset = decAsset;
+    }
+
+    void onAsset(final AssetCreatedDecoder event) {
+        if (event.name().equals("DEC")) {
+            decAsset = event.assetId();
+        }
     }
 
     void onEncodingVersion(final EncodingVersionChangedDecoder event) {
@@ -73,6 +82,7 @@ final class TradeTranslator {
 
         final int base = assets.base();
         final int quote = assets.quote();
+        batch.tradesDec |= base == decAsset || quote == decAsset;
         final BalanceRows balances = batch.balances;
         balances.set(maker, base, event.makerBaseAvailable(), event.makerBaseHeld(), sequence);
         balances.set(maker, quote, event.makerQuoteAvailable(), event.makerQuoteHeld(), sequence);

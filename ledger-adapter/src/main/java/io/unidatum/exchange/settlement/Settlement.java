@@ -44,6 +44,11 @@ public final class Settlement implements LedgerCompanion {
     }
 
     @Override
+    public boolean settlesDec() {
+        return context.nodeUrl != null;
+    }
+
+    @Override
     public void serve(final StatusServer server) {
         server.serve(TradeProofs.PATH, new TradeProofs(() -> source));
     }

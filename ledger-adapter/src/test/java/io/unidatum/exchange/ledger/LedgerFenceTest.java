@@ -127,6 +127,7 @@ class LedgerFenceTest {
                                 PostgresAccess.direct(postgres.context(database)),
                                 first.terms,
                                 takeOverMs,
+                                () -> {},
                                 System::nanoTime))) {
             AgentRunner.startOnThread(lease);
             first.catchUp(journal);

@@ -3,6 +3,7 @@ package io.unidatum.exchange.ledger;
 import io.unidatum.exchange.ledger.fence.Terms;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -25,8 +26,18 @@ final class StepwiseLedger implements AutoCloseable {
             final JournalSource journal,
             final WriteStep.Listener steps,
             final int lockKey) {
+        this(context, journal, steps, lockKey, new BatchPace(0, false), SystemNanoClock.INSTANCE);
+    }
+
+    StepwiseLedger(
+            final LedgerContext context,
+            final JournalSource journal,
+            final WriteStep.Listener steps,
+            final int lockKey,
+            final BatchPace pace,
+            final NanoClock clock) {
         context.conclude();
-        follower = new JournalFollower(journal, exchange, context.maxBatchRows, 0, faults, SystemNanoClock.INSTANCE);
+        follower = new JournalFollower(journal, exchange, context.maxBatchRows, pace, faults, clock);
         writer = new LedgerWriter(
                 new LedgerStore(context, steps, lockKey),
                 exchange,
@@ -35,7 +46,7 @@ final class StepwiseLedger implements AutoCloseable {
                 context.takeOverMs,
                 () -> {},
                 sequence -> {},
-                SystemNanoClock.INSTANCE,
+                clock,
                 SystemEpochClock.INSTANCE);
     }
 

@@ -11,10 +11,10 @@ import io.unidatum.exchange.gateway.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.view.OrderFilter;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.gateway.view.Span;
+import io.unidatum.exchange.runtime.postgres.LedgerProgress;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,8 +41,6 @@ public final class History implements AutoCloseable {
     private static final long MIN_RETRY_MS = 100;
     private static final long MAX_RETRY_MS = 1_000;
     private static final String UNAVAILABLE = "HISTORY_UNAVAILABLE";
-
-    private static final String WRITTEN = "SELECT sequence FROM journal_position WHERE consumer = 'ledger'";
 
     private final HikariDataSource dataSource;
     private final ThreadPoolExecutor executor;
@@ -197,7 +195,9 @@ public final class History implements AutoCloseable {
     public <T> CompletableFuture<T> ask(final Need need, final Question<T> question) {
         // How far the tables are is read first: the rows that follow are as new at least.
         final Question<Found<T>> onceWritten =
-                connection -> isWritten(connection, need.sequence()) ? new Found<>(question.ask(connection)) : null;
+                connection -> LedgerProgress.request(connection, need.sequence()) >= need.sequence()
+                        ? new Found<>(question.ask(connection))
+                        : null;
         final Question<Found<T>> atOnce = connection -> {
             final Found<T> found = onceWritten.ask(connection);
             final T early = found == null ? question.askEarly(connection) : null;
@@ -233,13 +233,6 @@ public final class History implements AutoCloseable {
                         .execute(() -> attempt(later, later, deadlineNs, nextPollMs, answer));
             }
         });
-    }
-
-    private static boolean isWritten(final Connection connection, final long sequence) throws SQLException {
-        try (PreparedStatement statement = prepare(connection, WRITTEN);
-                ResultSet rows = statement.executeQuery()) {
-            return rows.next() && rows.getLong(1) >= sequence;
-        }
     }
 
     private static ApiException unavailable(final Throwable failure) {

@@ -4,6 +4,7 @@ import io.unidatum.exchange.client.BalancesPage;
 import io.unidatum.exchange.client.CommandFailedException;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.runtime.postgres.LedgerProgress;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.settlement.decoin.DecoinNodeClient;
 import java.math.BigDecimal;
@@ -227,7 +228,8 @@ public final class Reconciler {
     private void awaitBooks(final long sequence) throws SQLException, InterruptedException {
         final long deadlineNs = System.nanoTime() + BOOKS_TIMEOUT_NS;
         while (true) {
-            final long reached = database.transact(BookSums::sequence);
+            final long reached =
+                    database.transact(connection -> Math.max(0, LedgerProgress.request(connection, sequence)));
             if (reached >= sequence) {
                 return;
             }

@@ -1,0 +1,125 @@
+package io.unidatum.exchange.ledger;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.unidatum.exchange.runtime.postgres.LedgerProgress;
+import io.unidatum.exchange.sbe.common.BalanceChangeKind;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** When rows reach PostgreSQL, by a clock that the test moves. */
+class BatchPaceTest {
+    private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final int BUSY_ROUNDS = 150;
+
+    private final TestPostgres postgres = TestPostgres.shared();
+    private final ScriptedMarket market = new ScriptedMarket();
+    private final TestJournal journal = market.journal();
+    private String database;
+    private BatchPace pace;
+    private StepwiseLedger ledger;
+    private long nowNs;
+
+    @AfterEach
+    void close() {
+        ledger.close();
+    }
+
+    @Test
+    void shouldWriteAtOnceOnAQuietExchange() throws SQLException {
+        open(false);
+        market.trade(1);
+        assertThat(isWrittenAfter(10)).isTrue();
+    }
+
+    @Test
+    void shouldWriteBusyTradingInOnePieceWithinASecond() throws SQLException {
+        open(false);
+        final long batches = ledger.writer.state().batchesWritten();
+        for (int tenth = 1; tenth < 8; tenth++) {
+            market.trade(BUSY_ROUNDS);
+            assertThat(isWrittenAfter(100)).isFalse();
+        }
+        market.trade(BUSY_ROUNDS);
+        assertThat(isWrittenAfter(100)).isTrue();
+        assertThat(ledger.writer.state().batchesWritten()).isEqualTo(batches + 1);
+        assertThat(ExpectedTables.differences(journal, journal.end().sequence(), postgres, database))
+                .isEmpty();
+    }
+
+    @Test
+    void shouldNotHoldBackTradesThatAreSettledAlsoAfterARestart() throws SQLException {
+        open(true);
+        market.trade(BUSY_ROUNDS);
+        assertThat(isWrittenAfter(50)).isTrue();
+
+        ledger.close();
+        start();
+        market.trade(BUSY_ROUNDS);
+        assertThat(isWrittenAfter(50)).isTrue();
+
+        market.cancelAll();
+        assertThat(isWrittenAfter(50)).as("nothing to settle").isFalse();
+    }
+
+    @Test
+    void shouldNotHoldBackADeposit() throws SQLException {
+        open(false);
+        market.trade(BUSY_ROUNDS);
+        assertThat(isWrittenAfter(50)).isFalse();
+        market.script().balance(BalanceChangeKind.DEPOSIT, 2, 1, 5, 5, 0).end();
+        assertThat(isWrittenAfter(0)).isTrue();
+    }
+
+    @Test
+    void shouldCommitOnceForAReaderThatWaits() throws SQLException {
+        open(false);
+        market.trade(BUSY_ROUNDS);
+        assertThat(isWrittenAfter(50)).isFalse();
+        final LedgerLease lease = new LedgerLease(
+                PostgresAccess.direct(postgres.context(database)), ledger.terms, 3_000, pace::hurry, () -> nowNs);
+        try (Connection reader = postgres.connect(database)) {
+            lease.doWork();
+            assertThat(LedgerProgress.request(reader, journal.end().sequence())).isEqualTo(ledger.committed());
+            await().atMost(Duration.ofSeconds(30)).pollInSameThread().until(() -> {
+                lease.doWork();
+                return isWrittenAfter(0);
+            });
+
+            assertThat(LedgerProgress.request(reader, journal.end().sequence()))
+                    .isEqualTo(journal.end().sequence());
+            lease.doWork();
+            market.trade(BUSY_ROUNDS);
+            assertThat(isWrittenAfter(50)).as("nobody waits any more").isFalse();
+        } finally {
+            lease.onClose();
+        }
+    }
+
+    private void open(final boolean settlesDec) throws SQLException {
+        database = postgres.createDatabase();
+        pace = new BatchPace(INTERVAL_NS, settlesDec);
+        market.open();
+        start();
+    }
+
+    private void start() {
+        ledger = new StepwiseLedger(
+                postgres.context(database), journal, WriteStep.Listener.NONE, LedgerStore.LOCK_KEY, pace, () -> nowNs);
+        assertThat(isWrittenAfter(10)).isTrue();
+    }
+
+    /** Lets the ledger read all there is, moves the clock on, and lets it write what is due. */
+    private boolean isWrittenAfter(final long ms) {
+        ledger.stepUntil(() -> ledger.follower.received().equals(journal.end()));
+        nowNs += TimeUnit.MILLISECONDS.toNanos(ms);
+        ledger.follower.doWork();
+        ledger.writer.doWork();
+        return ledger.committed() == journal.end().sequence();
+    }
+}
