@@ -255,6 +255,10 @@ final class PlainLedger implements JournalHandler {
 
     private void onBalance(final long sequence, final BalanceChangedDecoder event) {
         balance(sequence, event.account(), event.assetId(), event.available(), event.held());
+        if (event.kind() == BalanceChangeKind.TRANSFER) {
+            entry(event.transferId(), event.account(), event.assetId(), event.amount(), 6);
+            return;
+        }
         final boolean isDeposit = event.kind() == BalanceChangeKind.DEPOSIT;
         entry(sequence, event.account(), event.assetId(), event.amount(), isDeposit ? 3 : 4);
         entry(sequence, isDeposit ? -1 : -2, event.assetId(), -event.amount(), isDeposit ? 3 : 4);

@@ -2,6 +2,7 @@ package io.unidatum.exchange.cli.admin;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.ApiKeySettings;
+import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.client.view.ApiKeyView;
 import io.unidatum.exchange.client.view.ExchangeView;
@@ -32,7 +33,40 @@ final class AccountActions {
 
         @Override
         void run(final OperatorClient client) {
-            applyAndTell(client, Requests.createAccount(account, feeTier), "Account " + account + " is created");
+            applyAndTell(
+                    client,
+                    Requests.createAccount(account, FeeActions.tier(feeTier)),
+                    "Account " + account + " is created");
+        }
+    }
+
+    @Command(name = "sub-account", description = "Creates a sub-account of an account, or renames one.")
+    static final class SubAccount extends AdminAction {
+        @Parameters(index = "0", paramLabel = "ACCOUNT", description = "The firm's master account")
+        private long account;
+
+        @Parameters(index = "1", paramLabel = "NAME", description = "Unique within the firm")
+        private String name;
+
+        @Option(
+                names = "--rename",
+                paramLabel = "ACCOUNT",
+                description = "The sub-account to rename; default: a new one")
+        private long renamed;
+
+        @Override
+        void run(final OperatorClient client) {
+            if (!name.matches("[ -~]{1,64}")) {
+                throw new UserError("a sub-account's name is 1 to 64 printable ASCII characters");
+            }
+            final String which = renamed == 0 ? "A new sub-account" : "Sub-account " + renamed;
+            beforeChange(client, which + " of account " + account + " is named " + name);
+            final CommandResult result = apply(client, commands -> commands.account(account)
+                    .setSubAccount()
+                    .subAccount(renamed)
+                    .name(name));
+            out().println("Sub-account " + result.orderId() + " of account " + account + " is named " + name
+                    + " (sequence " + result.lastSequence() + ")");
         }
     }
 
@@ -73,12 +107,19 @@ final class AccountActions {
                 throw new UserError("there is no account " + account + ": see 'exchange admin show accounts'");
             }
             final AccountStatus newStatus = status == null ? now.status() : AccountStatus.valueOf(status.name());
+            final short tier = FeeActions.tier(feeTier == null ? now.feeTier() : feeTier);
+            // A sub-account is shown with its master's tier, but has none of its own.
+            final boolean inherits = now.isSubAccount() && tier == now.feeTier();
+            if (now.isSubAccount() && !inherits) {
+                throw new UserError("a sub-account has its firm's fee tier: set that of account "
+                        + now.master().account());
+            }
             applyAndTell(
                     client,
                     commands -> commands.account(account)
                             .setAccount()
                             .status(newStatus)
-                            .feeTier((short) (feeTier == null ? now.feeTier() : feeTier))
+                            .feeTier(inherits ? 0 : tier)
                             .maxOpenOrders(maxOpenOrders == null ? now.maxOpenOrders() : maxOpenOrders)
                             .maxOrdersPerSecond(
                                     maxOrdersPerSecond == null ? now.maxOrdersPerSecond() : maxOrdersPerSecond)

@@ -17,6 +17,7 @@ import picocli.CommandLine.Spec;
         subcommands = {
             InitAction.class,
             AccountActions.CreateAccount.class,
+            AccountActions.SubAccount.class,
             AccountActions.SetAccount.class,
             AccountActions.ApiKey.class,
             FundActions.Deposit.class,
@@ -28,7 +29,9 @@ import picocli.CommandLine.Spec;
             PeopleActions.class,
             MarketActions.CreateAsset.class,
             MarketActions.CreateInstrument.class,
-            MarketActions.FeeTier.class,
+            FeeActions.FeeTier.class,
+            FeeActions.VolumeTier.class,
+            FeeActions.MarketFees.class,
             StatusActions.SetStatus.class,
             StatusActions.Halt.class,
             StatusActions.Resume.class,

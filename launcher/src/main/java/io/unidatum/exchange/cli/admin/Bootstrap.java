@@ -36,10 +36,10 @@ public final class Bootstrap {
     private static final String LEDGER = "ledger";
 
     /** With everything that there is; a new exchange begins with it. */
-    static final int ENCODING_VERSION = EncodingVersions.LISTS_AND_LIMITS;
+    static final int ENCODING_VERSION = EncodingVersions.FIRMS;
 
     /**
-     * What a repeated setup raises a production exchange to. Containers repeat it at each start, and a newer version
+     * What a repeated setup raises an exchange to. Containers repeat it at each start, and a newer version
      * would take away the way back from an upgrade.
      */
     private static final int REPEATED_ENCODING_VERSION = 6;
@@ -97,11 +97,11 @@ public final class Bootstrap {
         try (OperatorClient client = OperatorClient.connect(operator, members, egressHost, timeoutNs)) {
             // Stage by stage: each needs what the one before it made.
             final boolean isNew = apply(client, List.of(genesis()));
-            if (isNew || testAccounts) {
+            if (isNew) {
                 apply(
                         client,
                         List.of(Requests.setEncodingVersion(
-                                isNew && testAccounts ? UNSIGNED_ENCODING_VERSION : ENCODING_VERSION)));
+                                testAccounts ? UNSIGNED_ENCODING_VERSION : ENCODING_VERSION)));
             } else {
                 // The reject says that the exchange is beyond it.
                 applyAtOnce(
@@ -124,7 +124,9 @@ public final class Bootstrap {
                 if (first) {
                     apply(client, withdrawals());
                 }
-                apply(client, List.of(Requests.setEncodingVersion(ENCODING_VERSION)));
+                if (isNew) {
+                    apply(client, List.of(Requests.setEncodingVersion(ENCODING_VERSION)));
+                }
             }
             if (people != null) {
                 // No earlier encoding version knows it.

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Actions that make assets and instruments, and on fees. */
+/** Actions that make assets and instruments. */
 final class MarketActions {
     private static final int BAND = 100_000;
 
@@ -110,29 +110,6 @@ final class MarketActions {
                             .protectionBand(terms.protectionBand())
                             .collar(collar)
                             .reason("like " + model.symbol());
-        }
-    }
-
-    @Command(name = "fee-tier", description = "Creates or changes a fee tier. Open orders keep their rates.")
-    static final class FeeTier extends AdminAction {
-        @Parameters(index = "0", paramLabel = "TIER", description = "Tier number, 0 to 254")
-        private int tier;
-
-        @Parameters(index = "1", paramLabel = "MAKER_PPM", description = "Maker's rate: 1000 is 0.1 %%")
-        private int makerRate;
-
-        @Parameters(index = "2", paramLabel = "TAKER_PPM", description = "Taker's rate")
-        private int takerRate;
-
-        @Override
-        void run(final OperatorClient client) {
-            applyAndTell(
-                    client,
-                    commands -> commands.setFeeTier()
-                            .feeTier((short) tier)
-                            .makerRate(makerRate)
-                            .takerRate(takerRate),
-                    "Fee tier " + tier + " is set");
         }
     }
 }

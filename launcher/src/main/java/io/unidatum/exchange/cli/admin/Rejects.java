@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.admin;
 
+import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /** Says why an operator's command was rejected and what can be done. */
@@ -29,7 +30,15 @@ final class Rejects {
                     case RESERVED_ACCOUNT -> "accounts below 1000 belong to the exchange";
                     case INVALID_NAME -> "a name is upper-case letters and digits, at most 8; a symbol is BASE/QUOTE";
                     case INVALID_TICK_OR_LOT -> "tick times lot must be a whole number of the quote's base units";
-                    case INVALID_RATE -> "a rate is 0 to 100000 parts per million";
+                    case INVALID_RATE ->
+                        "a rate is 0 to 100000 parts per million; from encoding version 8 on, a maker's can be down to "
+                                + "-100000";
+                    case UNKNOWN_SUB_ACCOUNT ->
+                        "the firm has no such sub-account: see 'exchange admin show sub-accounts'";
+                    case MASTER_ACCOUNT_ONLY -> "this is a sub-account: use its firm's master account";
+                    case TOO_MANY_SUB_ACCOUNTS ->
+                        "a firm has at most " + ProtocolLimits.MAX_SUB_ACCOUNTS + " sub-accounts";
+                    case ACCOUNT_BLOCKED -> "the account is blocked: see 'exchange admin set-account --help'";
                     case INVALID_AMOUNT ->
                         "an amount must not be 0, and must be above 0 for a deposit; a network fee must be 0 or "
                                 + "more, and at most the withdrawal's fee";

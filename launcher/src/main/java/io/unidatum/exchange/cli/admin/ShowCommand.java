@@ -45,8 +45,8 @@ final class ShowCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "WHAT",
-            description = "accounts, balances, positions, limits, connections, assets, instruments, orders, api-keys, "
-                    + "fee-tiers, principals or members")
+            description = "accounts, sub-accounts, balances, positions, limits, connections, assets, instruments, "
+                    + "orders, api-keys, fees, fee-tiers, principals or members")
     private String what;
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "ACCOUNT", description = "Only of this account")
@@ -69,6 +69,7 @@ final class ShowCommand implements Callable<Integer> {
         final Collection<AccountView> accounts = account == null ? view.accounts() : List.of(view.account(account));
         switch (what) {
             case "accounts" -> accounts(view, out);
+            case "sub-accounts" -> FirmTables.subAccounts(accounts, out);
             case "balances" -> balances(view, accounts, out);
             case "positions" -> RiskTables.positions(view, accounts, out);
             case "limits" -> RiskTables.limits(view, accounts, out);
@@ -77,6 +78,13 @@ final class ShowCommand implements Callable<Integer> {
             case "instruments" -> instruments(view, out);
             case "orders" -> OrderTable.print(view, accounts, out);
             case "api-keys" -> apiKeys(view, out);
+            case "fees" -> {
+                if (account == null) {
+                    FirmTables.schedule(view, out);
+                } else {
+                    FirmTables.feesOf(view, view.account(account), out);
+                }
+            }
             case "fee-tiers" ->
                 view.feeTiers()
                         .forEach(tier -> out.printf(
@@ -109,15 +117,15 @@ final class ShowCommand implements Callable<Integer> {
     }
 
     private static void accounts(final ExchangeView view, final PrintWriter out) {
-        final Table table = new Table(out, "ACCOUNT -10, STATUS -8, TIER 4, OPEN ORDERS 11, LIMITS");
+        final Table table = new Table(out, "ACCOUNT -10, STATUS -8, TIER 4, OPEN ORDERS 11, LIMITS -46, FIRM");
         for (final AccountView entry : view.accounts()) {
             table.row(
                     entry.account(),
                     entry.status(),
                     entry.feeTier(),
                     entry.openOrders().size(),
-                    "max " + limit(entry.maxOpenOrders()) + " open, " + limit(entry.maxOrdersPerSecond())
-                            + " a second");
+                    "max " + limit(entry.maxOpenOrders()) + " open, " + limit(entry.maxOrdersPerSecond()) + " a second",
+                    entry.isSubAccount() ? entry.master().account() + " (" + entry.name() + ")" : "-");
         }
     }
 

@@ -39,7 +39,7 @@ class AdminCommandTest {
         cluster = ExchangeTestCluster.launch(1);
         cluster.bootstrap(2);
         cluster.operatorKey().save(folder.resolve("operator.key"));
-        assertThat(admin(0, "encoding-version", "7")).startsWith("Encoding version 7 is switched on");
+        assertThat(admin(0, "encoding-version", "8")).startsWith("Encoding version 8 is switched on");
     }
 
     @AfterAll
@@ -132,6 +132,56 @@ class AdminCommandTest {
         assertThat(admin(1, "api-key", account, "--spend", "DOGE=1")).contains("there is no asset DOGE");
         admin(0, "api-key", account, "--id", id, "--spend-freely");
         assertThat(admin(0, "show", "api-keys")).doesNotContain("left");
+    }
+
+    @Test
+    void shouldKeepAFeeSchedule() {
+        assertThat(admin(0, "fee-tier", "5", "-50", "400")).startsWith("Fee tier 5 is set: maker -0.005%, taker 0.04%");
+        admin(0, "fee-tier", "6", "-0.01%", "0.03%");
+        assertThat(admin(0, "volume-tier", "6", "usd", "1000000.5"))
+                .startsWith("Fee tier 6 is earned with 1000000.5 USD");
+        admin(0, "market-fees", "DEC/USD", "5", "-0.02%", "250");
+        admin(0, "create-account", "7000", "--fee-tier", "6");
+
+        assertThat(admin(0, "show", "fees"))
+                .containsPattern("any other +5 +-0.005% +0.04% +-")
+                .containsPattern("any other +6 +-0.01% +0.03% +1000000.5 USD")
+                .containsPattern("DEC/USD +5 +-0.02% +0.025%");
+        assertThat(admin(0, "show", "fees", "7000"))
+                .contains("Firm 7000 was given tier 6 and has earned none; 30-day volume 0 USD")
+                .containsPattern("DEC/USD +-0.02% +0.025%")
+                .containsPattern("BTC/USD +-0.01% +0.03%");
+        admin(0, "market-fees", "DEC/USD", "5", "--remove");
+        assertThat(admin(0, "show", "fees")).doesNotContain("DEC/USD");
+
+        assertThat(admin(1, "volume-tier", "5", "BTC", "1")).contains("volumes are counted in USD");
+        assertThat(admin(1, "volume-tier", "9", "USD", "1")).contains("UNKNOWN_FEE_TIER");
+        assertThat(admin(1, "fee-tier", "256", "0", "0")).contains("from 0 to 254");
+        assertThat(admin(1, "fee-tier", "5", "0", "-1")).contains("INVALID_RATE");
+        assertThat(admin(2, "fee-tier", "5", "0.1", "0.2")).contains("0.1 is not a rate");
+        assertThat(admin(1, "market-fees", "DEC/USD", "5", "100")).contains("or --remove");
+    }
+
+    @Test
+    void shouldCreateAndListSubAccounts() throws IOException {
+        admin(0, "fee-tier", "3", "0", "0");
+        admin(0, "create-account", "7001", "--fee-tier", "3");
+        final String sub = admin(0, "sub-account", "7001", "desk").split(" ")[1];
+        assertThat(admin(0, "sub-account", "7001", "Desk 100%", "--rename", sub))
+                .startsWith("Sub-account " + sub + " of account 7001 is named Desk 100%");
+        admin(0, "set-account", sub, "--status", "blocked");
+
+        assertThat(admin(0, "show", "sub-accounts", "7001")).containsPattern("7001 +" + sub + " +BLOCKED +Desk 100%");
+        assertThat(admin(0, "show", "accounts")).containsPattern(sub + " +BLOCKED +3 .* 7001 \\(Desk 100%\\)");
+        assertThat(admin(1, "sub-account", "7001", "Desk 100%")).contains("ALREADY_EXISTS");
+        assertThat(admin(1, "sub-account", sub, "deeper")).contains("use its firm's master account");
+        assertThat(admin(1, "sub-account", "7001", "x", "--rename", "7")).contains("no such sub-account");
+        assertThat(admin(1, "sub-account", "7001", "x".repeat(65))).contains("1 to 64");
+        assertThat(admin(1, "set-account", sub, "--fee-tier", "0")).contains("set that of account 7001");
+
+        final Path journal = folder.resolve("firms.json");
+        exchange(0, "journal", "dump", "--member", "0", "--output", journal.toString());
+        assertThat(Files.readString(journal)).contains("\"masterAccount\":7001,\"name\":\"Desk 100%\"");
     }
 
     private static String printed(final String name, final String output) {
