@@ -4,6 +4,7 @@ import static io.unidatum.exchange.settlement.ChainHarness.DEC;
 import static io.unidatum.exchange.settlement.funds.FundsHarness.FIRST;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.settlement.CustodyMode;
 import io.unidatum.exchange.settlement.SettlementContext;
 import org.junit.jupiter.api.AfterEach;
@@ -54,7 +55,8 @@ class AdoptionTest {
         final String late = harness.outsider();
         withdraw(FIRST + 1, 2 * DEC, late);
         exchange.book(FIRST, -10 * DEC);
-        exchange.book(FIRST + 1, 10 * DEC);
+        exchange.book(FIRST + 1, 6 * DEC);
+        exchange.book(ReservedAccounts.FIRST_SUB_ACCOUNT, 4 * DEC);
         harness.runUntil(
                 "the day's work is done",
                 () -> harness.isAtRest()

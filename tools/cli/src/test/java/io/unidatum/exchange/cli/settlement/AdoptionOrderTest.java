@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.unidatum.exchange.cli.embedded.PostgresServer;
 import io.unidatum.exchange.cli.settlement.AdoptionOrder.LostPayment;
 import io.unidatum.exchange.runtime.postgres.PostgresServers;
+import io.unidatum.exchange.runtime.postgres.Sql;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -119,6 +120,20 @@ class AdoptionOrderTest {
         final PreviousLedger books = new PreviousLedger(database("exchange"));
         assertThat(books.accountOf(lost)).contains(1001L);
         assertThat(books.lastIds()).isEqualTo(new LastIds(0, 0, 8));
+    }
+
+    @Test
+    void shouldNumberPeopleOnFromTheLastPersonAndNotFromASubAccount() throws SQLException {
+        execute("CREATE SCHEMA people; CREATE SEQUENCE people.account_number START 1000000000");
+        execute("INSERT INTO accounts SELECT id, 1, 0, 0, 0, 1, now(), now()"
+                + " FROM unnest('{1000000007, 2000000000}'::bigint[])" + " AS id");
+
+        new PreviousLedger(database("exchange")).skipAccounts(database("exchange"));
+
+        try (Connection connection = database("exchange").getConnection()) {
+            assertThat(Sql.number(connection, "SELECT nextval('people.account_number')"))
+                    .isEqualTo(1_000_000_008);
+        }
     }
 
     private static DataSource database(final String name) {
