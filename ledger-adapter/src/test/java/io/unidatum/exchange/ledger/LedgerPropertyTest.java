@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import java.sql.SQLException;
 import java.util.List;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
@@ -31,6 +32,58 @@ class LedgerPropertyTest {
                 .hasSizeGreaterThan(20);
         assertSameState(exchange, database);
         assertSameTerms(exchange, database);
+    }
+
+    /** The seed is one whose history has all that is asserted here. */
+    @Example
+    void shouldKeepTheBooksOfFirms() throws SQLException {
+        final RandomExchange exchange = new RandomExchange(3, EncodingVersions.FIRMS);
+        exchange.run(2 * COMMANDS);
+        final String database = write(exchange, 300, 20);
+
+        assertSameState(exchange, database);
+        assertSameTerms(exchange, database);
+        assertRows(
+                database,
+                "SELECT instrument_id, fee_tier, maker_rate, taker_rate FROM market_fees WHERE enabled",
+                exchange.marketFees());
+        assertRows(
+                database,
+                "SELECT account_id, earned_tier FROM accounts WHERE earned_tier IS NOT NULL",
+                exchange.earnedTiers());
+        assertRows(
+                database,
+                "SELECT account_id, instrument_id, quantity, window_ns, freeze_ns, CASE frozen_until WHEN 'infinity'"
+                        + " THEN 'infinity' ELSE coalesce(micros(frozen_until), 0)::text END FROM maker_protections"
+                        + " WHERE quantity > 0",
+                exchange.protections());
+        assertRows(
+                database,
+                "SELECT account_id, master_account, name FROM accounts WHERE name IS NOT NULL",
+                List.of("2000000000|1001|desk"));
+        assertRows(
+                database,
+                "SELECT fee_tier, maker_rate, min_volume, volume_asset FROM fee_tiers WHERE fee_tier = 1",
+                List.of("1|-1500|2000000000|2"));
+        assertRows(
+                database,
+                "SELECT DISTINCT master_account, from_account, to_account FROM transfers_decimal",
+                List.of("1001|1001|2000000000", "1001|2000000000|1001"));
+        assertThat(postgres.query(database, "SELECT transfer_id, to_account, asset, amount FROM transfers_decimal"))
+                .containsExactlyInAnyOrderElementsOf(postgres.query(
+                        database,
+                        "SELECT sequence, account_id, asset, amount FROM ledger_entries_decimal"
+                                + " WHERE kind = 'transfer' AND amount > 0"));
+        for (final String rows : List.of(
+                "trades WHERE maker_fee < 0 AND volume > 0",
+                "trades WHERE maker_fee < 0 AND maker_fee + taker_fee = 0",
+                "orders_decimal WHERE cancel_reason = 'maker_protection'",
+                "maker_protections WHERE frozen_until = 'infinity'",
+                "admin_audit WHERE event = 'FeeTierEarned' AND actor = 0")) {
+            assertThat(postgres.query(database, "SELECT 1 FROM " + rows))
+                    .as(rows)
+                    .isNotEmpty();
+        }
     }
 
     private void assertSameTerms(final RandomExchange exchange, final String database) throws SQLException {

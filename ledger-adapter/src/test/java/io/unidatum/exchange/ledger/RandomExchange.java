@@ -1,10 +1,14 @@
 package io.unidatum.exchange.ledger;
 
 import io.unidatum.exchange.history.RandomHistory;
+import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.OrderPlace;
 import io.unidatum.exchange.sbe.snapshot.BalanceStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.FirmVolumeStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.InstrumentStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.MakerProtectionStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.MarketFeesStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.OrderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.PositionStateDecoder;
 import java.util.ArrayList;
@@ -97,6 +101,36 @@ final class RandomExchange {
             return decoder.instrumentId() + "|" + decoder.statusRaw() + "|" + decoder.statusUntil() / 1_000 + "|"
                     + decoder.maxOrderQuantity() + "|" + decoder.protectionBand() + "|" + decoder.collar() + "|"
                     + decoder.haltDurationNs() + "|" + decoder.auctionDurationNs();
+        });
+    }
+
+    /** Markets' own rates, {@code instrument|tier|maker|taker}. */
+    List<String> marketFees() {
+        final MarketFeesStateDecoder decoder = new MarketFeesStateDecoder();
+        return lines(MarketFeesStateDecoder.TEMPLATE_ID, (buffer, header) -> {
+            decoder.wrapAndApplyHeader(buffer, 0, header);
+            return decoder.instrumentId() + "|" + decoder.feeTier() + "|" + decoder.makerRate() + "|"
+                    + decoder.takerRate();
+        });
+    }
+
+    /** Tiers that firms have earned, {@code account|tier}. */
+    List<String> earnedTiers() {
+        final FirmVolumeStateDecoder decoder = new FirmVolumeStateDecoder();
+        return lines(FirmVolumeStateDecoder.TEMPLATE_ID, (buffer, header) -> {
+            decoder.wrapAndApplyHeader(buffer, 0, header);
+            return decoder.earnedTier() == FeeSchedule.NONE ? null : decoder.account() + "|" + decoder.earnedTier();
+        });
+    }
+
+    /** Maker protections that are on, {@code account|instrument|quantity|window|freeze|frozen until (us)}. */
+    List<String> protections() {
+        final MakerProtectionStateDecoder decoder = new MakerProtectionStateDecoder();
+        return lines(MakerProtectionStateDecoder.TEMPLATE_ID, (buffer, header) -> {
+            decoder.wrapAndApplyHeader(buffer, 0, header);
+            return decoder.account() + "|" + decoder.instrumentId() + "|" + decoder.quantity() + "|"
+                    + decoder.windowNs() + "|" + decoder.freezeNs() + "|"
+                    + (decoder.frozenUntil() == Long.MAX_VALUE ? "infinity" : decoder.frozenUntil() / 1_000);
         });
     }
 
