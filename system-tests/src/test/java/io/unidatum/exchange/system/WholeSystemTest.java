@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.StatefulRedisConnection;
@@ -18,6 +19,7 @@ import io.unidatum.exchange.drills.load.ChainLoad;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -115,11 +117,15 @@ class WholeSystemTest {
     @Test
     @Order(2)
     void shouldSettleOnTheDecoinNode() {
+        awaitSettled(tradeSequence);
+    }
+
+    private void awaitSettled(final long sequence) {
         Await.until("custody equals the ledger", Duration.ofSeconds(90), () -> {
             final JsonNode decoin = exchange.health().at("/components/decoin");
             return decoin.path("custody_difference").asText("?").equals("0")
                     && decoin.path("pending_transfers").asInt(-1) == 0
-                    && decoin.at("/settlement/journalSequence").asLong() >= tradeSequence;
+                    && decoin.at("/settlement/journalSequence").asLong() >= sequence;
         });
     }
 
@@ -136,6 +142,56 @@ class WholeSystemTest {
         final Verdict verdict = new Verdict();
         new ChainJudge(exchange, node, SOON).judge(load, sequence, verdict);
         assertThat(verdict.violations()).isEmpty();
+    }
+
+    /** DEC is the quote here, so the rebate is paid in it. */
+    @Test
+    @Order(3)
+    void shouldSettleATransferToASubAccountAndARebate() throws Exception {
+        exchange.run(0, "admin", "create-instrument", "41", "ETH/DEC", "--like", "ETH/USD");
+        exchange.run(0, "admin", "market-fees", "ETH/DEC", "0", "-0.1%", "0.3%");
+        final String sub = exchange.run(0, "admin", "sub-account", "1091", "desk")
+                .replaceFirst("(?s).*Sub-account ([0-9]+) .*", "$1");
+        final Trader master = exchange.trader(1091);
+        final Trader.Answer transfer = master.post(
+                "/api/v1/account/transfers",
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put("from_account", "1091")
+                        .put("to_account", sub)
+                        .put("asset", "DEC")
+                        .put("amount", "250"),
+                UUID.randomUUID().toString());
+        assertThat(transfer.status()).as(transfer.toString()).isEqualTo(201);
+        assertThat(master.place(Trader.limit("ETH/DEC", "sell", "10", "100")).status())
+                .isEqualTo(201);
+        final Trader.Answer buy = exchange.trader(1092).place(Trader.limit("ETH/DEC", "buy", "10", "100"));
+        assertThat(buy.text("status")).as(buy.toString()).isEqualTo("filled");
+
+        awaitSettled(Long.parseLong(buy.text("sequence")));
+        final Database database = new Database(exchange);
+        assertThat(database.pairs("SELECT account_id || ' ' || kind, sum(amount)::float FROM ledger_entries_decimal"
+                        + " WHERE asset = 'DEC' AND sequence >= " + transfer.text("transfer_id") + " GROUP BY 1"))
+                .isEqualTo(Map.of(
+                        "1091 transfer",
+                        "-250",
+                        sub + " transfer",
+                        "250",
+                        "1091 trade",
+                        "1000",
+                        "1092 trade",
+                        "-1000",
+                        "1091 fee",
+                        "1",
+                        "1092 fee",
+                        "-3",
+                        "1 fee",
+                        "2"));
+        assertThat(database.pairs("SELECT kind_index, confirmed FROM settlement_wallets WHERE kind = 'custody'"))
+                .isEqualTo(database.pairs("SELECT account_id % 8, sum(available + held) FROM balances"
+                        + " WHERE asset_id = 1 AND account_id <> 3 GROUP BY 1"));
+        // It compares the state machine with the ledger, and the wallets with the chain; a difference makes it fail.
+        exchange.run(0, "reconcile");
     }
 
     @Test
