@@ -10,9 +10,12 @@
   Books show what is displayed: of an iceberg its displayed part; nothing of orders that wait for their trigger. While
   orders are collected for an auction (status AUCTION), and after one was interrupted, the best bid may be at or above the
   best ask.
+
+  OrderBook messages have a stream of their own, with heartbeats. Orders that are older than a publisher's start have
+  other public ids there than at other publishers, so a receiver follows one publisher at a time.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.unidatum.exchange.sbe.marketdata" id="3" version="1" semanticVersion="1.1"
+                   package="io.unidatum.exchange.sbe.marketdata" id="3" version="2" semanticVersion="1.2"
                    description="Market data" byteOrder="littleEndian" headerType="messageHeader">
     <xi:include href="common-types.xml"/>
 
@@ -83,5 +86,19 @@
     <sbe:message name="FeedHeartbeat" id="5" description="Sent every 250 ms">
         <field name="journalSequence" id="1" type="int64" description="Last journal event that the feed reflects"/>
         <field name="time" id="2" type="int64" description="Cluster time of that event, ns"/>
+    </sbe:message>
+    <sbe:message name="OrderBook" id="6" sinceVersion="2" description="The best orders of each side, or those that changed">
+        <field name="instrumentId" id="1" type="uint32"/>
+        <field name="previousSequence" id="2" type="int64" description="Update: the sequence that it applies to"/>
+        <field name="sequence" id="3" type="int64" description="Instrument sequence as of the last change"/>
+        <field name="time" id="4" type="int64" description="Cluster time of that event, ns"/>
+        <field name="status" id="5" type="InstrumentStatus"/>
+        <field name="snapshot" id="6" type="BooleanType"/>
+        <group name="orders" id="10" dimensionType="groupSizeEncoding">
+            <field name="publicId" id="11" type="int64"/>
+            <field name="price" id="12" type="int64"/>
+            <field name="quantity" id="13" type="int64" description="Displayed; 0: gone, or no longer among the best"/>
+            <field name="side" id="14" type="Side"/>
+        </group>
     </sbe:message>
 </sbe:messageSchema>

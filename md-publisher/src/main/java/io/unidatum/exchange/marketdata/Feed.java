@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
+import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
@@ -25,7 +26,7 @@ final class Feed implements MarketListener {
     private static final int NONE = -1;
     private static final long[] RESYNC_DELAYS_NS = {TimeUnit.MILLISECONDS.toNanos(100), TimeUnit.SECONDS.toNanos(1)};
     // A little more often than promised, so that a delay does not break the promise.
-    private static final long SNAPSHOT_ROUND_NS = FeedLayout.SNAPSHOT_INTERVAL_NS * 9 / 10;
+    static final long SNAPSHOT_ROUND_NS = FeedLayout.SNAPSHOT_INTERVAL_NS * 9 / 10;
     /**
      * Aeron drops everything for a receiver that is more than half a term behind the fastest one, so the term is long.
      * What waits for the fastest one stays short: behind that, updates run together.
@@ -38,6 +39,7 @@ final class Feed implements MarketListener {
     private final Long2ObjectHashMap<Sent> sentById = new Long2ObjectHashMap<>();
     private final List<Long> resyncsDueNs = new ArrayList<>();
     private final Publication publication;
+    private final OrderFeed orders;
     private final IntSupplier receiverCount;
     private final long tickerIntervalNs;
     private boolean live;
@@ -49,8 +51,13 @@ final class Feed implements MarketListener {
     private long heartbeatDueNs;
     private long lastWorkNs;
 
-    Feed(final Publication publication, final IntSupplier receiverCount, final long tickerIntervalNs) {
+    Feed(
+            final Publication publication,
+            final OrderFeed orders,
+            final IntSupplier receiverCount,
+            final long tickerIntervalNs) {
         this.publication = publication;
+        this.orders = orders;
         this.receiverCount = receiverCount;
         this.tickerIntervalNs = tickerIntervalNs;
     }
@@ -75,6 +82,7 @@ final class Feed implements MarketListener {
     /** Falls silent again: the journal is read anew from another point. */
     void reset() {
         live = false;
+        orders.reset();
         sentById.clear();
         resyncsDueNs.clear();
         nextSnapshot = 0;
@@ -98,6 +106,12 @@ final class Feed implements MarketListener {
 
     @Override
     public boolean onBookChange(final Market market) {
+        final boolean isTaken = sendUpdate(market);
+        orders.publish(market);
+        return isTaken;
+    }
+
+    private boolean sendUpdate(final Market market) {
         if (!live) {
             return true;
         }
@@ -119,7 +133,11 @@ final class Feed implements MarketListener {
     /** Sends what is due by the clock, with the last event that the markets hold; returns the messages sent. */
     int doWork(final long nowNs, final Markets markets, final long journalSequence, final long journalTime) {
         lastWorkNs = nowNs;
-        if (!live || !markets.flush()) {
+        if (!live) {
+            return 0;
+        }
+        orders.doWork(nowNs, markets.all(), journalSequence, journalTime);
+        if (!markets.flush()) {
             return 0;
         }
         int sentCount = 0;
@@ -237,10 +255,14 @@ final class Feed implements MarketListener {
         return true;
     }
 
-    /** {@return false if the message was not taken though somebody is there to take it} */
     private boolean offer(final int length) {
+        return offer(publication, encoder.buffer(), length);
+    }
+
+    /** {@return false if the message was not taken though somebody is there to take it} */
+    static boolean offer(final Publication publication, final DirectBuffer message, final int length) {
         for (int attempt = 0; attempt < OFFER_ATTEMPTS; attempt++) {
-            final long result = publication.offer(encoder.buffer(), 0, length);
+            final long result = publication.offer(message, 0, length);
             if (result > 0 || result == Publication.NOT_CONNECTED) {
                 return true;
             }

@@ -7,8 +7,10 @@ import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.marketdata.BookSnapshotEncoder;
 import io.unidatum.exchange.sbe.marketdata.BookUpdateEncoder;
 import io.unidatum.exchange.sbe.marketdata.FeedHeartbeatEncoder;
+import io.unidatum.exchange.sbe.marketdata.OrderBookEncoder;
 import io.unidatum.exchange.sbe.marketdata.TickerEncoder;
 import io.unidatum.exchange.sbe.marketdata.TradeReportEncoder;
+import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -17,12 +19,14 @@ final class FeedEncoder {
     /** Levels that fit into one update. */
     static final int MAX_UPDATE_LEVELS = 4_000;
 
+    private static final Side[] SIDES = {Side.BUY, Side.SELL};
     private static final int BUFFER_LENGTH = FeedLayout.TERM_LENGTH / 8;
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BUFFER_LENGTH]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final BookSnapshotEncoder snapshot = new BookSnapshotEncoder();
     private final BookUpdateEncoder update = new BookUpdateEncoder();
+    private final OrderBookEncoder orders = new OrderBookEncoder();
     private final TradeReportEncoder trade = new TradeReportEncoder();
     private final TickerEncoder ticker = new TickerEncoder();
     private final FeedHeartbeatEncoder heartbeat = new FeedHeartbeatEncoder();
@@ -78,6 +82,37 @@ final class FeedEncoder {
         return MessageHeaderEncoder.ENCODED_LENGTH + update.encodedLength();
     }
 
+    /** Encodes the window of each side, and returns the message's length. */
+    int orderSnapshot(final Market market, final long sequence, final long time) {
+        final OrderBookEncoder.OrdersEncoder group = orders(market, BooleanType.TRUE, 0, sequence, time)
+                .ordersCount(
+                        market.bidOrders().windowSize() + market.askOrders().windowSize());
+        for (final Side side : SIDES) {
+            for (RestingOrder order = market.orders(side).first();
+                    order != null && order.isInWindow;
+                    order = order.next) {
+                encode(group, order, side);
+            }
+        }
+        return MessageHeaderEncoder.ENCODED_LENGTH + orders.encodedLength();
+    }
+
+    /** Encodes the orders that show something else than was published, and returns the message's length. */
+    int orderUpdate(final Market market, final long previousSequence) {
+        final OrderBookEncoder.OrdersEncoder group = orders(
+                        market, BooleanType.FALSE, previousSequence, market.sequence(), market.time())
+                .ordersCount(market.bidOrders().changes() + market.askOrders().changes());
+        for (final Side side : SIDES) {
+            final List<RestingOrder> touched = market.orders(side).touched();
+            for (int i = 0; i < touched.size(); i++) {
+                if (touched.get(i).shown() != touched.get(i).published) {
+                    encode(group, touched.get(i), side);
+                }
+            }
+        }
+        return MessageHeaderEncoder.ENCODED_LENGTH + orders.encodedLength();
+    }
+
     /** {@return the message's length} */
     int trade(final Market market, final LastTrade report) {
         trade.wrapAndApplyHeader(buffer, 0, header)
@@ -123,6 +158,29 @@ final class FeedEncoder {
                 .journalSequence(journalSequence)
                 .time(time);
         return MessageHeaderEncoder.ENCODED_LENGTH + heartbeat.encodedLength();
+    }
+
+    private OrderBookEncoder orders(
+            final Market market,
+            final BooleanType isSnapshot,
+            final long previous,
+            final long sequence,
+            final long time) {
+        return orders.wrapAndApplyHeader(buffer, 0, header)
+                .instrumentId(market.instrumentId())
+                .previousSequence(previous)
+                .sequence(sequence)
+                .time(time)
+                .status(market.status())
+                .snapshot(isSnapshot);
+    }
+
+    private static void encode(final OrderBookEncoder.OrdersEncoder group, final RestingOrder order, final Side side) {
+        group.next()
+                .publicId(order.publicId)
+                .price(order.price)
+                .quantity(order.shown())
+                .side(side);
     }
 
     private static void encodeTouched(

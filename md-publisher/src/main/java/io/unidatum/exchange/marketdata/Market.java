@@ -19,6 +19,8 @@ final class Market {
     private final String symbol;
     private final BookSide bids = new BookSide(Side.BUY);
     private final BookSide asks = new BookSide(Side.SELL);
+    private final OrderQueue bidOrders = new OrderQueue(bids);
+    private final OrderQueue askOrders = new OrderQueue(asks);
     private final TouchedLevels touchedBids = new TouchedLevels();
     private final TouchedLevels touchedAsks = new TouchedLevels();
     private final Deque<LastTrade> trades = new ArrayDeque<>(KEPT_TRADES);
@@ -30,6 +32,7 @@ final class Market {
     private long time;
     private long lastPrice;
     private long lastQuantity;
+    private long restoredOrders;
     private long changedMinute = Long.MAX_VALUE;
 
     Market(final long instrumentId, final String symbol) {
@@ -69,6 +72,26 @@ final class Market {
 
     BookSide side(final Side side) {
         return side == Side.BUY ? bids : asks;
+    }
+
+    OrderQueue bidOrders() {
+        return bidOrders;
+    }
+
+    OrderQueue askOrders() {
+        return askOrders;
+    }
+
+    OrderQueue orders(final Side side) {
+        return side == Side.BUY ? bidOrders : askOrders;
+    }
+
+    /**
+     * The public id of the next order of a state image. Other orders have the sequence of the event by which they
+     * joined. An image lacks that, but has its orders in queue order, and fewer of them than there were events.
+     */
+    long nextRestoredId() {
+        return ++restoredOrders;
     }
 
     /** Bid prices whose level changed since the last flush. */

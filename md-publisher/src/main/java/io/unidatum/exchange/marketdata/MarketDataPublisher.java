@@ -49,6 +49,7 @@ public final class MarketDataPublisher implements AutoCloseable {
             final String channel = Feed.channel(context.bindHost, context.feedPort);
             final Feed feed = new Feed(
                     connected.addExclusivePublication(channel, FeedLayout.STREAM_ID),
+                    new OrderFeed(connected.addExclusivePublication(channel, FeedLayout.ORDERS_STREAM_ID)),
                     new ReceiverCount(connected.countersReader(), context.bindHost + ":" + context.feedPort),
                     TimeUnit.MILLISECONDS.toNanos(context.tickerIntervalMs));
             final RedisMailbox mailbox = new RedisMailbox();

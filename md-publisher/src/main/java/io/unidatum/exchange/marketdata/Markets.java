@@ -29,7 +29,9 @@ final class Markets implements EventListener {
     /** Changes after which those of one command are published frame by frame, so that no message grows too long. */
     private static final int MAX_CHANGES = 1_000;
 
-    private final RestingOrders orders = new RestingOrders();
+    /** By order id. Trades of an auction name neither an order's price nor how much of it is displayed. */
+    private final Long2ObjectHashMap<RestingOrder> orders = new Long2ObjectHashMap<>();
+
     private final Long2ObjectHashMap<Market> byId = new Long2ObjectHashMap<>();
     private final List<Market> inOrder = new ArrayList<>();
     private final List<Market> touched = new ArrayList<>();
@@ -69,8 +71,10 @@ final class Markets implements EventListener {
 
     /** Puts an order into its book as a state image has it. */
     void restore(final long instrumentId, final Side side, final long orderId, final long price, final long displayed) {
-        orders.join(orderId, price, displayed);
-        market(instrumentId).side(side).change(price, displayed, 1);
+        final Market market = market(instrumentId);
+        checkNew(orderId, price, displayed);
+        market.side(side).change(price, displayed, 1);
+        orders.put(orderId, market.orders(side).add(market.nextRestoredId(), price, displayed));
     }
 
     /** Says that the books hold all events up to a sequence. */
@@ -240,26 +244,38 @@ final class Markets implements EventListener {
 
     private void join(
             final Market market, final Side side, final long orderId, final long price, final long displayed) {
-        orders.join(orderId, price, displayed);
+        checkNew(orderId, price, displayed);
         market.changeLevel(side, price, displayed, 1);
+        orders.put(orderId, market.orders(side).add(market.sequence(), price, displayed));
         changes++;
+    }
+
+    private void checkNew(final long orderId, final long price, final long displayed) {
+        if (price <= 0 || displayed <= 0 || orders.containsKey(orderId)) {
+            throw new IllegalStateException("the journal's events do not fit the book: order " + orderId
+                    + " is added twice, or with no quantity");
+        }
     }
 
     /** Takes a part of what an order displays off its level; the order leaves the level with the last of it. */
     private void take(final Market market, final Side side, final long orderId, final long quantity) {
-        final long displayed = orders.displayed(orderId);
+        final RestingOrder order = orders.get(orderId);
+        final long displayed = order == null ? 0 : order.quantity;
         if (displayed == 0 || quantity < 0 || quantity > displayed) {
             throw new IllegalStateException("the journal's events do not fit the book of " + market.symbol()
                     + ": order " + orderId + " displays " + displayed + " and loses " + quantity);
         }
-        final long price = orders.price(orderId);
-        orders.change(orderId, displayed - quantity);
-        market.changeLevel(side, price, -quantity, quantity == displayed ? -1 : 0);
+        market.changeLevel(side, order.price, -quantity, quantity == displayed ? -1 : 0);
+        market.orders(side).take(order, quantity);
+        if (quantity == displayed) {
+            orders.remove(orderId);
+        }
         changes++;
     }
 
     /** An auction's fill: what it exceeds the displayed part by was hidden. */
     private void takeUpTo(final Market market, final Side side, final long orderId, final long quantity) {
-        take(market, side, orderId, Math.min(quantity, orders.displayed(orderId)));
+        final RestingOrder order = orders.get(orderId);
+        take(market, side, orderId, order == null ? quantity : Math.min(quantity, order.quantity));
     }
 }

@@ -21,7 +21,10 @@ final class PublisherMetrics {
                 .gauge("exchange_market_data_journal_position", "Position read up to, bytes", "journalPosition")
                 .gauge("exchange_market_data_lag_bytes", "Bytes of the recording not read yet", "lagBytes")
                 .gauge("exchange_market_data_redis_up", "1 if Redis answers", "redis")
-                .gauge("exchange_market_data_receivers", "Receivers of the feed", "receivers")
+                .gauge(
+                        "exchange_market_data_receivers",
+                        "Receivers of the feed; a gateway with level 3 subscribers counts twice",
+                        "receivers")
                 .states(
                         "exchange_market_data_role",
                         "1 for the publisher's current role: only the active one writes to Redis",

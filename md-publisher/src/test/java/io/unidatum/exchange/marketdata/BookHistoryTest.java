@@ -6,12 +6,15 @@ import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.history.RandomHistory;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
+import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.event.JournalFrameDecoder;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
@@ -134,10 +137,26 @@ class BookHistoryTest implements JournalHandler, MarketListener {
             final DisplayedBooks.Book book = displayed.book(market.instrumentId());
             assertThat(MarketsPropertyTest.levels(market.bids())).containsExactlyEntriesOf(book.bids());
             assertThat(MarketsPropertyTest.levels(market.asks())).containsExactlyEntriesOf(book.asks());
+            assertThat(ordersOf(market)).isEqualTo(book.orders());
             assertThat(market.status()).isEqualTo(book.status());
             assertThat(market.statusUntil()).isEqualTo(book.statusUntil());
             assertThat(market.sequence()).isEqualTo(book.sequence());
             assertThat(market.lastPrice()).isIn(0L, book.lastPrice());
         }
+    }
+
+    /** Also checks that public ids are unique, and ascend along each price level. */
+    private static List<DisplayedBooks.Order> ordersOf(final Market market) {
+        final List<DisplayedBooks.Order> orders = new ArrayList<>();
+        final Set<Long> ids = new HashSet<>();
+        for (final Side side : List.of(Side.BUY, Side.SELL)) {
+            for (RestingOrder order = market.orders(side).first(); order != null; order = order.next) {
+                orders.add(new DisplayedBooks.Order(side, order.price, order.quantity));
+                assertThat(ids.add(order.publicId)).isTrue();
+                assertThat(order.previous.price != order.price || order.previous.publicId < order.publicId)
+                        .isTrue();
+            }
+        }
+        return orders;
     }
 }

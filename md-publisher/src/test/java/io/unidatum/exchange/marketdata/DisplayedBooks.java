@@ -8,8 +8,10 @@ import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.snapshot.InstrumentStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.OrderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.SnapshotHeaderDecoder;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.DirectBuffer;
@@ -22,7 +24,10 @@ final class DisplayedBooks {
             long sequence,
             long lastPrice,
             Map<Long, ModelExchange.Level> bids,
-            Map<Long, ModelExchange.Level> asks) {}
+            Map<Long, ModelExchange.Level> asks,
+            List<Order> orders) {}
+
+    record Order(Side side, long price, long displayed) {}
 
     private static final int WITH_PLACES = 2;
 
@@ -59,13 +64,16 @@ final class DisplayedBooks {
                                 state.instrumentSequence(),
                                 state.lastPrice(),
                                 new TreeMap<>(Comparator.reverseOrder()),
-                                new TreeMap<>()));
+                                new TreeMap<>(),
+                                new ArrayList<>()));
             }
             case OrderStateDecoder.TEMPLATE_ID -> {
                 final OrderStateDecoder order = new OrderStateDecoder().wrapAndApplyHeader(buffer, offset, header);
                 final boolean saysWhere = snapshotVersion >= WITH_PLACES;
                 if (!saysWhere || order.place() == OrderPlace.BOOK) {
                     final Book book = books.get(order.instrumentId());
+                    book.orders.add(
+                            new Order(order.side(), order.price(), saysWhere ? order.visible() : order.leaves()));
                     (order.side() == Side.BUY ? book.bids : book.asks)
                             .merge(
                                     order.price(),

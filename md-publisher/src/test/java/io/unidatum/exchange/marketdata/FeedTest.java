@@ -32,6 +32,7 @@ class FeedTest implements JournalHandler {
     private final int port = FreePorts.basePort(1);
     private ClientDriver driver;
     private Aeron aeron;
+    private Publication orders;
     private Feed feed;
     private Markets markets;
 
@@ -41,8 +42,10 @@ class FeedTest implements JournalHandler {
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
         final Publication publication =
                 aeron.addExclusivePublication(Feed.channel("127.0.0.1", port), FeedLayout.STREAM_ID);
+        orders = aeron.addExclusivePublication(Feed.channel("127.0.0.1", port), FeedLayout.ORDERS_STREAM_ID);
         feed = new Feed(
                 publication,
+                new OrderFeed(orders),
                 new ReceiverCount(aeron.countersReader(), "127.0.0.1:" + port),
                 TimeUnit.MILLISECONDS.toNanos(250));
         markets = new Markets(feed);
@@ -69,6 +72,9 @@ class FeedTest implements JournalHandler {
             }
             until(receiver, () -> isCaughtUp(receiver));
             assertSameMarkets(receiver);
+            assertThat(orders.isConnected())
+                    .as("orders are sent though nobody asked")
+                    .isFalse();
             for (int i = 1; i <= ModelExchange.SYMBOLS.length; i++) {
                 assertThat(receiver.book(i).updates()).isGreaterThan(100);
                 assertThat(receiver.book(i).gaps()).isZero();

@@ -13,6 +13,12 @@ public final class FeedLayout {
     /** Stream id of the feed. */
     public static final int STREAM_ID = 3001;
 
+    /** Stream id of the books order by order, on the same channel. It is silent while nobody subscribes. */
+    public static final int ORDERS_STREAM_ID = 3002;
+
+    /** Orders of each side that are published: the best ones. */
+    public static final int MAX_ORDERS = 1000;
+
     /** Port on which the publisher listens for receivers, unless configured. */
     public static final int DEFAULT_PORT = 9050;
 

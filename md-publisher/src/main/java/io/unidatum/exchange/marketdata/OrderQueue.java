@@ -1,0 +1,151 @@
+package io.unidatum.exchange.marketdata;
+
+import io.unidatum.exchange.protocol.FeedLayout;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.collections.Long2ObjectHashMap;
+
+/**
+ * One side's orders in the order in which they trade. The first {@link FeedLayout#MAX_ORDERS} are the window that is
+ * published. No operation walks the queue, so its length costs no time. Steady state does not allocate. Not thread
+ * safe.
+ */
+final class OrderQueue {
+    private final Long2ObjectHashMap<RestingOrder> lastByPrice = new Long2ObjectHashMap<>();
+    private final List<RestingOrder> touched = new ArrayList<>();
+
+    /** Stands before the best order, so that every order has a previous one. */
+    private final RestingOrder head = new RestingOrder();
+
+    private final BookSide levels;
+    private RestingOrder windowEnd = head;
+    private RestingOrder free;
+    private int windowSize;
+
+    OrderQueue(final BookSide levels) {
+        this.levels = levels;
+        head.isInWindow = true;
+    }
+
+    /** The best order; null if there is none. */
+    RestingOrder first() {
+        return head.next;
+    }
+
+    int windowSize() {
+        return windowSize;
+    }
+
+    /** The orders that may show something else than was published. */
+    List<RestingOrder> touched() {
+        return touched;
+    }
+
+    /** Puts an order at the back of its price level, which {@code levels} must have by now. */
+    RestingOrder add(final long publicId, final long price, final long quantity) {
+        final RestingOrder order = free == null ? new RestingOrder() : free;
+        free = order.next;
+        order.publicId = publicId;
+        order.price = price;
+        order.quantity = quantity;
+
+        RestingOrder previous = lastByPrice.put(price, order);
+        if (previous == null) {
+            final int depth = levels.depthOf(price);
+            previous = depth == 0 ? head : lastByPrice.get(levels.price(depth - 1));
+        }
+        link(order, previous.next);
+        link(previous, order);
+
+        if (previous.isInWindow && previous != windowEnd) {
+            setInWindow(order, true);
+        }
+        fitWindow();
+        return order;
+    }
+
+    /** Takes quantity off an order. With the last of it the order leaves the queue, and must not be used again. */
+    void take(final RestingOrder order, final long quantity) {
+        order.quantity -= quantity;
+        if (order.isInWindow) {
+            touch(order);
+        }
+        if (order.quantity > 0) {
+            return;
+        }
+        final RestingOrder previous = order.previous;
+        if (order.next == null || order.next.price != order.price) {
+            if (previous.price == order.price) {
+                lastByPrice.put(order.price, previous);
+            } else {
+                lastByPrice.remove(order.price);
+            }
+        }
+        link(previous, order.next);
+        if (order.isInWindow) {
+            windowEnd = order == windowEnd ? previous : windowEnd;
+            setInWindow(order, false);
+            fitWindow();
+        }
+        if (!order.isTouched) {
+            release(order);
+        }
+    }
+
+    /** The number of orders that show something else than was published. */
+    int changes() {
+        int count = 0;
+        for (int i = 0; i < touched.size(); i++) {
+            count += touched.get(i).shown() == touched.get(i).published ? 0 : 1;
+        }
+        return count;
+    }
+
+    /** Takes the window as it is now for published. */
+    void flush() {
+        for (int i = 0; i < touched.size(); i++) {
+            final RestingOrder order = touched.get(i);
+            order.isTouched = false;
+            order.published = order.shown();
+            if (order.quantity == 0) {
+                release(order);
+            }
+        }
+        touched.clear();
+    }
+
+    private void fitWindow() {
+        if (windowSize > FeedLayout.MAX_ORDERS) {
+            setInWindow(windowEnd, false);
+            windowEnd = windowEnd.previous;
+        } else if (windowSize < FeedLayout.MAX_ORDERS && windowEnd.next != null) {
+            windowEnd = windowEnd.next;
+            setInWindow(windowEnd, true);
+        }
+    }
+
+    private void setInWindow(final RestingOrder order, final boolean isInWindow) {
+        order.isInWindow = isInWindow;
+        windowSize += isInWindow ? 1 : -1;
+        touch(order);
+    }
+
+    private void touch(final RestingOrder order) {
+        if (!order.isTouched) {
+            order.isTouched = true;
+            touched.add(order);
+        }
+    }
+
+    private void release(final RestingOrder order) {
+        order.next = free;
+        free = order;
+    }
+
+    private static void link(final RestingOrder first, final RestingOrder second) {
+        first.next = second;
+        if (second != null) {
+            second.previous = first;
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.unidatum.exchange.marketdata;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.protocol.FeedLayout;
+import io.unidatum.exchange.sbe.common.Side;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+class OrderQueueTest {
+    private final BookSide levels = new BookSide(Side.SELL);
+    private final OrderQueue queue = new OrderQueue(levels);
+    private final List<RestingOrder> resting = new ArrayList<>();
+    private final Map<Long, Long> received = new HashMap<>();
+    private long lastId;
+
+    @Test
+    void changesLeadToTheBestOrdersOfASortedListWhileTheBookOutgrowsTheWindowAndEmpties() {
+        final Random random = new Random(41);
+        for (int step = 0; step < 16_000; step++) {
+            if (resting.isEmpty() || random.nextInt(100) < (step < 6_000 ? 65 : 20)) {
+                add(1 + random.nextInt(400), 1 + random.nextInt(5));
+            } else {
+                final int index = random.nextInt(resting.size());
+                take(index, random.nextInt(4) == 0 ? random.nextInt(2) : resting.get(index).quantity);
+            }
+            if (random.nextInt(40) == 0) {
+                receive();
+                assertThat(received)
+                        .isEqualTo(resting.stream()
+                                .sorted(Comparator.<RestingOrder>comparingLong(order -> order.price)
+                                        .thenComparingLong(order -> order.publicId))
+                                .limit(FeedLayout.MAX_ORDERS)
+                                .collect(Collectors.toMap(order -> order.publicId, order -> order.quantity)));
+            }
+        }
+    }
+
+    @Test
+    void changeInABookOfAMillionOrdersTouchesOnlyWhatTheWindowGainsAndLoses() {
+        for (int i = 0; i < 1_000_000; i++) {
+            add(100 + i / 1_000, 1);
+        }
+        assertThat(queue.touched()).hasSize(FeedLayout.MAX_ORDERS);
+        receive();
+
+        take(500_000, 1);
+        assertThat(queue.touched()).isEmpty();
+        add(99, 1);
+        assertThat(queue.touched()).extracting(order -> order.publicId).containsExactly(1_000_001L, 1_000L);
+    }
+
+    private void add(final long price, final long quantity) {
+        levels.change(price, quantity, 1);
+        resting.add(queue.add(++lastId, price, quantity));
+    }
+
+    private void take(final int index, final long quantity) {
+        final RestingOrder order = resting.get(index);
+        final boolean isAll = quantity == order.quantity;
+        levels.change(order.price, -quantity, isAll ? -1 : 0);
+        if (isAll) {
+            resting.remove(index);
+        }
+        queue.take(order, quantity);
+    }
+
+    private void receive() {
+        for (final RestingOrder order : queue.touched()) {
+            if (order.shown() != order.published) {
+                received.compute(order.publicId, (id, before) -> order.shown() == 0 ? null : order.shown());
+            }
+        }
+        queue.flush();
+    }
+}
