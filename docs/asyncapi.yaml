@@ -13,7 +13,7 @@ servers:
 channels:
   socket:
     address: null
-    description: One connection carries all messages, each a JSON object in a text frame
+    description: One connection carries all messages, each a JSON object in a text frame, except market data that was asked for in SBE
     messages:
       Subscription: {$ref: "#/components/messages/Subscription"}
       Ping: {$ref: "#/components/messages/Ping"}
@@ -32,6 +32,7 @@ channels:
       Authenticated: {$ref: "#/components/messages/Authenticated"}
       LoggedOut: {$ref: "#/components/messages/LoggedOut"}
       Orderbook: {$ref: "#/components/messages/Orderbook"}
+      Level3: {$ref: "#/components/messages/Level3"}
       Trades: {$ref: "#/components/messages/Trades"}
       Ticker: {$ref: "#/components/messages/Ticker"}
       Candles: {$ref: "#/components/messages/Candles"}
@@ -67,6 +68,7 @@ operations:
       - {$ref: "#/channels/socket/messages/Authenticated"}
       - {$ref: "#/channels/socket/messages/LoggedOut"}
       - {$ref: "#/channels/socket/messages/Orderbook"}
+      - {$ref: "#/channels/socket/messages/Level3"}
       - {$ref: "#/channels/socket/messages/Trades"}
       - {$ref: "#/channels/socket/messages/Ticker"}
       - {$ref: "#/channels/socket/messages/Candles"}
@@ -92,6 +94,7 @@ components:
             symbol: {type: string}
             symbols: {type: array, maxItems: 1000, items: {type: string}}
             depth: {type: integer, minimum: 1, maximum: 1000, default: 20}
+            encoding: {type: string, enum: [json, sbe], default: json, description: "sbe: orderbook, level3, trades and ticker come as binary messages of public-data.xml"}
             interval: {$ref: "./openapi.yaml#/components/schemas/Interval"}
             account: {type: string, description: "Development mode only: a test account"}
             from_sequence: {type: integer, format: int64, description: "Resume the account channel with the messages of this event"}
@@ -312,6 +315,20 @@ components:
             snapshot: {type: boolean}
             previous_sequence: {type: integer, format: int64, description: "In updates. If it is not your sequence, subscribe again"}
             checksum: {type: integer, format: int64, description: "CRC-32 of the best 100 levels of each side"}
+    Level3:
+      summary: The best 1,000 orders of each side as [price, quantity, public id]; in an update those that changed, where quantity 0 removes the order
+      payload:
+        schemaFormat: *openapi
+        schema:
+          type: object
+          allOf: [{$ref: "./openapi.yaml#/components/schemas/OrderBook"}]
+          required: [type, channel, snapshot, checksum]
+          properties:
+            type: {type: string, enum: [level3]}
+            channel: {type: string, enum: [level3]}
+            snapshot: {type: boolean}
+            previous_sequence: {type: integer, format: int64, description: "In updates. If it is not your sequence, subscribe again"}
+            checksum: {type: integer, format: int64, description: "Sum of the CRC-32 of all orders, as docs/market-data.md defines it"}
     Trades:
       summary: Trades, oldest first; a snapshot has the latest 50
       payload:

@@ -85,6 +85,7 @@
             <argument>${project.basedir}/src/main/resources/sbe/market-data.xml</argument>
             <argument>${project.basedir}/src/main/resources/sbe/snapshot.xml</argument>
             <argument>${project.basedir}/src/main/resources/sbe/session.xml</argument>
+            <argument>${project.basedir}/src/main/resources/sbe/public-data.xml</argument>
           </arguments>
         </configuration>
         <dependencies>

@@ -17,7 +17,8 @@ final class Sources {
             "CONTRIBUTING.md", "contributing.md");
 
     /** What the binary port speaks. The other SBE schemas are internal. */
-    private static final List<String> SBE = List.of("order-entry.xml", "session.xml", "common-types.xml");
+    private static final List<String> SBE =
+            List.of("order-entry.xml", "session.xml", "public-data.xml", "common-types.xml");
 
     private static final List<String> FIX = List.of("orders.xml", "market-data.xml");
 

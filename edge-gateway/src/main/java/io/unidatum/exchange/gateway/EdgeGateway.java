@@ -5,6 +5,7 @@ import io.unidatum.exchange.client.ClusterClient;
 import io.unidatum.exchange.client.ClusterClientContext;
 import io.unidatum.exchange.gateway.binary.BinaryContext;
 import io.unidatum.exchange.gateway.binary.BinaryVerticle;
+import io.unidatum.exchange.gateway.binary.MarketDataSessions;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.fix.session.FixContext;
 import io.unidatum.exchange.gateway.fix.session.FixPurpose;
@@ -138,7 +139,7 @@ public final class EdgeGateway implements AutoCloseable {
         final LedgerClient ledger = new LedgerClient(vertx, ctx.neighbours.ledgerStatusUrls, LEDGER_TIMEOUT);
         final KnownNetworks networks = KnownNetworks.follow(vertx, ledger);
         startWebSocket(vertx, core, views, trading, networks);
-        startBinary(vertx, views, trading, metrics);
+        startBinary(vertx, core, views, trading, metrics);
         fix.open(vertx, parts, views, trading, core, webSocket::loop);
         startFeeds(driver, views, hub);
 
@@ -211,7 +212,8 @@ public final class EdgeGateway implements AutoCloseable {
                 .onConnection(connection)));
     }
 
-    private void startBinary(final Vertx vertx, final Views views, final Trading trading, final Metrics metrics) {
+    private void startBinary(
+            final Vertx vertx, final Core core, final Views views, final Trading trading, final Metrics metrics) {
         if (!isBinaryServed()) {
             return;
         }
@@ -229,6 +231,7 @@ public final class EdgeGateway implements AutoCloseable {
                         views.smallest(),
                         trading.connections(),
                         webSocket::loop,
+                        new MarketDataSessions.Parts(core.markets(), core.instruments(), ctx.limits),
                         metrics));
         parts.deploy(vertx, binary, "the binary protocol", ctx.binary.port, "BINARY_PORT");
     }
@@ -247,6 +250,7 @@ public final class EdgeGateway implements AutoCloseable {
                 driver.aeronDirectoryName(),
                 ctx.neighbours.feeds,
                 ctx.neighbours.feedLocalHost,
+                hub::wantsOrders,
                 messages -> onMarketLoop(() -> take(hub, messages, subscriber.get()))));
         final AgentRunner runner = parts.keep(new AgentRunner(
                 driver.idle(READER_REST_NS),

@@ -61,7 +61,10 @@ class SideBySideTest {
             OrdersOverRestTest.awaitReady(rest);
             cancelAll(rest);
             awaitFollowed(second);
-            try (WsClient client = WsClient.connect(gateway.webSocketPort())) {
+            try (WsClient client = WsClient.connect(gateway.webSocketPort());
+                    WsClient level3 = WsClient.connect(gateway.webSocketPort())) {
+                rest.as(1005).post("/api/v1/orders", ORDER.replace("0.001", "0.0009"));
+                final FollowedOrders orders = new FollowedOrders(level3, "DEC/BTC");
                 client.send("{\"type\":\"subscribe\",\"channels\":[\"orderbook\",\"trades\"],\"symbol\":\"DEC/BTC\"}");
                 trade(rest, 1, 10);
                 second.close();
@@ -73,6 +76,12 @@ class SideBySideTest {
 
                 assertThat(quantitiesSeen(client, 30))
                         .isEqualTo(IntStream.rangeClosed(1, 30).boxed().toList());
+                rest.as(1005).post("/api/v1/orders", ORDER.replace("0.001", "0.0008"));
+                orders.until(() -> orders.orders().stream().anyMatch(order -> order.price() == 80_000));
+                assertThat(orders.orders())
+                        .extracting(FollowedOrders.Order::price)
+                        .containsExactly(90_000L, 80_000L);
+                cancelAll(rest);
             } finally {
                 Exchange.shared().startPublisher(FreePorts.basePort(1));
             }

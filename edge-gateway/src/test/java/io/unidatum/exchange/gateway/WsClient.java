@@ -2,10 +2,13 @@ package io.unidatum.exchange.gateway;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
+import java.nio.ByteBuffer;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +20,8 @@ final class WsClient implements AutoCloseable, WebSocket.Listener {
 
     private final LinkedBlockingQueue<JsonNode> messages = new LinkedBlockingQueue<>();
     private final StringBuilder part = new StringBuilder();
+    private final LinkedBlockingQueue<byte[]> binaries = new LinkedBlockingQueue<>();
+    private final ByteArrayOutputStream binaryPart = new ByteArrayOutputStream();
     private volatile boolean closed;
     private volatile boolean gone;
     private WebSocket socket;
@@ -71,6 +76,14 @@ final class WsClient implements AutoCloseable, WebSocket.Listener {
         }
     }
 
+    byte[] nextBinary() {
+        try {
+            return Objects.requireNonNull(binaries.poll(30, TimeUnit.SECONDS), "no binary message came");
+        } catch (final InterruptedException ex) {
+            throw new AssertionError("interrupted", ex);
+        }
+    }
+
     /** Does as if the client had lost its power: it reads and answers nothing any more, and its socket stays open. */
     void vanish() {
         gone = true;
@@ -94,6 +107,19 @@ final class WsClient implements AutoCloseable, WebSocket.Listener {
         if (!gone) {
             webSocket.request(1);
         }
+        return null;
+    }
+
+    @Override
+    public CompletionStage<?> onBinary(final WebSocket webSocket, final ByteBuffer data, final boolean last) {
+        while (data.hasRemaining()) {
+            binaryPart.write(data.get());
+        }
+        if (last) {
+            binaries.add(binaryPart.toByteArray());
+            binaryPart.reset();
+        }
+        webSocket.request(1);
         return null;
     }
 

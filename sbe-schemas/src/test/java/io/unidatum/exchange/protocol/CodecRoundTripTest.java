@@ -28,7 +28,9 @@ import org.w3c.dom.NodeList;
 
 /** Every message of every schema comes out of its bytes as it went in, and says in its header what it is. */
 class CodecRoundTripTest {
-    private static final String[] SCHEMAS = {"order-entry", "events", "market-data", "snapshot", "session"};
+    private static final String[] SCHEMAS = {
+        "order-entry", "events", "market-data", "snapshot", "session", "public-data"
+    };
     private static final int OFFSET = 5;
     private static final int ROUNDS = 20;
 

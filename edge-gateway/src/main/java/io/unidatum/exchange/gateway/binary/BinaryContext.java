@@ -49,6 +49,15 @@ public final class BinaryContext {
     public int maxSessionsPerAccount = 20;
 
     @Setting(
+            name = "BINARY_MAX_MARKET_DATA_SESSIONS",
+            min = 0,
+            max = 10_000,
+            allowed = "a number of sessions",
+            text = "Maximum connections per gateway that read market data over the binary port; 0 = none. They need "
+                    + "no API key, and share the port's thread with order entry")
+    public int maxMarketDataSessions = 200;
+
+    @Setting(
             name = "BINARY_WINDOW",
             max = 4_096,
             allowed = "a number of commands",

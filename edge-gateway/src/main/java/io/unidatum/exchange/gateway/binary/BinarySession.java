@@ -63,6 +63,8 @@ final class BinarySession {
         LOGGING_ON,
         ACTIVE,
         LOGGING_OUT,
+        /** Reads public market data, and cannot log on. */
+        MARKET_DATA,
         ENDED
     }
 
@@ -81,6 +83,10 @@ final class BinarySession {
 
     String address() {
         return proxyLine.clientOf(socket);
+    }
+
+    NetSocket socket() {
+        return socket;
     }
 
     State state() {

@@ -13,6 +13,7 @@ import io.unidatum.exchange.protocol.SessionSignature;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
+import io.unidatum.exchange.sbe.publicdata.SubscribeDecoder;
 import io.unidatum.exchange.sbe.session.HeartbeatDecoder;
 import io.unidatum.exchange.sbe.session.LogoutDecoder;
 import io.unidatum.exchange.sbe.session.LogoutReason;
@@ -53,6 +54,7 @@ public final class BinaryVerticle extends VerticleBase {
     private final BinaryCounters counters;
     private final BinaryCommandHandler commands;
     private final LogonHandler logons;
+    private final MarketDataSessions marketData;
     private final MessageEncoder messages = new MessageEncoder();
     private final SecureRandom random = new SecureRandom();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -75,6 +77,7 @@ public final class BinaryVerticle extends VerticleBase {
             MinNotionalRule smallest,
             LogicalConnections connections,
             Supplier<Context> connectionsLoop,
+            MarketDataSessions.Parts marketData,
             Metrics metrics) {}
 
     /**
@@ -101,6 +104,7 @@ public final class BinaryVerticle extends VerticleBase {
         this.counters = new BinaryCounters(parts.metrics(), this::openSessions, answers::underWay);
         this.commands = new BinaryCommandHandler(parts, answers, counters, settings.maxInFlight);
         this.logons = new LogonHandler(this, parts, events);
+        this.marketData = new MarketDataSessions(this, parts.marketData(), settings.maxMarketDataSessions);
     }
 
     public int port() {
@@ -123,6 +127,7 @@ public final class BinaryVerticle extends VerticleBase {
         server.connectHandler(this::onConnected);
         server.exceptionHandler(ex -> LOGGER.debug("event=binary_not_connected reason={}", ex.toString()));
         vertx.setPeriodic(TICK_MS, timer -> onTick());
+        vertx.setPeriodic(MarketDataSessions.TICK_MS, timer -> marketData.onTick());
         return server.listen().onSuccess(listening -> port = listening.actualPort());
     }
 
@@ -189,7 +194,7 @@ public final class BinaryVerticle extends VerticleBase {
 
     private void onConnected(final NetSocket socket) {
         // As many again as may be logged on may be about to log on, so that they do not keep each other out.
-        if (sockets.size() - sessions >= settings.maxSessions) {
+        if (sockets.size() - sessions - marketData.count() >= settings.maxSessions) {
             counters.onReject(RejectCode.TOO_MANY_SESSIONS);
             socket.close();
             return;
@@ -212,7 +217,11 @@ public final class BinaryVerticle extends VerticleBase {
             final BinarySession session, final UnsafeBuffer buffer, final int offset, final int length) {
         switch (session.state()) {
             case CONNECTED:
-                return logons.onLogon(session, buffer, offset, length);
+                return CommandGate.schemaId(buffer, offset) == SubscribeDecoder.SCHEMA_ID
+                        ? marketData.onMessage(session, buffer, offset, length)
+                        : logons.onLogon(session, buffer, offset, length);
+            case MARKET_DATA:
+                return marketData.onMessage(session, buffer, offset, length);
             case ACTIVE:
                 break;
             case LOGGING_OUT:
@@ -242,6 +251,7 @@ public final class BinaryVerticle extends VerticleBase {
     private void onClosed(final BinarySession session) {
         sockets.remove(session);
         session.onClosed();
+        marketData.onClosed(session);
         if (session.caller != null) {
             sessions--;
             final long account = session.caller.account();
@@ -291,7 +301,7 @@ public final class BinaryVerticle extends VerticleBase {
                 }
                 case ACTIVE, LOGGING_OUT -> keepAlive(session, nowNs);
                 default -> {
-                    // On its way out.
+                    // On its way out, or kept alive by its market data.
                 }
             }
         }

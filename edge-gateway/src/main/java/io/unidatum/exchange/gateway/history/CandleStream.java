@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.market.Channel;
 import io.unidatum.exchange.gateway.market.FeedMessage;
+import io.unidatum.exchange.gateway.market.MarketMessage;
 import io.unidatum.exchange.gateway.view.Instrument;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -67,7 +68,7 @@ final class CandleStream {
         early.clear();
         tail.changes();
         final String snapshot = snapshot();
-        members.forEach(member -> member.begin(snapshot));
+        members.forEach(member -> member.begin(MarketMessage.of(snapshot)));
         return true;
     }
 
@@ -88,7 +89,7 @@ final class CandleStream {
         final List<Candle> changes = tail.changes();
         if (!changes.isEmpty()) {
             final String text = text(changes, false);
-            members.forEach(member -> member.offer(text));
+            members.forEach(member -> member.offer(MarketMessage.of(text)));
         }
     }
 

@@ -6,6 +6,7 @@ import io.unidatum.exchange.gateway.market.FeedMessage;
 import io.unidatum.exchange.gateway.market.Market;
 import io.unidatum.exchange.gateway.market.MarketHub;
 import io.unidatum.exchange.gateway.market.MarketListener;
+import io.unidatum.exchange.gateway.market.MarketMessage;
 import io.unidatum.exchange.gateway.market.Markets;
 import io.unidatum.exchange.gateway.market.Subscription;
 import io.unidatum.exchange.gateway.view.Instrument;
@@ -57,7 +58,7 @@ public final class CandleStreams implements FeedListener {
         final CandleSubscription subscription = new CandleSubscription(listener, this, stream, id);
         stream.members().add(subscription);
         if (stream.isKnown()) {
-            subscription.begin(stream.snapshot());
+            subscription.begin(MarketMessage.of(stream.snapshot()));
         } else {
             read(stream);
         }

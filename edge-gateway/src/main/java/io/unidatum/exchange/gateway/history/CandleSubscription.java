@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.gateway.market.MarketListener;
+import io.unidatum.exchange.gateway.market.MarketMessage;
 import io.unidatum.exchange.gateway.market.Subscription;
 
 /** An interest in a market's candles of one interval. */
@@ -19,13 +20,13 @@ final class CandleSubscription extends Subscription {
     }
 
     @Override
-    protected String snapshot() {
-        return stream.isKnown() ? stream.snapshot() : null;
+    protected MarketMessage snapshot() {
+        return stream.isKnown() ? MarketMessage.of(stream.snapshot()) : null;
     }
 
     @Override
-    protected String confirmation() {
-        return stream.subscribed(id);
+    protected MarketMessage confirmation() {
+        return MarketMessage.of(stream.subscribed(id));
     }
 
     @Override

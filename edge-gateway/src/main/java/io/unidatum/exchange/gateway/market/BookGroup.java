@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.market;
 
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 
 /** Everybody who sees the same number of levels of a book, and what they saw last: one message serves them all. */
@@ -47,14 +48,20 @@ final class BookGroup {
         asks = newAsks;
         sequence = book.sequence();
         if (!members.isEmpty()) {
-            final String text =
-                    MarketJson.bookUpdate(market, bidChanges, askChanges, before, BookChecksum.of(newBids, newAsks));
-            members.forEach(member -> member.offer(text));
+            final MarketMessage update = new MarketMessage(
+                    () -> MarketJson.bookUpdate(
+                            market, bidChanges, askChanges, before, BookChecksum.of(newBids, newAsks)),
+                    () -> MarketSbe.levels(
+                            market, before, BookEntry.of(bidChanges, askChanges), BookEntry.of(newBids, newAsks)));
+            members.forEach(member -> member.offer(update));
         }
         followers.forEach(follower -> follower.onBook(bidSide, askSide, sequence));
     }
 
-    String snapshot(final Market market) {
-        return MarketJson.bookSnapshot(market, bids, asks, sequence);
+    MarketMessage snapshot(final Market market) {
+        return new MarketMessage(() -> MarketJson.bookSnapshot(market, bids, asks, sequence), () -> {
+            final List<BookEntry> levels = BookEntry.of(bids, asks);
+            return MarketSbe.levels(market, BookChange.SNAPSHOT, levels, levels);
+        });
     }
 }

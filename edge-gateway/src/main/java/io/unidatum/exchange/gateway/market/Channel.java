@@ -1,6 +1,8 @@
 package io.unidatum.exchange.gateway.market;
 
+import io.unidatum.exchange.sbe.publicdata.DataChannel;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** What can be subscribed to. */
 public enum Channel {
@@ -13,17 +15,39 @@ public enum Channel {
     /** Prices and volume of a symbol by interval. */
     CANDLES,
     /** An account's own orders, fills and balances. */
-    ACCOUNT;
+    ACCOUNT,
+    /** The best orders of a book, one by one. */
+    LEVEL3;
 
     /** The channel's name on the wire, in lower case. */
     public String text() {
         return name().toLowerCase(Locale.ROOT);
     }
 
+    /** The channel in SBE; null if it is served in JSON only. */
+    public DataChannel sbe() {
+        return switch (this) {
+            case ORDERBOOK -> DataChannel.ORDERBOOK;
+            case LEVEL3 -> DataChannel.LEVEL3;
+            case TRADES -> DataChannel.TRADES;
+            case TICKER -> DataChannel.TICKER;
+            default -> null;
+        };
+    }
+
+    /** By its value in SBE; null if there is none. */
+    public static Channel of(final DataChannel sbe) {
+        return Stream.of(values())
+                .filter(channel -> channel.sbe() == sbe)
+                .findAny()
+                .orElse(null);
+    }
+
     /** By its name; null if there is none. */
     public static Channel of(final String text) {
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "orderbook" -> ORDERBOOK;
+            case "level3" -> LEVEL3;
             case "trades" -> TRADES;
             case "ticker" -> TICKER;
             case "candles" -> CANDLES;

@@ -41,13 +41,13 @@ final class ChannelSubscription extends Subscription {
     }
 
     @Override
-    protected String snapshot() {
+    protected MarketMessage snapshot() {
         return market.snapshot(this);
     }
 
     @Override
-    protected String confirmation() {
-        return MarketJson.subscribed(this);
+    protected MarketMessage confirmation() {
+        return new MarketMessage(() -> MarketJson.subscribed(this), () -> MarketSbe.subscribed(this));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.aeron.FragmentAssembler;
 import io.aeron.Image;
 import io.aeron.Subscription;
 import io.unidatum.exchange.protocol.FeedLayout;
+import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +23,8 @@ final class FeedLine {
 
     private final String channel;
     private final FragmentAssembler assembler;
-    private final FeedDecoder decoder;
+    private final int streamId;
+    private final IntConsumer onRestart;
     private Subscription subscription;
     private boolean hasHadImage;
     private boolean mustRenew;
@@ -31,16 +33,22 @@ final class FeedLine {
     private long lastPollNs;
     private long silentSinceNs;
 
-    FeedLine(final String channel, final FragmentAssembler assembler, final FeedDecoder decoder) {
+    /** {@code onRestart} is given the session id of each image that begins. */
+    FeedLine(final String channel, final int streamId, final FragmentAssembler assembler, final IntConsumer onRestart) {
         this.channel = channel;
         this.assembler = assembler;
-        this.decoder = decoder;
+        this.streamId = streamId;
+        this.onRestart = onRestart;
     }
 
     void subscribe(final Aeron aeron) {
         hasHadImage = false;
         mustRenew = false;
-        subscription = aeron.addSubscription(channel, FeedLayout.STREAM_ID, this::onImage, this::onImageGone);
+        subscription = aeron.addSubscription(channel, streamId, this::onImage, this::onImageGone);
+    }
+
+    void unsubscribe() {
+        subscription.close();
     }
 
     int poll(final Aeron aeron, final long nowNs) {
@@ -55,7 +63,7 @@ final class FeedLine {
         final boolean isDeaf = hasSpoken && subscription.isConnected() && nowNs - silentSinceNs > SILENCE_NS;
         if (fragments == 0 && (mustRenew || isDeaf)) {
             LOGGER.warn("event=feed_interrupted action=subscribe-again channel={}", channel);
-            subscription.close();
+            unsubscribe();
             subscribe(aeron);
         }
         return fragments;
@@ -67,7 +75,7 @@ final class FeedLine {
         hasSpoken = false;
         session = image.sessionId();
         silentSinceNs = System.nanoTime();
-        decoder.restart(session);
+        onRestart.accept(session);
     }
 
     private void onImageGone(final Image image) {

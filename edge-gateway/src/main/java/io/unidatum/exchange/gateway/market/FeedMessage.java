@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway.market;
 
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.Side;
+import java.util.List;
 
 /** A message of the feed as an immutable value. Prices and quantities are units of 10<sup>-8</sup>, times are ns. */
 public sealed interface FeedMessage {
@@ -27,6 +28,19 @@ public sealed interface FeedMessage {
     /** Levels that changed, up to an instrument sequence. */
     record Update(int instrumentId, long sequence, long timeNs, InstrumentStatus status, Levels bids, Levels asks)
             implements FeedMessage {}
+
+    /** A book's best orders, or those of them that changed. */
+    record Orders(
+            int instrumentId,
+            boolean isSnapshot,
+            long sequence,
+            long timeNs,
+            InstrumentStatus status,
+            List<BookEntry> orders)
+            implements FeedMessage {}
+
+    /** No more {@link Orders} come until somebody subscribes to them again. */
+    record OrdersEnded() implements FeedMessage {}
 
     /** A trade. */
     record Trade(int instrumentId, long sequence, long tradeId, long price, long quantity, Side takerSide, long timeNs)

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
@@ -24,13 +25,21 @@ public final class FeedSubscriber implements Agent {
 
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
+    /** How long the orders are still received after their last listener, who may be reconnecting. */
+    private static final long ORDERS_LINGER_NS = TimeUnit.SECONDS.toNanos(10);
+
     private final String aeronDirectoryName;
-    private final List<FeedLine> lines;
+    private final List<FeedLine> lines = new ArrayList<>();
+    private final List<FeedLine> orderLines = new ArrayList<>();
+    private final OrderFeedDecoder orderDecoder = new OrderFeedDecoder();
+    private final BooleanSupplier wantsOrders;
     private final FeedDecoder decoder = new FeedDecoder();
     private final AtomicInteger inFlight = new AtomicInteger();
     private final Consumer<List<FeedMessage>> sink;
     private List<FeedMessage> batch = new ArrayList<>();
     private Aeron aeron;
+    private boolean receivesOrders;
+    private long ordersWantedNs;
     private long nowNs = System.nanoTime();
     private long nextAttemptNs = nowNs;
 
@@ -38,25 +47,29 @@ public final class FeedSubscriber implements Agent {
      * Makes a subscriber; it subscribes with its first step.
      *
      * @param feeds host:port of each copy of the publisher.
+     * @param wantsOrders whether anybody listens to a book order by order; asked on the polling thread.
      * @param sink takes each list on the polling thread and calls {@link #done} when it has been worked off.
      */
     public FeedSubscriber(
             final String aeronDirectoryName,
             final List<String> feeds,
             final String localHost,
+            final BooleanSupplier wantsOrders,
             final Consumer<List<FeedMessage>> sink) {
+        this.wantsOrders = wantsOrders;
         this.sink = sink;
         this.aeronDirectoryName = aeronDirectoryName;
         final FragmentAssembler assembler = new FragmentAssembler((buffer, offset, length, header) ->
                 decoder.decode(header.sessionId(), nowNs, buffer, offset, length, batch));
-        this.lines = feeds.stream()
-                .map(feed -> {
-                    final int colon = feed.lastIndexOf(':');
-                    final String channel = FeedLayout.subscriptionChannel(
-                            feed.substring(0, colon), Integer.parseInt(feed.substring(colon + 1)), localHost);
-                    return new FeedLine(channel, assembler, decoder);
-                })
-                .toList();
+        final FragmentAssembler orderAssembler = new FragmentAssembler((buffer, offset, length, header) ->
+                orderDecoder.decode(header.sessionId(), nowNs, buffer, offset, batch));
+        for (final String feed : feeds) {
+            final int colon = feed.lastIndexOf(':');
+            final String channel = FeedLayout.subscriptionChannel(
+                    feed.substring(0, colon), Integer.parseInt(feed.substring(colon + 1)), localHost);
+            lines.add(new FeedLine(channel, FeedLayout.STREAM_ID, assembler, decoder::restart));
+            orderLines.add(new FeedLine(channel, FeedLayout.ORDERS_STREAM_ID, orderAssembler, image -> {}));
+        }
     }
 
     @Override
@@ -70,6 +83,7 @@ public final class FeedSubscriber implements Agent {
             for (int i = 0; i < lines.size(); i++) {
                 work += lines.get(i).poll(aeron, nowNs);
             }
+            work += pollOrders();
             if (!batch.isEmpty()) {
                 inFlight.incrementAndGet();
                 sink.accept(batch);
@@ -94,6 +108,30 @@ public final class FeedSubscriber implements Agent {
         return "market-data-feed";
     }
 
+    private int pollOrders() {
+        if (wantsOrders.getAsBoolean()) {
+            ordersWantedNs = nowNs;
+            if (!receivesOrders) {
+                orderLines.forEach(line -> line.subscribe(aeron));
+                receivesOrders = true;
+            }
+        } else if (receivesOrders && nowNs - ordersWantedNs > ORDERS_LINGER_NS) {
+            orderLines.forEach(FeedLine::unsubscribe);
+            endOrders();
+        }
+        int work = 0;
+        for (int i = 0; receivesOrders && i < orderLines.size(); i++) {
+            work += orderLines.get(i).poll(aeron, nowNs);
+        }
+        return work;
+    }
+
+    private void endOrders() {
+        receivesOrders = false;
+        orderDecoder.reset();
+        batch.add(new FeedMessage.OrdersEnded());
+    }
+
     /** Who stood still for long, as a paused machine does, is given up by the driver and must subscribe again. */
     private boolean isConnected() {
         if (aeron != null && !aeron.isClosed()) {
@@ -103,6 +141,9 @@ public final class FeedSubscriber implements Agent {
             return false;
         }
         nextAttemptNs = nowNs + RETRY_NS;
+        if (receivesOrders) {
+            endOrders();
+        }
         try {
             aeron = Aeron.connect(new Aeron.Context()
                     .epochClock(ProcessClock.INSTANCE)

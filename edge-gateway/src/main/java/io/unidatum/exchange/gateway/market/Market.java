@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** What is known of one instrument's market, and who listens to it. Lives on the hub's event loop. */
 public final class Market {
@@ -19,6 +20,7 @@ public final class Market {
     private static final int[] COMMON_DEPTHS = {1, 5, 10, 20, 50, 100, 200, 500, 1000};
 
     private final MarketBook book = new MarketBook();
+    private final Level3Book orders = new Level3Book(this);
     private final ArrayDeque<FeedMessage.Trade> trades = new ArrayDeque<>();
     private final Map<Integer, BookGroup> groups = new HashMap<>();
     private final Set<ChannelSubscription> tradeMembers = new LinkedHashSet<>();
@@ -27,6 +29,8 @@ public final class Market {
     private final Set<ChannelSubscription> pending = new LinkedHashSet<>();
     private final List<FeedMessage.Trade> newTrades = new ArrayList<>();
     private final TradeMarks marks = new TradeMarks();
+    private final int instrumentId;
+    private final AtomicInteger orderListeners;
     private String symbol = "";
     private FeedMessage.Ticker ticker;
     private boolean tickerChanged;
@@ -36,12 +40,24 @@ public final class Market {
 
     private long missingAfter = NOTHING;
 
-    Market() {}
+    /** {@code orderListeners} counts the subscriptions to {@link Channel#LEVEL3} of all markets. */
+    Market(final int instrumentId, final AtomicInteger orderListeners) {
+        this.instrumentId = instrumentId;
+        this.orderListeners = orderListeners;
+    }
 
     /** Sets what clients call it: the feed may tell of a market before the journal has told its name. */
     Market named(final String name) {
         symbol = name;
         return this;
+    }
+
+    long instrumentId() {
+        return Integer.toUnsignedLong(instrumentId);
+    }
+
+    Level3Book orders() {
+        return orders;
     }
 
     String symbol() {
@@ -88,6 +104,8 @@ public final class Market {
             book.on(snapshot);
         } else if (message instanceof FeedMessage.Update update) {
             book.on(update);
+        } else if (message instanceof FeedMessage.Orders changed) {
+            orders.on(changed);
         } else if (message instanceof FeedMessage.Trade trade) {
             // The database may have been quicker.
             if (trades.isEmpty() || trade.sequence() > trades.getLast().sequence()) {
@@ -147,10 +165,12 @@ public final class Market {
         }
         if (!newTrades.isEmpty()) {
             if (!tradeMembers.isEmpty()) {
-                final String text = missingAfter == NOTHING
-                        ? MarketJson.trades(this, newTrades, false)
-                        : MarketJson.tradesBehindGap(this, newTrades, missingAfter);
-                tradeMembers.forEach(member -> member.offer(text));
+                final MarketMessage update = new MarketMessage(
+                        () -> missingAfter == NOTHING
+                                ? MarketJson.trades(this, newTrades, false)
+                                : MarketJson.tradesBehindGap(this, newTrades, missingAfter),
+                        () -> MarketSbe.trades(this, newTrades, false, missingAfter));
+                tradeMembers.forEach(member -> member.offer(update));
             }
             missingAfter = NOTHING;
             newTrades.clear();
@@ -159,10 +179,11 @@ public final class Market {
         if (tickerChanged) {
             tickerChanged = false;
             if (!tickerMembers.isEmpty()) {
-                final String text = MarketJson.ticker(this, false);
-                tickerMembers.forEach(member -> member.offer(text));
+                final MarketMessage update = tickerMessage(false);
+                tickerMembers.forEach(member -> member.offer(update));
             }
         }
+        orders.publish();
         if (book.isKnown() && !pending.isEmpty()) {
             final List<ChannelSubscription> waiting = List.copyOf(pending);
             pending.clear();
@@ -172,12 +193,18 @@ public final class Market {
 
     /** A subscription's snapshot, its confirmation, and from then on its updates: now or when the book is known. */
     void add(final ChannelSubscription subscription) {
-        if (!book.isKnown()) {
+        if (subscription.channel() == Channel.LEVEL3) {
+            orderListeners.incrementAndGet();
+            orders.members().add(subscription);
+            if (orders.isKnown()) {
+                subscription.restart();
+            }
+        } else if (book.isKnown()) {
+            members(subscription).add(subscription);
+            subscription.restart();
+        } else {
             pending.add(subscription);
-            return;
         }
-        members(subscription).add(subscription);
-        subscription.begin(snapshot(subscription));
     }
 
     void remove(final ChannelSubscription subscription) {
@@ -187,6 +214,8 @@ public final class Market {
             if (group != null && group.members().remove(subscription) && group.isEmpty()) {
                 groups.remove(subscription.depth());
             }
+        } else if (orders.members().remove(subscription)) {
+            orderListeners.decrementAndGet();
         } else {
             tradeMembers.remove(subscription);
             tickerMembers.remove(subscription);
@@ -212,11 +241,15 @@ public final class Market {
         }
     }
 
-    String snapshot(final ChannelSubscription subscription) {
+    MarketMessage snapshot(final ChannelSubscription subscription) {
         return switch (subscription.channel()) {
             case ORDERBOOK -> groups.get(subscription.depth()).snapshot(this);
-            case TRADES -> MarketJson.trades(this, latestTrades(SNAPSHOT_TRADES), true);
-            default -> MarketJson.ticker(this, true);
+            case LEVEL3 -> orders.snapshot();
+            case TRADES ->
+                new MarketMessage(
+                        () -> MarketJson.trades(this, latestTrades(SNAPSHOT_TRADES), true),
+                        () -> MarketSbe.trades(this, latestTrades(SNAPSHOT_TRADES), true, NOTHING));
+            default -> tickerMessage(true);
         };
     }
 
@@ -263,6 +296,10 @@ public final class Market {
             case TRADES -> tradeMembers;
             default -> tickerMembers;
         };
+    }
+
+    private MarketMessage tickerMessage(final boolean isSnapshot) {
+        return new MarketMessage(() -> MarketJson.ticker(this, isSnapshot), () -> MarketSbe.ticker(this));
     }
 
     private static long first(final long[] values) {

@@ -10,20 +10,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * All markets as the feed last told of them. Lives on one event loop, where every method but {@link #status()} must be
- * called. What a list of feed messages changed is published once at its end, so a busy feed conflates by itself.
+ * All markets as the feed last told of them. Lives on one event loop, where every method but {@link #status()} and
+ * {@link #wantsOrders()} must be called. What a list of feed messages changed is published once at its end, so a busy
+ * feed conflates by itself.
  */
 public final class MarketHub {
     public static final int MAX_TRADES = 1_000;
 
     private static final long STALE_NS = TimeUnit.SECONDS.toNanos(3);
-    static final int MAX_LEVELS = 1_000;
+    public static final int MAX_LEVELS = 1_000;
 
     private final Map<Integer, Market> markets = new HashMap<>();
     private final Set<Market> changed = new LinkedHashSet<>();
     private final List<FeedListener> listeners = new ArrayList<>();
+    private final AtomicInteger orderListeners = new AtomicInteger();
     private volatile Status status = new Status(0, 0, 0);
 
     /**
@@ -44,6 +47,11 @@ public final class MarketHub {
         return status;
     }
 
+    /** Whether anybody listens to a book order by order. Any thread may ask. */
+    public boolean wantsOrders() {
+        return orderListeners.get() > 0;
+    }
+
     /** Tells somebody of all that happens; before the first message, or on the event loop. */
     public void listen(final FeedListener listener) {
         listeners.add(listener);
@@ -61,6 +69,10 @@ public final class MarketHub {
                         market.onHeartbeat(journalSequence);
                     }
                 }
+                continue;
+            }
+            if (message instanceof FeedMessage.OrdersEnded) {
+                markets.values().forEach(market -> market.orders().forget());
                 continue;
             }
             final Market market = market(message.instrumentId());
@@ -122,7 +134,7 @@ public final class MarketHub {
 
     /** A market, of which nothing may be known yet. */
     public Market market(final int instrumentId) {
-        return markets.computeIfAbsent(instrumentId, id -> new Market());
+        return markets.computeIfAbsent(instrumentId, id -> new Market(id, orderListeners));
     }
 
     /** A market whose book is known; answers with 503 while there is no market data. */

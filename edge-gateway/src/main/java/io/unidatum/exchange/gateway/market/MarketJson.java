@@ -43,6 +43,26 @@ public final class MarketJson {
         return Json.text(book(market, bids, asks, json));
     }
 
+    static String level3(final Market market, final BookChange change) {
+        final ObjectNode json = message(Channel.LEVEL3, change.isSnapshot());
+        if (!change.isSnapshot()) {
+            json.put("previous_sequence", change.previousSequence());
+        }
+        json.put("sequence", change.sequence())
+                .put("checksum", change.checksum())
+                .put("symbol", market.symbol());
+        final ArrayNode bids = json.putArray("bids");
+        final ArrayNode asks = json.putArray("asks");
+        for (final BookEntry order : change.entries()) {
+            (order.side() == Side.BUY ? bids : asks)
+                    .addArray()
+                    .add(Amounts.text(order.price()))
+                    .add(Amounts.text(order.quantity()))
+                    .add(Long.toString(order.id()));
+        }
+        return Json.text(json.put("status", Instrument.name(change.status())).put("time", time(change.timeNs())));
+    }
+
     static String trades(final Market market, final List<FeedMessage.Trade> trades, final boolean snapshot) {
         return trades(market, trades, message(Channel.TRADES, snapshot));
     }

@@ -5,8 +5,12 @@ package io.unidatum.exchange.gateway.market;
  * keep up misses updates, and gets another snapshot when there is room again. Lives on the hub's event loop.
  */
 public abstract class Subscription {
+    /** How long a client waits for data that is not there yet, before it is told so. */
+    public static final long WAIT_MS = 5_000;
+
     private final MarketListener listener;
     private boolean active;
+    private boolean confirmed;
     private boolean behind;
 
     protected Subscription(final MarketListener listener) {
@@ -14,40 +18,48 @@ public abstract class Subscription {
     }
 
     /** A snapshot; null while there is none. */
-    protected abstract String snapshot();
+    protected abstract MarketMessage snapshot();
 
-    protected abstract String confirmation();
+    protected abstract MarketMessage confirmation();
 
     public abstract void end();
 
-    /** Whether the snapshot has been sent; false while the data is not there yet. */
+    /** False while the data is not there yet. */
     public final boolean isActive() {
         return active;
     }
 
     /** Sends the snapshot, and the first time the confirmation. */
-    public final void begin(final String snapshot) {
+    public final void begin(final MarketMessage snapshot) {
         listener.send(snapshot);
+        active = true;
         behind = false;
-        if (!active) {
-            active = true;
-            listener.send(confirmation());
+        if (!confirmed) {
+            confirmed = true;
+            listener.confirm(confirmation());
         }
     }
 
+    /** Sends a snapshot as soon as there is room: those of many deep books together could take any amount of memory. */
+    final void restart() {
+        active = true;
+        behind = true;
+        catchUp();
+    }
+
     /** Sends an update, or notes that a snapshot must make up for it. */
-    public final void offer(final String text) {
+    public final void offer(final MarketMessage update) {
         if (behind || !listener.isWritable()) {
             behind = true;
         } else {
-            listener.send(text);
+            listener.send(update);
         }
     }
 
     /** Sends a snapshot where updates were left out, now that there is room again. */
     public final void catchUp() {
         if (active && behind && listener.isWritable()) {
-            final String snapshot = snapshot();
+            final MarketMessage snapshot = snapshot();
             if (snapshot != null) {
                 begin(snapshot);
             }

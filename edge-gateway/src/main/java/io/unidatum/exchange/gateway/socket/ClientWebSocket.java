@@ -19,15 +19,21 @@ public class ClientWebSocket {
     private static final int MESSAGE_BURST = 200;
 
     private final ServerWebSocket socket;
-    private final Bucket messages = Bucket.builder()
-            .addLimit(limit -> limit.capacity(MESSAGE_BURST).refillGreedy(MESSAGES_PER_SECOND, Duration.ofSeconds(1)))
-            .build();
+    private final Bucket messages = messageLimit(0);
     private int unanswered;
     /** Vert.x calls a socket closed when the client has answered; until then it would send data behind the end. */
     private boolean isClosing;
 
     protected ClientWebSocket(final ServerWebSocket socket) {
         this.socket = socket;
+    }
+
+    /** Counts what a client may send, with so many more messages in a burst than a WebSocket has. */
+    public static Bucket messageLimit(final int extraBurst) {
+        return Bucket.builder()
+                .addLimit(limit -> limit.capacity(MESSAGE_BURST + extraBurst)
+                        .refillGreedy(MESSAGES_PER_SECOND, Duration.ofSeconds(1)))
+                .build();
     }
 
     public final boolean admitMessage() {
@@ -69,6 +75,13 @@ public class ClientWebSocket {
     public void send(final String text) {
         if (isOpen()) {
             socket.writeTextMessage(text);
+        }
+    }
+
+    /** Sends a binary message, however much waits already. */
+    public final void sendBinary(final byte[] bytes) {
+        if (isOpen()) {
+            socket.writeBinaryMessage(Buffer.buffer(bytes));
         }
     }
 

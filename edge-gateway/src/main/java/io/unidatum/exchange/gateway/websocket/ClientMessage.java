@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  *
  * @param channels named, empty if none is needed.
  * @param symbols named, empty if none is needed.
+ * @param isSbe whether market data is wanted in SBE instead of JSON.
  * @param fromSequence of the last message of the private channel that the client has, 0 for a snapshot.
  * @param cancelOnDisconnect what an auth message asks to be watched, null if nothing.
  * @param id to be given back with the answer as it is, text or number; null if there is none.
@@ -29,6 +30,7 @@ record ClientMessage(
         List<Channel> channels,
         List<String> symbols,
         int depth,
+        boolean isSbe,
         CandleInterval interval,
         long fromSequence,
         Credentials credentials,
@@ -46,9 +48,27 @@ record ClientMessage(
 
     /** Each kind with all the fields that it has, beside type (or action) and id, which all have. */
     enum Kind {
-        SUBSCRIBE("channel", "channels", "symbol", "symbols", "depth", "interval", "account", "from_sequence"),
+        SUBSCRIBE(
+                "channel",
+                "channels",
+                "symbol",
+                "symbols",
+                "depth",
+                "encoding",
+                "interval",
+                "account",
+                "from_sequence"),
         /** With the fields of a subscription, so that its message can be sent again with another type. */
-        UNSUBSCRIBE("channel", "channels", "symbol", "symbols", "depth", "interval", "account", "from_sequence"),
+        UNSUBSCRIBE(
+                "channel",
+                "channels",
+                "symbol",
+                "symbols",
+                "depth",
+                "encoding",
+                "interval",
+                "account",
+                "from_sequence"),
         /** With the time of the server's own, so that one can be sent back as it is. */
         HEARTBEAT("time"),
         PING("time"),
@@ -81,6 +101,7 @@ record ClientMessage(
                 channels,
                 needsSymbol ? symbols(json) : List.of(),
                 (int) Fields.number(json, "depth", DEFAULT_DEPTH, 1, MAX_DEPTH, "INVALID_DEPTH"),
+                isSbe(json, channels),
                 interval(json),
                 fromSequence(json, channels),
                 new Credentials(
@@ -118,14 +139,14 @@ record ClientMessage(
         final List<String> names = texts(json, "channel", "channels");
         if (names.isEmpty()) {
             throw ApiError.badRequest(
-                    "MISSING_CHANNEL", "channel is missing: orderbook, trades, ticker, candles or account");
+                    "MISSING_CHANNEL", "channel is missing: orderbook, level3, trades, ticker, candles or account");
         }
         final List<Channel> channels = new ArrayList<>();
         for (final String name : names) {
             final Channel channel = Channel.of(name);
             if (channel == null) {
                 throw ApiError.badRequest(
-                        "UNKNOWN_CHANNEL", "channel must be orderbook, trades, ticker, candles or account");
+                        "UNKNOWN_CHANNEL", "channel must be orderbook, level3, trades, ticker, candles or account");
             }
             if (!channels.contains(channel)) {
                 channels.add(channel);
@@ -140,6 +161,18 @@ record ClientMessage(
             throw ApiError.badRequest("MISSING_SYMBOL", "symbol or symbols is missing, such as DEC/USD");
         }
         return symbols;
+    }
+
+    private static boolean isSbe(final ObjectNode json, final List<Channel> channels) {
+        final String encoding = scalar(json, "encoding");
+        if (encoding == null || encoding.equalsIgnoreCase("json")) {
+            return false;
+        }
+        if (!encoding.equalsIgnoreCase("sbe") || channels.stream().anyMatch(channel -> channel.sbe() == null)) {
+            throw ApiError.badRequest(
+                    "INVALID_FIELD", "encoding must be json, or sbe for orderbook, level3, trades and ticker");
+        }
+        return true;
     }
 
     private static CandleInterval interval(final ObjectNode json) {

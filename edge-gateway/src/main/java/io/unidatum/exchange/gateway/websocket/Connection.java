@@ -10,10 +10,11 @@ import io.unidatum.exchange.gateway.connection.LogicalConnection;
 import io.unidatum.exchange.gateway.history.CandleInterval;
 import io.unidatum.exchange.gateway.market.Channel;
 import io.unidatum.exchange.gateway.market.MarketListener;
+import io.unidatum.exchange.gateway.market.MarketMessage;
 import io.unidatum.exchange.gateway.market.Subscription;
 import io.unidatum.exchange.gateway.socket.ClientWebSocket;
 import io.vertx.core.http.ServerWebSocket;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** One client: its socket, its subscriptions, whom it acts for. Lives on the server's event loop. */
@@ -26,7 +27,7 @@ final class Connection extends ClientWebSocket implements MarketListener, Connec
 
     private final String id;
     private final String address;
-    private final Map<Key, Subscription> subscriptions = new HashMap<>();
+    private final Map<Key, Subscription> subscriptions = new LinkedHashMap<>();
     private final AccountQueue account = new AccountQueue(this);
     private Caller caller;
     private LogicalConnection logical;
@@ -118,6 +119,31 @@ final class Connection extends ClientWebSocket implements MarketListener, Connec
     /** Whether the client is gone although its socket is open, as after a loss of power or of the network. */
     boolean isSilent() {
         return unanswered() >= MAX_UNANSWERED;
+    }
+
+    @Override
+    public void send(final MarketMessage message) {
+        send(message.json());
+    }
+
+    /** The same client as one that takes market data in SBE. Confirmations stay JSON, like its requests. */
+    MarketListener inSbe() {
+        return new MarketListener() {
+            @Override
+            public boolean isWritable() {
+                return Connection.this.isWritable();
+            }
+
+            @Override
+            public void send(final MarketMessage message) {
+                sendBinary(message.sbe());
+            }
+
+            @Override
+            public void confirm(final MarketMessage confirmation) {
+                Connection.this.send(confirmation);
+            }
+        };
     }
 
     void send(final ObjectNode json) {

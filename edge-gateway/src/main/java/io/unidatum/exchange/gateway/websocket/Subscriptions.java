@@ -33,7 +33,6 @@ import java.util.concurrent.TimeUnit;
 public final class Subscriptions {
     private static final byte[] NO_BODY = {};
     private static final Duration VIEW_WAIT = Duration.ofSeconds(3);
-    private static final long MARKET_DATA_WAIT_MS = 5_000;
     private static final long MAX_WAITING = 64 << 20;
 
     private final Core core;
@@ -246,10 +245,15 @@ public final class Subscriptions {
         final boolean isOfCandles = channel == Channel.CANDLES;
         final Subscription subscription = isOfCandles
                 ? candles.subscribe(connection, instrument, message.interval(), message.id())
-                : hub.subscribe(connection, channel, instrument, message.depth(), message.id());
+                : hub.subscribe(
+                        message.isSbe() ? connection.inSbe() : connection,
+                        channel,
+                        instrument,
+                        message.depth(),
+                        message.id());
         connection.subscriptions().put(key, subscription);
         if (!subscription.isActive()) {
-            Vertx.currentContext().owner().setTimer(MARKET_DATA_WAIT_MS, timer -> {
+            Vertx.currentContext().owner().setTimer(Subscription.WAIT_MS, timer -> {
                 if (!subscription.isActive() && connection.subscriptions().remove(key, subscription)) {
                     subscription.end();
                     final ApiError error = new ApiError(

@@ -29,7 +29,7 @@ class DeafReceiverTest {
 
         Reader(final ClientDriver driver) {
             subscriber = new FeedSubscriber(
-                    driver.aeronDirectoryName(), List.of("127.0.0.1:" + PORT), "127.0.0.1", this::take);
+                    driver.aeronDirectoryName(), List.of("127.0.0.1:" + PORT), "127.0.0.1", () -> false, this::take);
         }
 
         private void take(final List<FeedMessage> messages) {

@@ -36,7 +36,7 @@ class FeedSubscriberTest {
                 Publication feed =
                         aeron.addPublication(FeedLayout.publicationChannel("127.0.0.1", PORT), FeedLayout.STREAM_ID)) {
             subscriber = new FeedSubscriber(
-                    reading.aeronDirectoryName(), List.of("127.0.0.1:" + PORT), "127.0.0.1", messages -> {
+                    reading.aeronDirectoryName(), List.of("127.0.0.1:" + PORT), "127.0.0.1", () -> false, messages -> {
                         received.addAll(messages);
                         subscriber.done();
                     });

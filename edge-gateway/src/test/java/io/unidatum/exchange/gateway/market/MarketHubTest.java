@@ -217,9 +217,9 @@ class MarketHubTest {
         }
 
         @Override
-        public void send(final String text) {
+        public void send(final MarketMessage message) {
             try {
-                take(JSON.readTree(text));
+                take(JSON.readTree(message.json()));
             } catch (final IOException ex) {
                 throw new UncheckedIOException(ex);
             }

@@ -1,0 +1,117 @@
+package io.unidatum.exchange.gateway.binary;
+
+import io.github.bucket4j.Bucket;
+import io.unidatum.exchange.gateway.market.Markets;
+import io.unidatum.exchange.gateway.settings.GatewayLimits;
+import io.unidatum.exchange.gateway.socket.ClientWebSocket;
+import io.unidatum.exchange.gateway.view.InstrumentDirectory;
+import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
+import io.unidatum.exchange.sbe.publicdata.DataChannel;
+import io.unidatum.exchange.sbe.publicdata.SubscribeDecoder;
+import io.unidatum.exchange.sbe.publicdata.UnsubscribeDecoder;
+import io.unidatum.exchange.sbe.session.RejectCode;
+import java.util.HashMap;
+import java.util.Map;
+import org.agrona.DirectBuffer;
+
+/**
+ * The connections that began with a request for market data instead of a logon. They can never log on, and have a limit
+ * of their own, so they take no trader's place. Their requests are read here, on the binary port's event loop, and
+ * carried out on the market hub's.
+ */
+public final class MarketDataSessions {
+    static final long TICK_MS = 1_000;
+
+    private final Map<BinarySession, Reader> readers = new HashMap<>();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final SubscribeDecoder subscribe = new SubscribeDecoder();
+    private final UnsubscribeDecoder unsubscribe = new UnsubscribeDecoder();
+    private final BinaryVerticle server;
+    private final Parts parts;
+    private final int maxSessions;
+
+    /** Where market data comes from; the limits are those of WebSocket. */
+    public record Parts(Markets markets, InstrumentDirectory instruments, GatewayLimits limits) {}
+
+    private record Reader(MarketDataSession data, Bucket requests) {}
+
+    MarketDataSessions(final BinaryVerticle server, final Parts parts, final int maxSessions) {
+        this.server = server;
+        this.parts = parts;
+        this.maxSessions = maxSessions;
+    }
+
+    int count() {
+        return readers.size();
+    }
+
+    /** Returns false if the connection has ended because of the message. */
+    boolean onMessage(final BinarySession session, final DirectBuffer buffer, final int offset, final int length) {
+        final MarketDataSession.Request request = read(buffer, offset, length);
+        if (request == null) {
+            session.refuse(
+                    RejectCode.BAD_MESSAGE, header.templateId(), "expected Subscribe or Unsubscribe of schema 6");
+            return false;
+        }
+        if (!readers.containsKey(session) && readers.size() >= maxSessions) {
+            session.refuse(
+                    RejectCode.TOO_MANY_SESSIONS,
+                    header.templateId(),
+                    "no room for market data here: try another gateway");
+            return false;
+        }
+        final Reader reader = readers.computeIfAbsent(session, this::open);
+        if (!reader.requests().tryConsume(1)) {
+            session.refuse(RejectCode.RATE_LIMITED, header.templateId(), "too many messages: send at most 50 a second");
+            return false;
+        }
+        parts.markets().loop().execute(() -> reader.data().onRequest(request));
+        return true;
+    }
+
+    void onTick() {
+        readers.values().forEach(reader -> parts.markets().loop().execute(() -> reader.data()
+                .onTick(System.nanoTime())));
+    }
+
+    void onClosed(final BinarySession session) {
+        final Reader reader = readers.remove(session);
+        if (reader != null) {
+            parts.markets().loop().execute(reader.data()::onClosed);
+        }
+    }
+
+    private Reader open(final BinarySession session) {
+        session.state(BinarySession.State.MARKET_DATA);
+        final MarketDataSession data = new MarketDataSession(
+                parts, session.socket(), (reason, text) -> server.onLoop(() -> session.end(reason, text)));
+        // A message names one symbol only, so a client must be able to send all of its subscriptions at once.
+        return new Reader(data, ClientWebSocket.messageLimit(parts.limits().maxSubscriptionsPerConnection));
+    }
+
+    /** Null if the message is not a whole request. */
+    private MarketDataSession.Request read(final DirectBuffer buffer, final int offset, final int length) {
+        header.wrap(buffer, offset);
+        if (header.schemaId() != SubscribeDecoder.SCHEMA_ID
+                || length != MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength()) {
+            return null;
+        }
+        if (header.templateId() == SubscribeDecoder.TEMPLATE_ID
+                && header.blockLength() >= SubscribeDecoder.BLOCK_LENGTH) {
+            subscribe.wrapAndApplyHeader(buffer, offset, header);
+            return request(true, subscribe.symbol(), subscribe.channelRaw(), subscribe.depth());
+        }
+        if (header.templateId() == UnsubscribeDecoder.TEMPLATE_ID
+                && header.blockLength() >= UnsubscribeDecoder.BLOCK_LENGTH) {
+            unsubscribe.wrapAndApplyHeader(buffer, offset, header);
+            return request(false, unsubscribe.symbol(), unsubscribe.channelRaw(), 0);
+        }
+        return null;
+    }
+
+    private static MarketDataSession.Request request(
+            final boolean isSubscribe, final String symbol, final short channel, final int depth) {
+        return new MarketDataSession.Request(
+                isSubscribe, symbol.replaceAll("[^ -~]", "?"), DataChannel.get(channel), depth);
+    }
+}
