@@ -154,7 +154,7 @@ public final class EdgeGateway implements AutoCloseable {
                 load,
                 tracing,
                 webSocket);
-        parts.keep(load, served -> served.drain(ctx.limits.drainTime));
+        parts.keep(load, served -> served.drain(ctx.limits.drainTime, ctx.tlsByProxy));
         LOGGER.info(
                 "event=gateway_started rest={}:{} websocket={}:{} binary={} development_mode={}",
                 ctx.bindHost,

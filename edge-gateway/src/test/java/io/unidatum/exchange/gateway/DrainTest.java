@@ -57,4 +57,14 @@ class DrainTest {
         assertThat(closing.isAlive()).isFalse();
         assertThat(broken).hasValue(0);
     }
+
+    @Test
+    void shouldOutlastTwoHealthChecksOfItsLoadBalancerThoughNobodyAsks() {
+        final EdgeGateway gateway = Exchange.shared().gateway(ctx -> ctx.tlsByProxy = true);
+        final long startNs = System.nanoTime();
+
+        gateway.close();
+
+        assertThat(Duration.ofNanos(System.nanoTime() - startNs)).isGreaterThan(Duration.ofSeconds(3));
+    }
 }

@@ -14,6 +14,9 @@ public final class RestLoad {
     private static final long WARNING_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
+    /** Our load balancer drops a gateway after two failed health checks, a second apart. */
+    private static final long BALANCER_NOTICE_NS = TimeUnit.SECONDS.toNanos(3);
+
     final AtomicInteger connections = new AtomicInteger();
     final AtomicInteger inFlight = new AtomicInteger();
     private final AtomicInteger refused = new AtomicInteger();
@@ -62,11 +65,15 @@ public final class RestLoad {
      * Ends the service without breaking a request: the gateway says that it stops, to load balancers by its health and
      * to each client by the end of its connection, and serves on until nobody has asked for a moment. Whoever comes
      * later finds the port closed, and so knows that nothing was done.
+     *
+     * @param isBehindBalancer if so, a quiet moment is not enough: until the load balancer has noticed, it may send a
+     *     request over a connection that is being closed, and would have to call the outcome unknown.
      */
-    public void drain(final Duration limit) {
+    public void drain(final Duration limit, final boolean isBehindBalancer) {
         final long startNs = System.nanoTime();
+        final long noticedNs = startNs + (isBehindBalancer ? BALANCER_NOTICE_NS : 0);
         isDraining = true;
-        while ((inFlight.get() > 0 || System.nanoTime() - lastRequestNs < quietNs)
+        while ((inFlight.get() > 0 || System.nanoTime() - lastRequestNs < quietNs || System.nanoTime() - noticedNs < 0)
                 && System.nanoTime() - startNs < limit.toNanos()) {
             LockSupport.parkNanos(LOOK_NS);
         }

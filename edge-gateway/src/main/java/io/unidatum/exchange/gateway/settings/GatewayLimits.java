@@ -26,7 +26,7 @@ public final class GatewayLimits {
     @Setting(
             name = "DRAIN_MS",
             text = "Maximum time that a stopping gateway keeps serving; it stops earlier after 0.3 s without a "
-                    + "request. Keep it below your supervisor's kill timeout")
+                    + "request, but with TLS_BY_PROXY not within 3 s. Keep it below your supervisor's kill timeout")
     public Duration drainTime = Duration.ofSeconds(5);
 
     /** The number of REST connections that may be open at once. */
