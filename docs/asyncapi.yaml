@@ -24,6 +24,7 @@ channels:
       Amend: {$ref: "#/components/messages/Amend"}
       Cancel: {$ref: "#/components/messages/Cancel"}
       CancelAll: {$ref: "#/components/messages/CancelAll"}
+      SetMakerProtection: {$ref: "#/components/messages/SetMakerProtection"}
       Batch: {$ref: "#/components/messages/Batch"}
       Welcome: {$ref: "#/components/messages/Welcome"}
       Heartbeat: {$ref: "#/components/messages/Heartbeat"}
@@ -56,6 +57,7 @@ operations:
       - {$ref: "#/channels/socket/messages/Amend"}
       - {$ref: "#/channels/socket/messages/Cancel"}
       - {$ref: "#/channels/socket/messages/CancelAll"}
+      - {$ref: "#/channels/socket/messages/SetMakerProtection"}
       - {$ref: "#/channels/socket/messages/Batch"}
   sendUpdates:
     action: send
@@ -208,6 +210,22 @@ components:
             idempotency_key: {type: string, maxLength: 64, description: "A message repeated with the same key within 25 s is executed only once"}
             symbol: {type: string}
             side: {$ref: "./openapi.yaml#/components/schemas/Side"}
+    SetMakerProtection:
+      summary: Set market-maker protection in a symbol, which also ends a freeze
+      payload:
+        schemaFormat: *openapi
+        schema:
+          type: object
+          required: [type, symbol, quantity]
+          properties:
+            type: {type: string, enum: [set_maker_protection]}
+            id: *id
+            account: {type: string, description: "Development mode only: a test account"}
+            idempotency_key: {type: string, maxLength: 64}
+            symbol: {type: string}
+            quantity: {$ref: "./openapi.yaml#/components/schemas/Amount"}
+            window_ms: {$ref: "./openapi.yaml#/components/schemas/NewMakerProtection/properties/window_ms"}
+            freeze_ms: {$ref: "./openapi.yaml#/components/schemas/NewMakerProtection/properties/freeze_ms"}
     Batch:
       summary: Place, amend and cancel up to 64 orders
       payload:
@@ -387,6 +405,8 @@ components:
             - required: [event, status, limits]
             - required: [event, dead_man_timer]
             - required: [event, connection]
+            - required: [event, transfer]
+            - required: [event, maker_protection]
           properties:
             type: {type: string, enum: [account]}
             channel: {type: string, enum: [account]}
@@ -399,7 +419,7 @@ components:
             more_orders: {type: integer, description: "So many open orders follow the snapshot as events"}
             withdrawals: {type: array, items: {$ref: "./openapi.yaml#/components/schemas/Withdrawal"}}
             warning: {$ref: "./openapi.yaml#/components/schemas/Warning"}
-            event: {type: string, enum: [order, fill, balance, deposit, withdrawal, account_status, dead_man_timer, connection]}
+            event: {type: string, enum: [order, fill, balance, deposit, withdrawal, account_status, dead_man_timer, connection, transfer, maker_protection]}
             order: {$ref: "./openapi.yaml#/components/schemas/Order"}
             fill:
               type: object
@@ -418,6 +438,15 @@ components:
                 status: {type: string, enum: [credited]}
                 credited_at: {type: string, format: date-time}
             withdrawal: {$ref: "./openapi.yaml#/components/schemas/Withdrawal"}
+            transfer:
+              type: object
+              required: [transfer_id, asset, amount]
+              properties:
+                transfer_id: {type: string}
+                asset: {type: string}
+                amount: {type: string, description: Negative if it left the account}
+            maker_protection: {$ref: "./openapi.yaml#/components/schemas/MakerProtection"}
+            maker_protections: {type: array, items: {$ref: "./openapi.yaml#/components/schemas/MakerProtection"}}
             status: {type: string, enum: [active, blocked]}
             limits: {$ref: "./openapi.yaml#/components/schemas/Limits"}
             dead_man_timer: {$ref: "./openapi.yaml#/components/schemas/Risk/properties/dead_man_timer"}
@@ -452,6 +481,7 @@ components:
                 - {$ref: "./openapi.yaml#/components/schemas/OrderPair"}
                 - {$ref: "./openapi.yaml#/components/schemas/CancelledMany"}
                 - {$ref: "./openapi.yaml#/components/schemas/BatchResults"}
+                - {$ref: "./openapi.yaml#/components/schemas/MakerProtection"}
     Error:
       summary: Programs should go by the code
       payload:

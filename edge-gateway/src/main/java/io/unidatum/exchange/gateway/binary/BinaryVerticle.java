@@ -163,7 +163,14 @@ public final class BinaryVerticle extends VerticleBase {
     /** Whether one more session of an account may log on. */
     boolean hasRoomFor(final long account) {
         final List<BinarySession> own = byAccount.get(account);
-        return sessions < settings.maxSessions && (own == null || own.size() < settings.maxSessionsPerAccount);
+        return sessions < settings.maxSessions
+                && (own == null || own.size() < settings.maxSessionsPerAccount)
+                && keys.hasRoomInFirm(
+                        account,
+                        byAccount.values().stream()
+                                .flatMap(List::stream)
+                                .mapToLong(session -> session.caller.account()),
+                        settings.maxSessionsPerAccount);
     }
 
     /** It is known whom a session acts for: it counts from now on. */
