@@ -3,7 +3,6 @@ package io.unidatum.exchange.custody;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.network.NodeException;
-import io.unidatum.exchange.network.PaymentRequest;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -13,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Asks the vault. Blocks for a bounded time; thread safe. */
-final class VaultClient {
+public final class VaultClient {
     private static final ObjectMapper MAPPER =
             new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -27,7 +26,7 @@ final class VaultClient {
     private final URI url;
     private final String secret;
 
-    VaultClient(final URI url, final String secret) {
+    public VaultClient(final URI url, final String secret) {
         this.url = url;
         this.secret = secret;
     }
@@ -37,7 +36,7 @@ final class VaultClient {
      *
      * @throws NodeException if the vault does not answer, or refuses ({@link NodeException#isRefusal}).
      */
-    <T> List<T> ask(final String action, final PaymentRequest request, final Class<T> type) throws NodeException {
+    public <T> List<T> ask(final String action, final Object request, final Class<T> type) throws NodeException {
         try {
             final HttpResponse<String> response = http.send(
                     HttpRequest.newBuilder(url.resolve("/vault/" + action))

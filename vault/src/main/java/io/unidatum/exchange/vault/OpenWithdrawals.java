@@ -8,10 +8,13 @@ import io.unidatum.exchange.client.journal.JournalReaderStatus;
 import io.unidatum.exchange.client.journal.StateImage;
 import io.unidatum.exchange.network.Payment;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.sbe.common.WithdrawalState;
 import io.unidatum.exchange.sbe.event.AssetCreatedDecoder;
+import io.unidatum.exchange.sbe.event.BalanceChangedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalEndedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRequestedDecoder;
 import io.unidatum.exchange.sbe.snapshot.AssetStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.BalanceStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.OpenWithdrawalStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.SnapshotHeaderDecoder;
 import java.util.Collections;
@@ -21,12 +24,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.SystemEpochClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The withdrawals that are open now, by the cluster's own word: its newest state image and the journal behind it. Any
- * thread may ask.
+ * The withdrawals that are open now, and the assets' totals, by the cluster's own word: its newest state image
+ * and the journal behind it. Any thread may ask.
  */
 final class OpenWithdrawals implements Agent, JournalHandler {
     private static final Logger LOGGER = LoggerFactory.getLogger(OpenWithdrawals.class);
@@ -40,6 +44,9 @@ final class OpenWithdrawals implements Agent, JournalHandler {
     private final WithdrawalEndedDecoder ended = new WithdrawalEndedDecoder();
     private final AssetStateDecoder assetState = new AssetStateDecoder();
     private final OpenWithdrawalStateDecoder openState = new OpenWithdrawalStateDecoder();
+    private final BalanceChangedDecoder changed = new BalanceChangedDecoder();
+    private final BalanceStateDecoder balanceState = new BalanceStateDecoder();
+    private final AssetTotals totals = new AssetTotals(SystemEpochClock.INSTANCE);
     private JournalReader reader;
     private long nextNs = System.nanoTime();
     private volatile long sequence = -1;
@@ -52,6 +59,10 @@ final class OpenWithdrawals implements Agent, JournalHandler {
     /** By id; changes while it is looked at. */
     Map<Long, OpenWithdrawal> all() {
         return Collections.unmodifiableMap(open);
+    }
+
+    AssetTotals totals() {
+        return totals;
     }
 
     /** The last event that is known; -1 before there is any. */
@@ -120,8 +131,17 @@ final class OpenWithdrawals implements Agent, JournalHandler {
                         requested.assetId(),
                         requested.address());
             }
-            case WithdrawalEndedDecoder.TEMPLATE_ID ->
+            case WithdrawalEndedDecoder.TEMPLATE_ID -> {
                 open.remove(ended.wrap(buffer, offset, blockLength, version).withdrawalId());
+                if (ended.state() == WithdrawalState.COMPLETED) {
+                    totals.change(
+                            eventSequence, time, assets.get(ended.assetId()), -ended.amount() - ended.networkFee());
+                }
+            }
+            case BalanceChangedDecoder.TEMPLATE_ID -> {
+                changed.wrap(buffer, offset, blockLength, version);
+                totals.change(eventSequence, time, assets.get(changed.assetId()), changed.amount());
+            }
             default -> {
                 // Nothing that a vault has to know.
             }
@@ -138,8 +158,10 @@ final class OpenWithdrawals implements Agent, JournalHandler {
         nextNs = System.nanoTime() + RETRY_NS;
         try {
             open.clear();
+            totals.clear();
             final JournalPoint start = StateImage.load(journal.imageContext(), this::onSnapshotMessage)
                     .orElse(JournalPoint.START);
+            totals.begin(start.sequence());
             sequence = start.sequence();
             reader = new JournalReader(journal.readerContext(start, this));
         } catch (final IllegalStateException ex) {
@@ -156,6 +178,10 @@ final class OpenWithdrawals implements Agent, JournalHandler {
             final int version) {
         if (templateId == SnapshotHeaderDecoder.TEMPLATE_ID) {
             open.clear();
+            totals.clear();
+        } else if (templateId == BalanceStateDecoder.TEMPLATE_ID) {
+            balanceState.wrap(buffer, offset, blockLength, version);
+            totals.add(assets.get(balanceState.assetId()), balanceState.available() + balanceState.held());
         } else if (templateId == AssetStateDecoder.TEMPLATE_ID) {
             assetState.wrap(buffer, offset, blockLength, version);
             assets.put(assetState.assetId(), assetState.name());

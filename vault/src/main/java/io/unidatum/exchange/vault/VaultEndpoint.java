@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.unidatum.exchange.network.PaymentRequest;
+import io.unidatum.exchange.network.proof.SigningRequest;
 import io.unidatum.exchange.runtime.StatusServer;
 import java.io.IOException;
 import java.util.List;
@@ -27,12 +28,14 @@ final class VaultEndpoint implements HttpHandler {
     private static final Logger LOGGER = LoggerFactory.getLogger(VaultEndpoint.class);
     private static final ObjectMapper MAPPER =
             new ObjectMapper().setDefaultSetterInfo(JsonSetter.Value.forValueNulls(Nulls.SKIP, Nulls.FAIL));
+    private static final Map<String, String> NOT_READ = Map.of("message", "the vault has not read the journal yet");
     private static final int MAX_BODY = 256 * 1024;
     private static final long JOURNAL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long FORGET_MS = TimeUnit.HOURS.toMillis(1);
 
     private final Vault vault;
+    private final StatementSigner statements;
     private final String secret;
     private final LongPredicate isReady;
     private final SignedCopy copy;
@@ -45,9 +48,15 @@ final class VaultEndpoint implements HttpHandler {
      * @param isReady says whether the vault knows the journal up to an event.
      * @param copy null without a second site.
      */
-    VaultEndpoint(final Vault vault, final String secret, final LongPredicate isReady, final SignedCopy copy) {
+    VaultEndpoint(
+            final Vault vault,
+            final StatementSigner statements,
+            final String secret,
+            final LongPredicate isReady,
+            final SignedCopy copy) {
         this.copy = copy;
         this.vault = vault;
+        this.statements = statements;
         this.secret = secret;
         this.isReady = isReady;
     }
@@ -67,10 +76,15 @@ final class VaultEndpoint implements HttpHandler {
         }
         final String action = exchange.getRequestURI().getPath().substring(PATH.length());
         try {
-            final PaymentRequest request = read(body);
+            if ("statement".equals(action)) {
+                signStatement(exchange, read(body, SigningRequest.class));
+                return;
+            }
+            final PaymentRequest request =
+                    Objects.requireNonNullElseGet(read(body, PaymentRequest.class), PaymentRequest::new);
             // What ends payments must not do so because the vault has not read yet that they are open.
             if (!awaitJournal(request.sequence)) {
-                answer(exchange, 503, Map.of("message", "the vault has not read the journal yet"));
+                answer(exchange, 503, NOT_READ);
                 return;
             }
             final Object signed = sign(action, request);
@@ -91,9 +105,20 @@ final class VaultEndpoint implements HttpHandler {
         }
     }
 
-    private static PaymentRequest read(final byte[] body) {
+    private void signStatement(final HttpExchange exchange, final SigningRequest request) throws Refusal, IOException {
+        if (request == null || request.statement() == null || request.holders() == null) {
+            throw new IllegalArgumentException("the body needs statement and holders");
+        }
+        if (awaitJournal(request.statement().sequence())) {
+            answer(exchange, 200, List.of(statements.sign(request)));
+        } else {
+            answer(exchange, 503, NOT_READ);
+        }
+    }
+
+    private static <T> T read(final byte[] body, final Class<T> type) {
         try {
-            return Objects.requireNonNullElseGet(MAPPER.readValue(body, PaymentRequest.class), PaymentRequest::new);
+            return MAPPER.readValue(body, type);
         } catch (final IOException ex) {
             throw new IllegalArgumentException("the body is no request of this version", ex);
         }

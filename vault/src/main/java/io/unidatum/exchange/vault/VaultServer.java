@@ -48,7 +48,9 @@ public final class VaultServer implements AutoCloseable {
         if (copy != null) {
             copying.scheduleWithFixedDelay(() -> keep(copy), 0, 1, TimeUnit.SECONDS);
         }
-        endpoint = new VaultEndpoint(vault, context.secret, withdrawals::knows, copy);
+        final StatementSigner statements =
+                new StatementSigner(context.seed, context.networks, withdrawals.totals(), SystemEpochClock.INSTANCE);
+        endpoint = new VaultEndpoint(vault, statements, context.secret, withdrawals::knows, copy);
         runner = new AgentRunner(
                 new SleepingMillisIdleStrategy(1),
                 error -> LOGGER.error("event=agent_error agent={}", withdrawals.roleName(), error),

@@ -41,6 +41,12 @@ class OpenWithdrawalsTest {
                 try (Reading later = new Reading(cluster)) {
                     await().atMost(DEADLINE).until(() -> later.withdrawals.all().containsKey(first));
                     assertThat(later.withdrawals.all().get(first)).isEqualTo(open);
+                    await().atMost(DEADLINE).until(() -> later.withdrawals.knows(0));
+                    final long sequence = later.withdrawals.sequence();
+                    await().atMost(DEADLINE).until(() -> reading.withdrawals.knows(sequence));
+                    assertThat(later.withdrawals.totals().at(sequence))
+                            .containsKey("DEC")
+                            .isEqualTo(reading.withdrawals.totals().at(sequence));
                 }
 
                 cluster.abort(cluster.awaitLeader());

@@ -24,7 +24,8 @@ final class PageFiles {
     static final String OPERATOR = "operator.html";
     static final String DESK = "desk.html";
     static final String STATUS = "status.html";
-    private static final List<String> PAGES = List.of(TRADING, OPERATOR, DESK, STATUS);
+    static final String PROOF = "proof.html";
+    private static final List<String> PAGES = List.of(TRADING, OPERATOR, DESK, STATUS, PROOF);
 
     static final int VERSION_BYTES = 8;
 

@@ -31,10 +31,11 @@ public final class Pages {
         files = new PageFiles(brand);
     }
 
-    /** Adds the trading page at {@code /} and the status page to the public router, behind the gateway's checks. */
+    /** Adds the trading page at {@code /} and the other public pages to the public router, behind its checks. */
     public void addTrading(final Router router) {
         add(router, "/", this::trading);
         add(router, "/status", page(PageFiles.STATUS));
+        add(router, "/proof", page(PageFiles.PROOF));
     }
 
     /** Adds the page that shows operators how the exchange is, at {@code /operator} of the internal router. */

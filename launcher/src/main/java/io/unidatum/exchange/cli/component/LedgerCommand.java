@@ -23,6 +23,7 @@ import io.unidatum.exchange.settlement.Settlement;
 import io.unidatum.exchange.settlement.SettlementContext;
 import io.unidatum.exchange.settlement.funds.Funds;
 import io.unidatum.exchange.settlement.funds.FundsContext;
+import io.unidatum.exchange.settlement.proof.Proofs;
 import io.unidatum.exchange.settlement.reconciliation.Reconciliation;
 import io.unidatum.exchange.settlement.recovery.Adoption;
 import java.util.concurrent.Callable;
@@ -96,6 +97,10 @@ public final class LedgerCommand implements Callable<Integer> {
         ctx.companions.add(new Custody(custody));
         ctx.companions.add(new Reconciliation(
                 ledger.settlement.reconcileInterval, decoin.isOn() ? decoin.nodeUrl : null, custody.networks));
+        ledger.proof.custody = custody;
+        ledger.proof.adapterKey = ctx.adapterKey;
+        ledger.proof.decoinSeedFile = decoin.isOn() ? data.resolve(ledger.custodySeedFile) : null;
+        ctx.companions.add(new Proofs(ledger.proof));
         return ctx;
     }
 

@@ -11,6 +11,7 @@ import io.unidatum.exchange.cli.settings.NetworksSettings;
 import io.unidatum.exchange.cli.settings.VaultSecretSettings;
 import io.unidatum.exchange.network.keys.MasterSeed;
 import io.unidatum.exchange.network.keys.NetworkKeys;
+import io.unidatum.exchange.network.proof.StatementKey;
 import io.unidatum.exchange.node.membership.TakeOver;
 import io.unidatum.exchange.runtime.JsonClient;
 import io.unidatum.exchange.vault.StandbyVault;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "vault",
         description = "Holds the keys of the wallets on the networks of NETWORKS_FILE, and signs the payments of "
-                + "withdrawals that are open in the journal.")
+                + "withdrawals that are open in the journal, and the proof of reserves.")
 public final class VaultCommand implements Callable<Integer> {
     @Mixin
     private DataSettings data;
@@ -60,7 +61,8 @@ public final class VaultCommand implements Callable<Integer> {
 
     @Option(
             names = "--public-keys",
-            description = "Print the keys for NETWORKS_FILE and exit. Makes VAULT_SEED_FILE if there is none.")
+            description = "Print the keys for NETWORKS_FILE and the proof of reserves, and exit. Makes "
+                    + "VAULT_SEED_FILE if there is none.")
     private boolean publicKeys;
 
     @Spec
@@ -73,12 +75,10 @@ public final class VaultCommand implements Callable<Integer> {
         if (publicKeys) {
             print("Ethereum and networks like it", NetworkKeys.ofEthereum(ctx.seed));
             print("Bitcoin", NetworkKeys.ofBitcoin(ctx.seed));
+            spec.commandLine().getOut().println("Proof of reserves:\n  " + new StatementKey(ctx.seed).publicKey());
             return 0;
         }
         ctx.networks = networks.load(data);
-        if (ctx.networks.isEmpty()) {
-            throw new UserError("the vault has nothing to pay on: set NETWORKS_FILE");
-        }
         ctx.file = data.resolve(ctx.file);
         network.fill(ctx, cluster, data, "vault");
         ctx.secret = secret.secret(data);

@@ -5,6 +5,7 @@ import io.unidatum.exchange.ledger.LedgerContext;
 import io.unidatum.exchange.runtime.settings.Setting;
 import io.unidatum.exchange.settlement.SettlementContext;
 import io.unidatum.exchange.settlement.funds.FundsContext;
+import io.unidatum.exchange.settlement.proof.ProofContext;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -14,6 +15,7 @@ public final class LedgerSettings extends SettingGroup {
     public final SettlementContext settlement = new SettlementContext();
     public final FundsContext funds = new FundsContext();
     public final CustodyContext custody = new CustodyContext();
+    public final ProofContext proof = new ProofContext();
 
     @Setting(
             name = "CUSTODY_SEED_FILE",
@@ -28,6 +30,6 @@ public final class LedgerSettings extends SettingGroup {
 
     @Override
     protected List<Object> owners() {
-        return List.of(adapter, settlement, funds, custody, this);
+        return List.of(adapter, settlement, funds, custody, proof, this);
     }
 }

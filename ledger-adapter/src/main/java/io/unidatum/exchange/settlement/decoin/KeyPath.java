@@ -51,6 +51,12 @@ public record KeyPath(Branch branch, int index, int oldSeed) {
         this(branch, index, 0);
     }
 
+    /** Reads what {@link #toString} wrote. */
+    public static KeyPath parse(final String text) {
+        final String[] steps = text.split("'?/");
+        return new KeyPath(Branch.values()[Integer.parseInt(steps[3])], Integer.parseInt(steps[5]));
+    }
+
     /** The same place below a seed that was replaced, counted from 1; 0 for the present one. */
     public KeyPath below(final int number) {
         return new KeyPath(branch, index, number);

@@ -56,7 +56,8 @@ public final class Addresses {
         return Stream.concat(wallets.stream(), Stream.ofNullable(cold)).toList();
     }
 
-    private String of(final Bip32PublicKey key) {
+    /** The address of any key on this network. */
+    public String of(final Bip32PublicKey key) {
         return settings.isBitcoin()
                 ? BitcoinAddress.of(key.compressed(), BitcoinChain.of(settings.chain()))
                 : EthereumAddress.of(key.coordinates());

@@ -40,7 +40,7 @@ public final class EthereumAddress {
         return checked(word.substring(word.length() - 2 * LENGTH).toLowerCase(Locale.ROOT));
     }
 
-    static byte[] keccak(final byte[] bytes) {
+    public static byte[] keccak(final byte[] bytes) {
         final KeccakDigest digest = new KeccakDigest(256);
         digest.update(bytes, 0, bytes.length);
         final byte[] hash = new byte[digest.getDigestSize()];

@@ -1,0 +1,26 @@
+package io.unidatum.exchange.settlement.proof;
+
+import io.unidatum.exchange.custody.CustodyContext;
+import io.unidatum.exchange.runtime.Ed25519Key;
+import io.unidatum.exchange.runtime.settings.Setting;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/** What {@link Proofs} needs to know. Not to be changed afterwards. */
+public final class ProofContext {
+    @Setting(
+            name = "PROOF_INTERVAL_S",
+            min = 0,
+            text = "Time between statements of the proof of reserves, which publish each asset's total and the "
+                    + "exchange's addresses; 0 = none")
+    public Duration interval = Duration.ofMinutes(1);
+
+    /** The networks and their vault. */
+    public CustodyContext custody = new CustodyContext();
+
+    /** Signs statements if there is no vault. */
+    public Ed25519Key adapterKey;
+
+    /** Of the wallets on DeCoin; null if the exchange does not settle there. */
+    public Path decoinSeedFile;
+}

@@ -1,0 +1,153 @@
+package io.unidatum.exchange.settlement.proof;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.unidatum.exchange.custody.VaultClient;
+import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.ledger.fence.Term;
+import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.network.ethereum.EthereumPayments;
+import io.unidatum.exchange.network.keys.MasterSeed;
+import io.unidatum.exchange.network.proof.SigningRequest;
+import io.unidatum.exchange.network.proof.SigningRequest.Holder;
+import io.unidatum.exchange.network.proof.SigningRequest.Signatures;
+import io.unidatum.exchange.network.proof.Statement;
+import io.unidatum.exchange.protocol.Decimal8;
+import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.settlement.decoin.DecoinAddress;
+import io.unidatum.exchange.settlement.decoin.LocalTransferSigner;
+import io.unidatum.exchange.settlement.decoin.TransferSigner;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Makes the statements of one term of the adapter. Blocks; not thread safe. */
+final class Publisher {
+    private static final Logger LOGGER = LoggerFactory.getLogger(Publisher.class);
+    private static final HexFormat HEX = HexFormat.of();
+    private static final String LAST = "SELECT number, statement FROM proof_statements ORDER BY number DESC LIMIT 1";
+    private static final String INSERT = "INSERT INTO proof_statements VALUES (?, ?, ?, ?, ?)";
+
+    private final ProofContext context;
+    /** Not part of the term, so that a long read does not delay another adapter's promotion. */
+    private final Database reading;
+
+    private final Database writing;
+    private final VaultClient vault;
+    private final TransferSigner decoin;
+    private final Map<String, EthereumPayments> nodes = new HashMap<>();
+    private Liabilities liabilities = Liabilities.NONE;
+
+    Publisher(final ProofContext context, final DataSource source, final Term term) throws IOException {
+        this.context = context;
+        reading = new Database(source);
+        writing = new Database(source, term);
+        vault = context.custody.vaultUrl == null
+                ? null
+                : new VaultClient(context.custody.vaultUrl, context.custody.vaultSecret);
+        decoin = context.decoinSeedFile == null
+                ? null
+                : new LocalTransferSigner(MasterSeed.load(context.decoinSeedFile));
+    }
+
+    /** The next statement, signed and committed. */
+    Edition publish() throws SQLException, NodeException {
+        final Instant time = Instant.ofEpochSecond(Instant.now().getEpochSecond());
+        liabilities = liabilities.next(reading);
+        final List<String> unreachable = new ArrayList<>();
+        final List<Reserve> reserves = onNetworks(unreachable);
+        final List<Holder> holders =
+                reserves.stream().map(Reserve::holder).distinct().toList();
+        final Statement statement = statement(time);
+        final Signatures signed = sign(statement, holders);
+        final String text = statement.text(signed.key());
+
+        final List<Map<String, Object>> shown = new ArrayList<>();
+        for (final Reserve reserve : reserves) {
+            shown.add(json(reserve, signed.holders().get(holders.indexOf(reserve.holder()))));
+        }
+        if (decoin != null) {
+            Reserve.onDecoin(reading).forEach(reserve -> shown.add(signedOnDecoin(reserve, text)));
+        }
+        writing.change(connection -> Sql.change(
+                connection, INSERT, statement.number(), time, statement.sequence(), text, signed.signature()));
+        return new Edition(statement.number(), text, signed.signature(), liabilities, shown, unreachable);
+    }
+
+    private Statement statement(final Instant time) throws SQLException {
+        final Map.Entry<Long, String> last = reading.transact(connection ->
+                Sql.find(connection, LAST, row -> Map.entry(row.getLong(1), Statement.hash(row.getString(2)))));
+        return new Statement(
+                last == null ? 1 : last.getKey() + 1,
+                time.getEpochSecond(),
+                liabilities.sequence(),
+                last == null ? Statement.NO_PREVIOUS : last.getValue(),
+                liabilities.roots());
+    }
+
+    /** A node that is down does not keep customers from checking their balances. */
+    private List<Reserve> onNetworks(final List<String> unreachable) throws SQLException {
+        final List<Reserve> reserves = new ArrayList<>();
+        for (final NetworkSettings network : context.custody.networks) {
+            try {
+                reserves.addAll(
+                        network.isBitcoin()
+                                ? Reserve.onBitcoin(network, reading)
+                                : Reserve.onEthereum(network, node(network), reading));
+            } catch (final NodeException ex) {
+                LOGGER.debug("event=reserves_not_read network={} reason=\"{}\"", network.name(), ex.getMessage());
+                unreachable.add(network.name());
+            }
+        }
+        return reserves;
+    }
+
+    private EthereumPayments node(final NetworkSettings network) {
+        return nodes.computeIfAbsent(
+                network.name(), name -> new EthereumPayments(network.nodes().get(0)));
+    }
+
+    private Signatures sign(final Statement statement, final List<Holder> holders) throws NodeException {
+        if (vault != null) {
+            return vault.ask("statement", new SigningRequest(statement, holders), Signatures.class)
+                    .get(0);
+        }
+        final String key = context.adapterKey.publicKeyHex();
+        final byte[] signature = context.adapterKey.sign(statement.text(key).getBytes(US_ASCII));
+        return new Signatures(key, HEX.formatHex(signature), Collections.nCopies(holders.size(), null));
+    }
+
+    /** A transfer's signed bytes are a JSON object, which the message is not. Wallets of old seeds stay unsigned. */
+    private Map<String, Object> signedOnDecoin(final Reserve reserve, final String statement) {
+        final byte[] key = decoin.publicKey(reserve.decoinKey());
+        if (!DecoinAddress.of(key).equals(reserve.holder().address())) {
+            return json(reserve, null);
+        }
+        final byte[] message = Statement.reservesMessage(statement).getBytes(US_ASCII);
+        final Map<String, Object> json = json(reserve, HEX.formatHex(decoin.sign(reserve.decoinKey(), message)));
+        json.put("public_key", HEX.formatHex(key));
+        return json;
+    }
+
+    private static Map<String, Object> json(final Reserve reserve, final String signature) {
+        final Map<String, Object> json = new LinkedHashMap<>();
+        json.put("asset", reserve.asset());
+        json.put("network", reserve.holder().network());
+        json.put("address", reserve.holder().address());
+        json.put("amount", Decimal8.format(reserve.amount()));
+        json.put("height", reserve.height());
+        json.put("signature", signature);
+        return json;
+    }
+}

@@ -1,0 +1,85 @@
+package io.unidatum.exchange.settlement.proof;
+
+import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.network.NetworkAsset;
+import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.network.address.Addresses;
+import io.unidatum.exchange.network.ethereum.EthereumPayments;
+import io.unidatum.exchange.network.proof.SigningRequest.Holder;
+import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.settlement.decoin.KeyPath;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What one of the exchange's addresses has of an asset, in base units.
+ *
+ * @param height of the block after which it had that.
+ * @param decoinKey null on other networks.
+ */
+record Reserve(Holder holder, String asset, long amount, long height, KeyPath decoinKey) {
+    /** Of a network, the largest first: each costs a signature a minute. */
+    private static final int MAX_ADDRESSES = 200;
+
+    private static final String WALLETS = """
+            SELECT address, confirmed, node_height, key_path FROM settlement_wallets, settlement_control
+            WHERE confirmed > 0 ORDER BY confirmed DESC, address LIMIT ?""";
+    private static final String HEIGHT = "SELECT next_height - 1 FROM network_scans WHERE network = ?";
+    private static final String COINS = """
+            SELECT address, account_id, sum(units), next_height - 1
+            FROM network_coins JOIN network_scans USING (network)
+            WHERE network = ? AND spent_height IS NULL GROUP BY 1, 2, 4 ORDER BY 3 DESC, 1 LIMIT ?""";
+
+    static List<Reserve> onDecoin(final Database database) throws SQLException {
+        return database.transact(connection -> Sql.list(
+                connection,
+                WALLETS,
+                row -> new Reserve(
+                        new Holder("decoin", row.getString(1), false, 0),
+                        "DEC",
+                        row.getLong(2),
+                        row.getLong(3),
+                        KeyPath.parse(row.getString(4))),
+                MAX_ADDRESSES));
+    }
+
+    /** Coins stay at deposit addresses until they are spent. */
+    static List<Reserve> onBitcoin(final NetworkSettings network, final Database database) throws SQLException {
+        return database.transact(connection -> Sql.list(
+                connection,
+                COINS,
+                row -> new Reserve(
+                        new Holder(network.name(), row.getString(1), row.getInt(2) > 0, Math.max(0, row.getInt(2))),
+                        network.coin().asset(),
+                        row.getLong(3),
+                        row.getLong(4),
+                        null),
+                network.name(),
+                MAX_ADDRESSES));
+    }
+
+    /** The wallets and the cold address, into which deposits are swept. */
+    static List<Reserve> onEthereum(final NetworkSettings network, final EthereumPayments node, final Database database)
+            throws SQLException, NodeException {
+        final long height = database.transact(connection -> Sql.number(connection, HEIGHT, network.name()));
+        final List<String> addresses = new Addresses(network).all();
+        final List<Reserve> reserves = new ArrayList<>();
+        for (int index = 0; index < addresses.size(); index++) {
+            final Holder holder = new Holder(network.name(), addresses.get(index), false, index);
+            // The cold address may be one of the wallets.
+            if (addresses.indexOf(holder.address()) < index) {
+                continue;
+            }
+            for (final NetworkAsset asset : network.assets()) {
+                final long amount = asset.amount(node.balance(holder.address(), asset, height))
+                        .orElse(Long.MAX_VALUE);
+                if (amount > 0) {
+                    reserves.add(new Reserve(holder, asset.asset(), amount, height, null));
+                }
+            }
+        }
+        return reserves;
+    }
+}

@@ -1,0 +1,39 @@
+package io.unidatum.exchange.network.proof;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.unidatum.exchange.network.ethereum.EthereumAddress;
+import io.unidatum.exchange.network.keys.Secp256k1;
+import java.math.BigInteger;
+import java.util.Base64;
+import java.util.HexFormat;
+
+/** Signed messages as wallet programs check them. Their prefixes keep them apart from transactions. */
+public final class SignedMessages {
+    private static final int ETHEREUM_HEADER = 27;
+    private static final int NATIVE_SEGWIT_HEADER = 39;
+    /** Longer messages have another length prefix on Bitcoin. */
+    private static final int MAX_LENGTH = 127;
+
+    private SignedMessages() {}
+
+    /** EIP-191's {@code personal_sign} of an ASCII text, in hex. */
+    public static String ethereum(final BigInteger secret, final String message) {
+        final String prefixed = "\031Ethereum Signed Message:\n" + message.length() + message;
+        final Secp256k1.Signature signed =
+                Secp256k1.signHash(secret, EthereumAddress.keccak(prefixed.getBytes(US_ASCII)));
+        return "0x%064x%064x%02x".formatted(signed.r(), signed.s(), ETHEREUM_HEADER + signed.recovery());
+    }
+
+    /** BIP-137's signature of a short ASCII text by a P2WPKH address, in Base64. */
+    public static String bitcoin(final BigInteger secret, final String message) {
+        if (message.length() > MAX_LENGTH) {
+            throw new IllegalArgumentException("the message has more than " + MAX_LENGTH + " characters");
+        }
+        final String prefixed = "\030Bitcoin Signed Message:\n" + (char) message.length() + message;
+        final Secp256k1.Signature signed =
+                Secp256k1.signHash(secret, Secp256k1.sha256(Secp256k1.sha256(prefixed.getBytes(US_ASCII))));
+        final String hex = "%02x%064x%064x".formatted(NATIVE_SEGWIT_HEADER + signed.recovery(), signed.r(), signed.s());
+        return Base64.getEncoder().encodeToString(HexFormat.of().parseHex(hex));
+    }
+}
