@@ -391,7 +391,7 @@
         <field name="encodingVersion" id="2" type="uint16" description="One that this build knows; never back"/>
     </sbe:message>
     <sbe:message name="SetAccountLimits" id="42" sinceVersion="1" description="Replaces the risk limits of header.account in one
-        instrument, or those that hold wherever it has none of its own. Open orders stay. Role operator, or gateway for a sub-account.">
+        instrument, or those that hold wherever it has none of its own. Open orders stay. Role operator; for a sub-account, gateway.">
         <field name="header" id="1" type="commandHeader"/>
         <field name="instrumentId" id="2" type="uint32" description="0: every instrument without limits of its own"/>
         <field name="maxOrderQuantity" id="3" type="int64" description="Base; 0: no limit"/>

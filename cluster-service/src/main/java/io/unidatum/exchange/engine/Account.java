@@ -30,6 +30,10 @@ final class Account extends Balances implements Timed {
     long rateWindowStart;
     long rateWindowCount;
     int openOrders;
+
+    /** Of a master account: its own open orders and those of its sub-accounts. */
+    int firmOrders;
+
     int openWithdrawals;
 
     /** How many of its API keys have spending limits. */
@@ -117,17 +121,21 @@ final class Account extends Balances implements Timed {
         return mayOpen(1);
     }
 
-    /** Whether it may have so many more open orders, or fewer if that is negative. */
+    /** Whether it and its firm may have so many more open orders, or fewer if that is negative. */
     boolean mayOpen(final int more) {
-        final long limit = maxOpenOrders == 0 ? EngineLimits.MAX_OPEN_ORDERS_PER_ACCOUNT : maxOpenOrders;
-        return openOrders + more <= limit;
+        return master.firmOrders + more <= master.openOrderLimit() && openOrders + more <= openOrderLimit();
     }
 
-    /** Whether one more new or amended order is within the account's rate. Changes nothing. */
+    private long openOrderLimit() {
+        return maxOpenOrders == 0 ? EngineLimits.MAX_OPEN_ORDERS_PER_ACCOUNT : maxOpenOrders;
+    }
+
+    /** Whether one more new or amended order is within its own rate and its firm's. Changes nothing. */
     boolean isWithinRate(final long now) {
-        return maxOrdersPerSecond == 0
-                || now - rateWindowStart >= RATE_WINDOW_NS
-                || rateWindowCount < maxOrdersPerSecond;
+        return (maxOrdersPerSecond == 0
+                        || now - rateWindowStart >= RATE_WINDOW_NS
+                        || rateWindowCount < maxOrdersPerSecond)
+                && (master == this || master.isWithinRate(now));
     }
 
     /** Counts an accepted new or amended order. The window is a second that begins with its first order. */
@@ -138,6 +146,9 @@ final class Account extends Balances implements Timed {
         }
         if (rateWindowCount < Integer.MAX_VALUE) {
             rateWindowCount++;
+        }
+        if (master != this) {
+            master.countOrder(now);
         }
     }
 }

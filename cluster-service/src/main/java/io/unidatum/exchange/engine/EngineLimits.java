@@ -14,7 +14,7 @@ final class EngineLimits {
     /** Open orders of all accounts together. */
     static final int MAX_OPEN_ORDERS = 1 << 22;
 
-    /** Open orders of an account that has no limit of its own. */
+    /** Open orders of a firm that has no limit of its own. */
     static final int MAX_OPEN_ORDERS_PER_ACCOUNT = 100_000;
 
     /** Open withdrawals of all accounts together. */

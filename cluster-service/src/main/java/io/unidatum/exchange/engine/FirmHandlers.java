@@ -115,8 +115,7 @@ final class FirmHandlers {
     private Account create(final Account master) {
         final Account account = state.accounts.create(state.accounts.freeSubAccountId());
         master.adopt(account);
-        account.maxOpenOrders = master.maxOpenOrders;
-        account.maxOrdersPerSecond = master.maxOrdersPerSecond;
+
         riskRules.refresh(account);
         accountEvents.accountChanged(account, FixedText.EMPTY);
         return account;

@@ -98,6 +98,7 @@ final class OpenOrders {
     void remove(final EngineOrder order) {
         order.registered = false;
         order.account.openOrders--;
+        order.account.master.firmOrders--;
         if (order.has(OrderFlag.MASS_QUOTE)) {
             positions.of(order).quotes.remove(order);
         }
@@ -110,6 +111,7 @@ final class OpenOrders {
     private void index(final EngineOrder order) {
         order.registered = true;
         order.account.openOrders++;
+        order.account.master.firmOrders++;
         byId.add(order);
         if (order.has(OrderFlag.MASS_QUOTE)) {
             positions.quotes(order).add(order);

@@ -73,9 +73,18 @@ final class RiskRules {
     private RejectReason check(
             final EngineOrder order, final long totalLots, final long openLots, final long notional) {
         final RejectReason reason = checkOrder(order.account, order.instrument, totalLots, notional);
-        return reason != RejectReason.NONE || order.has(OrderFlag.REDUCE_ONLY)
-                ? reason
-                : checkPosition(order.account, order.instrument, order.isBuy(), openLots - order.countedLots);
+        if (reason != RejectReason.NONE) {
+            return reason;
+        }
+        final long moreLots = openLots - order.countedLots;
+        if (!order.has(OrderFlag.REDUCE_ONLY)) {
+            return checkPosition(order.account, order.instrument, order.isBuy(), moreLots);
+        }
+        // What reduces one account's position can enlarge its firm's.
+        final Account master = order.account.master;
+        return master.subAccounts.length == 0
+                ? RejectReason.NONE
+                : checkPosition(master, order.instrument, order.isBuy(), moreLots);
     }
 
     private static RejectReason checkOrder(final RiskLimits limits, final long quantity, final long notional) {

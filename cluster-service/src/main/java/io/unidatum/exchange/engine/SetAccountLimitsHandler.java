@@ -25,8 +25,9 @@ final class SetAccountLimitsHandler implements CommandHandler {
         if (account == null) {
             return AccountRegistry.whyNoCustomer(command.account());
         }
-        if (command.role() == Role.GATEWAY && state.budgets.isLimited(account.master, command.actor())) {
-            return RejectReason.SPENDING_LIMIT;
+        final RejectReason refusal = account.isSubAccount() ? checkMaster(account.master, command) : RejectReason.NONE;
+        if (refusal != RejectReason.NONE) {
+            return refusal;
         }
         final Instrument instrument = state.instruments.get(decoder.instrumentId());
         if (instrument == null && decoder.instrumentId() != 0) {
@@ -44,5 +45,16 @@ final class SetAccountLimitsHandler implements CommandHandler {
         rules.set(account, instrument, limits);
         events.limitsChanged(account, decoder.instrumentId(), limits, reasonText);
         return RejectReason.NONE;
+    }
+
+    /** A sub-account's limits are its master's to set. An operator's would only hold until the master lifts them. */
+    private RejectReason checkMaster(final Account master, final Command command) {
+        if (command.role() != Role.GATEWAY) {
+            return RejectReason.MASTER_ACCOUNT_ONLY;
+        }
+        if (master.blocked) {
+            return RejectReason.ACCOUNT_BLOCKED;
+        }
+        return state.budgets.isLimited(master, command.actor()) ? RejectReason.SPENDING_LIMIT : RejectReason.NONE;
     }
 }

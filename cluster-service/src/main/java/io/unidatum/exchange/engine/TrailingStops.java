@@ -32,10 +32,11 @@ final class TrailingStops {
         return size;
     }
 
+    /** Those of the account's whole firm. */
     int countOf(final Account account) {
         int count = 0;
         for (int i = 0; i < size; i++) {
-            if (orders[i].account == account) {
+            if (orders[i].account.master == account.master) {
                 count++;
             }
         }

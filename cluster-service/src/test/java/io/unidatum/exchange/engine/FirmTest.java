@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.protocol.ReservedAccounts;
+import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.common.SpendingPeriod;
@@ -87,7 +88,34 @@ class FirmTest {
         market.assertRejected(RejectReason.ACCOUNT_QUANTITY_LIMIT, exchange.limit(desk, SELL, "5", "101"));
         market.assertRejected(RejectReason.POSITION_LIMIT, exchange.limit(desk, SELL, "3.01", "101"));
         market.assertRejected(RejectReason.NOT_AUTHORISED, exchange.trade(MAKER, c -> c.setAccountLimits(0, 0, 0, 0)));
+        market.assertRejected(
+                RejectReason.MASTER_ACCOUNT_ONLY, exchange.operate(desk, c -> c.setAccountLimits(0, 1, 0, 0)));
         accept(exchange.limit(desk, SELL, "3", "101"));
+    }
+
+    @Test
+    void shouldCountOrdersAndTheirRateForTheWholeFirm() {
+        accept(exchange.operate(MAKER, c -> c.setAccount(AccountStatus.ACTIVE, 0, 2, 2, "")));
+        market.sell("1", "100");
+        accept(exchange.limit(desk, SELL, "1", "100"));
+
+        assertThat(exchange.limit(desk, SELL, "1", "100").reason()).isEqualTo(RejectReason.RATE_LIMITED);
+        market.waitUntil(2);
+        assertThat(exchange.limit(desk, SELL, "1", "100").reason()).isEqualTo(RejectReason.TOO_MANY_OPEN_ORDERS);
+    }
+
+    @Test
+    void shouldLetNoReduceOnlyOrderTakeTheFirmBeyondItsPositionLimit() {
+        accept(exchange.operate(MAKER, c -> c.setAccountLimits(0, 0, 0, d("2"))));
+        exchange.limit(desk, SELL, "2", "100");
+        market.buy("2", "100");
+        exchange.limit(TAKER, SELL, "10", "100");
+        accept(exchange.limit(MAKER, BUY, "4", "100"));
+        market.take();
+
+        market.assertRejected(
+                RejectReason.POSITION_LIMIT,
+                exchange.trade(desk, OrderMessage.limit(BUY, "2", "100").reduceOnly()));
     }
 
     @Test

@@ -38,7 +38,7 @@ final class StepAdministration {
     PrincipalKey keyOf(final Step step) {
         return switch (step.kind()) {
             case STATUS, AUCTION, RULES, SPENDING, FEES -> Exchange.OPERATOR;
-            case LIMITS -> step.a() % 5 == 4 ? Exchange.GATEWAY : Exchange.OPERATOR;
+            case LIMITS -> step.a() % 5 == 4 != (step.account() == 4) ? Exchange.GATEWAY : Exchange.OPERATOR;
             case RETENTION -> StepRetention.keyOf(step);
             case ADMIN -> step.a() % 7 < 2 ? Exchange.ADAPTER : Exchange.OPERATOR;
             case MASS_CANCEL, KILL_SWITCH -> step.d() % 3 == 2 ? Exchange.OPERATOR : Exchange.GATEWAY;

@@ -51,7 +51,8 @@ final class ModelAccount {
 
     boolean isWithinRate(final long now, final int orders) {
         final long counted = now - windowStart >= ModelState.SECOND ? 0 : windowCount;
-        return maxOrdersPerSecond == 0 || counted + orders <= maxOrdersPerSecond;
+        return (maxOrdersPerSecond == 0 || counted + orders <= maxOrdersPerSecond)
+                && (master == this || master.isWithinRate(now, orders));
     }
 
     void countOrder(final long now) {
@@ -60,5 +61,8 @@ final class ModelAccount {
             windowCount = 0;
         }
         windowCount++;
+        if (master != this) {
+            master.countOrder(now);
+        }
     }
 }

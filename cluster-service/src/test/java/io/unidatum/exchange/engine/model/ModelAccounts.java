@@ -50,9 +50,11 @@ final class ModelAccounts {
     void onSetLimits(final ModelCommand command) {
         final SetAccountLimitsDecoder d = command.read(new SetAccountLimitsDecoder());
         final ModelAccount account = rules.customer(command.account);
-        Rejected.when(
-                command.role == Role.GATEWAY && exchange.spending.keyOf(command.actor, account.master.id) != 0,
-                RejectReason.SPENDING_LIMIT);
+        if (account.master != account) {
+            Rejected.when(command.role != Role.GATEWAY, RejectReason.MASTER_ACCOUNT_ONLY);
+            Rejected.when(account.master.blocked, RejectReason.ACCOUNT_BLOCKED);
+            Rejected.when(exchange.spending.keyOf(command.actor, account.master.id) != 0, RejectReason.SPENDING_LIMIT);
+        }
         if (d.instrumentId() != 0) {
             rules.instrument(d.instrumentId());
         }

@@ -105,8 +105,7 @@ final class ModelFirms {
         }
         final ModelAccount account = new ModelAccount(id);
         account.master = master;
-        account.maxOpenOrders = master.maxOpenOrders;
-        account.maxOrdersPerSecond = master.maxOrdersPerSecond;
+
         state.accounts.put(id, account);
         exchange.adminEvents.account(account, "");
         return account;

@@ -128,11 +128,7 @@ final class ModelMassQuotes {
                 rules.checkPosition(ofSide.get(0), open, present);
             }
         }
-        final long others = state.orders.stream()
-                .filter(o -> o.account == account && !present.contains(o))
-                .count();
-        final long limit = account.maxOpenOrders == 0 ? ModelOrderRules.MAX_OPEN_ORDERS : account.maxOpenOrders;
-        Rejected.when(others + quotes.size() > limit, RejectReason.TOO_MANY_OPEN_ORDERS);
+        rules.checkRoomForOrders(account, quotes.size() - present.size());
     }
 
     /** Against what is there but the quotes that this replaces. */

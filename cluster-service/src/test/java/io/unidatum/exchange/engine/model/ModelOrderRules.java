@@ -129,10 +129,13 @@ final class ModelOrderRules {
     }
 
     void checkRoomForOrders(final ModelAccount account, final int more) {
-        final long limit = account.maxOpenOrders == 0 ? MAX_OPEN_ORDERS : account.maxOpenOrders;
-        final long open =
-                state.orders.stream().filter(o -> o.account == account).count();
-        Rejected.when(open + more > limit, RejectReason.TOO_MANY_OPEN_ORDERS);
+        for (final ModelAccount owner : List.of(account, account.master)) {
+            final long limit = owner.maxOpenOrders == 0 ? MAX_OPEN_ORDERS : owner.maxOpenOrders;
+            final long open = state.orders.stream()
+                    .filter(o -> o.account == owner || o.account.master == owner)
+                    .count();
+            Rejected.when(open + more > limit, RejectReason.TOO_MANY_OPEN_ORDERS);
+        }
     }
 
     void checkRoomForTrailing(final ModelAccount account, final ModelInstrument instrument) {
@@ -140,7 +143,9 @@ final class ModelOrderRules {
                 .filter(o -> o.instrument == instrument && o.type == OrderType.TRAILING_STOP)
                 .filter(o -> o.place == OrderPlace.WAITING)
                 .toList();
-        final long own = trailing.stream().filter(o -> o.account == account).count();
+        final long own = trailing.stream()
+                .filter(o -> o.account.master == account.master)
+                .count();
         Rejected.when(
                 trailing.size() >= MAX_TRAILING_STOPS || own >= MAX_TRAILING_STOPS_OF_AN_ACCOUNT,
                 RejectReason.TOO_MANY_TRAILING_STOPS);
@@ -151,6 +156,8 @@ final class ModelOrderRules {
         checkOrderLimits(order);
         if (!order.reduceOnly) {
             checkPosition(order, Exact.of(order.leaves), List.of(order));
+        } else if (!exchange.firms.subAccounts(order.account.master).isEmpty()) {
+            checkPosition(order.account.master, order, Exact.of(order.leaves), List.of(order));
         }
     }
 
