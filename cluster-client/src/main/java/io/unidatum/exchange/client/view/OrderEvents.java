@@ -80,6 +80,11 @@ final class OrderEvents {
                     terms.listId() > 0
                             ? new OrderListing(terms.listId(), terms.listType(), terms.listSize(), terms.clientListId())
                             : OrderListing.NONE));
+            if (order.specialTerms().list().isExit(order.orderId())) {
+                // An exit that spends what its entry brought in counts against no limit, and events do not tell which
+                // do.
+                order.chargedKey(0);
+            }
             touched(order);
         }
     }

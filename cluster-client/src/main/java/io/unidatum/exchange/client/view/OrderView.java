@@ -221,7 +221,7 @@ public final class OrderView {
         return Collections.unmodifiableList(fills);
     }
 
-    /** The API key whose spending limit the order counts against; 0 if there is none. */
+    /** The API key whose spending limit the order counts against; 0 if there is none, or that is not known. */
     public long chargedKey() {
         return chargedKey;
     }

@@ -85,7 +85,7 @@ public final class ViewText {
                 + " notional " + order.filledNotional() + " fee " + order.fee() + " " + order.status()
                 + " accepted at " + order.acceptedTime() + " " + order.selfTradePrevention() + " post "
                 + order.postOnly() + " reduce " + order.reduceOnly() + " quote " + order.massQuote() + " waiting "
-                + order.isWaiting() + " pending " + order.isPending() + " charged " + order.chargedKey() + " "
+                + order.isWaiting() + " pending " + order.isPending() + " charged " + chargedKey(order) + " "
                 + terms(view, order);
     }
 
@@ -102,5 +102,10 @@ public final class ViewText {
                 terms.trailingRate(),
                 linked != null && linked.isOpen() ? terms.linkedOrderId() : 0,
                 terms.list());
+    }
+
+    /** Events do not tell it of exits, or of levels that a mass quote leaves as they are. */
+    private static long chargedKey(final OrderView order) {
+        return order.massQuote() || order.specialTerms().list().isExit(order.orderId()) ? 0 : order.chargedKey();
     }
 }

@@ -101,9 +101,9 @@ final class OrderPreview {
         refuse(!account.isActive(), RejectReason.ACCOUNT_BLOCKED);
         checkMarket();
         checkRoom();
-        checkProtection();
         final long worstPrice = worstPrice();
         final long lots = isByAmount ? lotsForAmount(worstPrice) : order.quantity() / instrument.lotSize();
+        checkProtection();
         checkFlags(worstPrice);
         checkLimits(worstPrice, lots * instrument.lotSize());
         final BigInteger hold = hold(worstPrice);
@@ -274,14 +274,12 @@ final class OrderPreview {
 
     /** A master's limits bind its whole firm. */
     private void checkLimits(final long worstPrice, final long quantity) {
-        if (account.isSubAccount()) {
-            checkLimits(account, worstPrice, quantity);
-        }
-        checkLimits(account.master(), worstPrice, quantity);
+        final List<AccountView> owners = account.isSubAccount() ? List.of(account, account.master()) : List.of(account);
+        owners.forEach(owner -> checkSize(owner.limits(instrument.instrumentId()), worstPrice, quantity));
+        owners.forEach(owner -> checkPosition(owner, quantity));
     }
 
-    private void checkLimits(final AccountView owner, final long worstPrice, final long quantity) {
-        final LimitsView limits = owner.limits(instrument.instrumentId());
+    private void checkSize(final LimitsView limits, final long worstPrice, final long quantity) {
         refuse(
                 limits.maxOrderQuantity() != 0 && quantity > limits.maxOrderQuantity(),
                 RejectReason.ACCOUNT_QUANTITY_LIMIT);
@@ -290,6 +288,10 @@ final class OrderPreview {
         refuse(
                 limits.maxOrderNotional() != 0 && value.compareTo(BigInteger.valueOf(limits.maxOrderNotional())) > 0,
                 RejectReason.ACCOUNT_NOTIONAL_LIMIT);
+    }
+
+    private void checkPosition(final AccountView owner, final long quantity) {
+        final LimitsView limits = owner.limits(instrument.instrumentId());
         refuse(
                 limits.maxPosition() != 0
                         && !order.reduceOnly()
