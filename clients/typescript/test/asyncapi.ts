@@ -59,6 +59,8 @@ async function converse(): Promise<{ receive: Message[]; send: Message[] }> {
   await trade(other, client);
   await ask("place_oco", { order: { symbol, side: "sell", quantity: "1", price: "900000", stop_price: "0.01" } });
   await ask("batch", { orders: [bid, { op: "cancel", client_order_id: "never" }] });
+  await ask("set_maker_protection", { symbol, quantity: "1000", window_ms: 100 });
+  await ask("set_maker_protection", { symbol, quantity: "0" });
   await ask("cancel_all", { symbol });
   await ask("cancel", { client_order_id: "never" });
   await other.cancelAllAfter({ timeout_ms: 60_000 });

@@ -170,6 +170,13 @@ abstract class FirmCases {
         assertThat(master.delete(ORDERS + "/" + id + "?sub_account=" + desk).text("status"))
                 .isEqualTo("cancelled");
 
+        exchange.operate(1008, command -> command.setAccount()
+                .status(AccountStatus.ACTIVE)
+                .maxOpenOrders(2)
+                .reason("firm"));
+        assertThat(previewed(key, order("ETH/USD", "buy", "1", "10", "")).code())
+                .isEqualTo("TOO_MANY_OPEN_ORDERS");
+
         master.post(ACCOUNT + "kill-switch", "{}");
         assertThat(previewed(key, order("ETH/USD", "buy", "1", "10", "")).code())
                 .isEqualTo("ACCOUNT_BLOCKED");

@@ -105,9 +105,14 @@ public final class AccountView {
         return Collections.unmodifiableList(subAccounts);
     }
 
+    /** This account, then its sub-accounts. */
+    public Stream<AccountView> withSubAccounts() {
+        return Stream.concat(Stream.of(this), subAccounts.stream());
+    }
+
     /** All accounts of the firm, the master first. */
     public Stream<AccountView> firm() {
-        return Stream.concat(Stream.of(master), master.subAccounts.stream());
+        return master.withSubAccounts();
     }
 
     /** The market-maker protections that are on, by instrument id; unmodifiable. */

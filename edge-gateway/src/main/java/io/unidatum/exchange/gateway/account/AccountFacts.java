@@ -150,12 +150,17 @@ public final class AccountFacts {
 
     /** The most orders that may be open, 0 for the exchange's own limit. */
     public long maxOpenOrders() {
-        return account().maxOpenOrders();
+        return tighter(account().maxOpenOrders(), account().master().maxOpenOrders());
     }
 
     /** The most orders a second, 0 for no limit. */
     public long maxOrdersPerSecond() {
-        return account().maxOrdersPerSecond();
+        return tighter(account().maxOrdersPerSecond(), account().master().maxOrdersPerSecond());
+    }
+
+    /** A master's limit counts for its whole firm; 0 is none. */
+    private static long tighter(final long own, final long firms) {
+        return own == 0 || firms != 0 && firms < own ? firms : own;
     }
 
     /** In order of asset id. */

@@ -55,7 +55,7 @@ final class Follower implements AccountListener {
     void begin() {
         accounts.forEach(account -> feed.follow(account, this));
         if (feed.hasView()) {
-            List.copyOf(accounts).forEach(this::followSubAccounts);
+            followSubAccounts();
             jump(0, feed.sequence());
         }
     }
@@ -71,10 +71,7 @@ final class Follower implements AccountListener {
 
     @Override
     public void onLoaded(final long account, final long toldUntil) {
-        if (withSubAccounts) {
-            // All of them at once: reading what is stored begins with the first account's call.
-            List.copyOf(accounts).forEach(this::followSubAccounts);
-        }
+        followSubAccounts();
         jump(toldUntil, feed.sequence());
     }
 
@@ -85,10 +82,14 @@ final class Follower implements AccountListener {
         }
     }
 
-    private void followSubAccounts(final long account) {
-        final AccountFacts master = feed.account(account);
-        if (master.exists()) {
-            master.firm().subAccounts().forEach(sub -> onSubAccount(sub.id()));
+    /** Those of all accounts at once: reading what is stored begins with the first account that is loaded. */
+    private void followSubAccounts() {
+        if (withSubAccounts) {
+            List.copyOf(accounts).stream()
+                    .map(feed::account)
+                    .filter(AccountFacts::exists)
+                    .flatMap(master -> master.firm().subAccounts().stream())
+                    .forEach(sub -> onSubAccount(sub.id()));
         }
     }
 

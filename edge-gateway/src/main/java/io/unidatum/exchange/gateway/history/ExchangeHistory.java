@@ -107,8 +107,8 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
             final String asset,
             final Span span,
             final long minSequence) {
-        final Function<AccountView, Stream<AccountView>> owners = owner ->
-                Stream.concat(Stream.of(owner), withSubAccounts ? owner.subAccounts().stream() : Stream.empty());
+        final Function<AccountView, Stream<AccountView>> owners =
+                owner -> withSubAccounts ? owner.withSubAccounts() : Stream.of(owner);
         return readModel
                 .ask(account, minSequence, wait, view -> {
                     if (asset != null) {

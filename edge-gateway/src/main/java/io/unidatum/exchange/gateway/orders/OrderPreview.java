@@ -24,7 +24,6 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.math.BigInteger;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Says what would become of an order, by what this gateway knows of the account and the book, and changes nothing. What
@@ -36,6 +35,10 @@ final class OrderPreview {
     private final NewOrderRequest order;
     private final ExchangeView view;
     private final AccountView account;
+
+    /** Whose limits bind the order: a master's hold for its whole firm. */
+    private final List<AccountView> owners;
+
     private final InstrumentView instrument;
     private final long bestPrice;
     private final FeeSchedule.Rates fees;
@@ -67,6 +70,7 @@ final class OrderPreview {
         this.order = order;
         this.view = view;
         this.account = ReadModel.requireAccount(view, accountId);
+        this.owners = account.isSubAccount() ? List.of(account, account.master()) : List.of(account);
         this.instrument = view.instrument(order.instrument().instrumentId());
         this.bestPrice = instrument.resting().bestPrice(order.side() == Side.BUY ? Side.SELL : Side.BUY);
         this.fees = view.rates(account, instrument.instrumentId());
@@ -218,11 +222,18 @@ final class OrderPreview {
         final OrderView same =
                 order.clientOrderId().isEmpty() ? null : view.order(account.account(), order.clientOrderId());
         refuse(same != null && same != replaced && same.isOpen(), RejectReason.DUPLICATE_CLIENT_ORDER_ID);
-        refuse(
-                (isConditional || !atOnce)
-                        && account.maxOpenOrders() != 0
-                        && account.openOrders().size() - (replaced == null ? 0 : 1) >= account.maxOpenOrders(),
-                RejectReason.TOO_MANY_OPEN_ORDERS);
+        for (final AccountView owner : owners) {
+            refuse(
+                    (isConditional || !atOnce)
+                            && owner.maxOpenOrders() != 0
+                            && owner.withSubAccounts()
+                                                    .mapToInt(part ->
+                                                            part.openOrders().size())
+                                                    .sum()
+                                            - (replaced == null ? 0 : 1)
+                                    >= owner.maxOpenOrders(),
+                    RejectReason.TOO_MANY_OPEN_ORDERS);
+        }
     }
 
     private void checkProtection() {
@@ -272,9 +283,8 @@ final class OrderPreview {
         return held == null ? 0 : held.position().quantity();
     }
 
-    /** A master's limits bind its whole firm. */
     private void checkLimits(final long worstPrice, final long quantity) {
-        final List<AccountView> owners = account.isSubAccount() ? List.of(account, account.master()) : List.of(account);
+
         owners.forEach(owner -> checkSize(owner.limits(instrument.instrumentId()), worstPrice, quantity));
         owners.forEach(owner -> checkPosition(owner, quantity));
     }
@@ -291,11 +301,13 @@ final class OrderPreview {
     }
 
     private void checkPosition(final AccountView owner, final long quantity) {
+        // What reduces one account's position can enlarge its firm's.
+        final boolean onlyReduces = order.reduceOnly() && owner.subAccounts().isEmpty();
         final LimitsView limits = owner.limits(instrument.instrumentId());
         refuse(
                 limits.maxPosition() != 0
-                        && !order.reduceOnly()
-                        && Stream.concat(Stream.of(owner), owner.subAccounts().stream())
+                        && !onlyReduces
+                        && owner.withSubAccounts()
                                         .map(this::largestPosition)
                                         .reduce(BigInteger.valueOf(quantity), BigInteger::add)
                                         .compareTo(BigInteger.valueOf(limits.maxPosition()))
