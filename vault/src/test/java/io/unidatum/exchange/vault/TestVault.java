@@ -24,8 +24,10 @@ public final class TestVault implements AutoCloseable {
     public TestVault(final MasterSeed seed, final NetworkSettings network, final Path signed) throws IOException {
         file = SignedFile.open(signed, 1_000);
         final Vault vault = new Vault(seed, List.of(network), open, file, SystemEpochClock.INSTANCE);
-        final StatementSigner statements = new StatementSigner(
-                seed, List.of(network), new AssetTotals(SystemEpochClock.INSTANCE), SystemEpochClock.INSTANCE);
+        final AssetTotals totals = new AssetTotals(SystemEpochClock.INSTANCE);
+        totals.begin(0);
+        final StatementSigner statements =
+                new StatementSigner(seed, List.of(network), totals, SystemEpochClock.INSTANCE);
         server = StatusServer.launch("127.0.0.1", 0, "vault", () -> Map.of("status", "UP"));
         server.handle(VaultEndpoint.PATH, new VaultEndpoint(vault, statements, SECRET, sequence -> true, null));
     }

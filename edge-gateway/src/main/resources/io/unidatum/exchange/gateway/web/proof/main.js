@@ -29,14 +29,15 @@ const details = (title, ...children) => h('details', {}, h('summary', {}, title)
 let load;
 let runs = 0;
 
-async function newest() {
+async function newest(isRetry = false) {
   await session.resume(new URLSearchParams(location.search).has('account')).catch(() => undefined);
   if (!session.isOpen) {
     return { common: await published() };
   }
   const proof = await customer.get('/api/v1/account/proof');
   const [common, now] = await Promise.all([published(`?number=${proof.number}`), customer.get('/api/v1/account/balance')]);
-  return { proof, common, now };
+  // Reserves are missing if the next statement came in between.
+  return common.reserves || isRetry ? { proof, common, now } : newest(true);
 }
 
 /** A saved proof is worth most when the exchange no longer answers. */
