@@ -44,6 +44,7 @@ public final class Endpoints {
         addFunds(funds);
         addFirms();
         routes.addAll(webhooks.routes());
+        routes.addAll(new ProofEndpoints(ledger).routes());
         get("/api/v1/market/assets", funds::assets, MIN_SEQUENCE);
         addMarkets(new MarketEndpoints(core), history);
     }
