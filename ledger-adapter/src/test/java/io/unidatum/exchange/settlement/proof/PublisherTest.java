@@ -88,8 +88,10 @@ class PublisherTest {
             execute("""
                     INSERT INTO network_scans VALUES ('bitcoin', '', 11);
                     INSERT INTO network_coins VALUES ('bitcoin', 'a:0', '%1$s', 0, 30, false, 1, NULL),
-                      ('bitcoin', 'b:0', '%1$s', 0, 900, false, 1, 2), ('bitcoin', 'c:0', '%2$s', 1001, 5, false, 1, NULL),
-                      ('bitcoin', 'd:0', '%2$s', 1001, 6, false, 1, NULL), ('bitcoin', 'e:0', '%3$s', -1, 7, false, 1, NULL)
+                      ('bitcoin', 'b:0', '%1$s', 0, 900, false, 1, 2),
+                      ('bitcoin', 'c:0', '%2$s', 1001, 5, false, 1, NULL),
+                      ('bitcoin', 'd:0', '%2$s', 1001, 6, false, 1, NULL),
+                      ('bitcoin', 'e:0', '%3$s', -1, 7, false, 1, NULL)
                     """.formatted(wallet, deposit, cold));
             try (TestVault vault = new TestVault(TestNetwork.SEED, bitcoin, folder.resolve("signed"))) {
                 context.custody.networks = List.of(TestNetwork.settings(List.of(url), TestNetwork.PAYING), bitcoin);
