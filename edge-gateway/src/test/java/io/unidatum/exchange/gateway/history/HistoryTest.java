@@ -11,6 +11,7 @@ import io.unidatum.exchange.gateway.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.view.OrderFilter;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.gateway.view.Span;
+import io.unidatum.exchange.runtime.postgres.LedgerProgress;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.Side;
@@ -32,6 +33,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.postgresql.PGConnection;
 
 /** Old orders from a real PostgreSQL with the ledger's own tables. */
 class HistoryTest {
@@ -127,6 +129,20 @@ class HistoryTest {
         assertThat(order.get("fills").get(1).get("fee").asText()).isEqualTo("0.00000008");
         assertThat(history.order(1002, 10, NOW).join()).as("another account's").isNull();
         assertThat(history.order(1001, 99, NOW).join()).isNull();
+    }
+
+    @Test
+    void shouldAskTheLedgerToCommitWhatAReadNeeds() throws SQLException {
+        try (Connection ledger = postgres.getPostgresDatabase().getConnection();
+                Statement statement = ledger.createStatement()) {
+            statement.execute("LISTEN " + LedgerProgress.CHANNEL);
+            history.order(1001, 10, new History.Need(WRITTEN + 1, Duration.ZERO))
+                    .exceptionally(behind -> null)
+                    .join();
+
+            assertThat(ledger.unwrap(PGConnection.class).getNotifications(30_000))
+                    .hasSize(1);
+        }
     }
 
     @Test
