@@ -920,6 +920,19 @@ paths:
                 code: {type: string}
                 passkey: {$ref: "#/components/schemas/Credential"}
       responses: {"200": {$ref: "#/components/responses/LoggedIn"}, default: {$ref: "#/components/responses/Error"}}
+    put:
+      tags: [People]
+      summary: Move the session to another of the person's accounts; the response replaces the session cookie
+      operationId: switchAccount
+      security: [{session: [], sessionAccount: []}]
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                account: {type: string, description: A sub-account; omit it for the master account}
+      responses: {"200": {$ref: "#/components/responses/LoggedIn"}, default: {$ref: "#/components/responses/Error"}}
     delete:
       tags: [People]
       summary: Log out and end this session everywhere
@@ -962,6 +975,7 @@ paths:
             schema:
               type: object
               properties:
+                account: {type: string, description: "A sub-account, whose keys cannot withdraw; omit it for the master account"}
                 label: {type: string}
                 trade: {type: boolean}
                 withdraw: {type: boolean}
@@ -1279,9 +1293,10 @@ components:
         keys: {type: array, items: {$ref: "#/components/schemas/OwnKey"}}
     OwnKey:
       type: object
-      required: [api_key, session, current, label, trade, withdraw, addresses, created_at, expires_at]
+      required: [api_key, account, session, current, label, trade, withdraw, addresses, created_at, expires_at]
       properties:
         api_key: {type: string}
+        account: {type: string, description: The master account or a sub-account}
         session: {type: boolean, description: True for a browser session; false for an API key}
         current: {type: boolean, description: True for the session that sent this request}
         label: {type: string}

@@ -42,11 +42,12 @@ public final class AccountsService implements AutoCloseable {
         final People people = new People(
                 ctx, database, attempts, commands, keys, new CustomerChecks(database, ctx.checks), devices, passwords);
         final Invitations invitations = new Invitations(ctx, database, attempts, mails);
-        final Closing closing = new Closing(database, commands, mails);
+        final Firms firms = new Firms(database, commands);
+        final Closing closing = new Closing(database, commands, firms, mails);
         support = new Support(ctx, database, attempts, warnings, keys, factors, invitations, closing, mails).start();
         final PeopleEndpoint endpoint =
                 new Operations(ctx, invitations, people, keys, passkeys, check, devices).endpoint();
-        new OwnKeys(people, keys, factors, passkeys, check, support).addTo(endpoint);
+        new OwnKeys(people, firms, keys, factors, passkeys, check, support).addTo(endpoint);
         new OwnAddresses(people, new AddressBook(ctx, database, warnings), keys, check, warnings).addTo(endpoint);
         new OwnPasskeys(people, passkeys, factors, check, attempts).addTo(endpoint);
         try {

@@ -1,9 +1,8 @@
 package io.unidatum.exchange.accounts;
 
 import io.unidatum.exchange.runtime.postgres.Sql;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -11,12 +10,11 @@ import org.slf4j.LoggerFactory;
  * Closes accounts and erases their owners. The cluster keeps an account's keys without any permission, which no other
  * key is: from that, the journal tells whom to erase again after PostgreSQL was restored. Thread safe.
  */
-record Closing(Database database, KeyCommands commands, MailQueue mails) {
-    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
-    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(50);
+record Closing(Database database, KeyCommands commands, Firms firms, MailQueue mails) {
     private static final Logger LOGGER = LoggerFactory.getLogger(Closing.class);
     private static final String KEYS = """
-        SELECT id, max(generation) FROM (SELECT key_id AS id, generation FROM market_key WHERE person_id = ?
+        SELECT id, max(generation) FROM (SELECT key_id AS id, generation FROM market_key
+          WHERE person_id = ? AND account = ?
           UNION ALL SELECT api_key_id, generation FROM public.api_keys WHERE account_id = ?) k GROUP BY id
         """;
     private static final String CLOSED = Person.COLUMNS + """
@@ -24,46 +22,38 @@ record Closing(Database database, KeyCommands commands, MailQueue mails) {
           HAVING bool_and(permissions = 0 AND NOT enabled)) k ON k.account_id = person.account
         """;
 
-    /** Until the ledger has caught up, an account with money may look empty. */
-    private void awaitLedger(final long sequence) {
-        final long endNs = System.nanoTime() + TIMEOUT_NS;
-        while (!database.run(connection -> Sql.find(
-                connection,
-                "SELECT EXISTS (SELECT FROM public.journal_position WHERE consumer = 'ledger' AND sequence >= ?)",
-                row -> row.getBoolean(1),
-                sequence))) {
-            if (System.nanoTime() - endNs > 0 || Thread.currentThread().isInterrupted()) {
-                throw new Refusal(503, "LEDGER_BEHIND", "the ledger is behind: the account's balance is not known yet");
-            }
-            LockSupport.parkNanos(LOOK_NS);
-        }
-    }
-
     /** Refuses an account that has money, or orders and withdrawals that hold some. */
-    private void requireEmpty(final Person person) {
+    private void requireEmpty(final long account) {
         final boolean hasMoney = database.run(connection -> Sql.find(
                 connection,
                 "SELECT EXISTS (SELECT FROM public.balances WHERE account_id = ? AND (available <> 0 OR held <> 0))",
                 row -> row.getBoolean(1),
-                person.account()));
+                account));
         if (hasMoney) {
-            throw new Refusal(409, "NOT_EMPTY", "the account still has money: withdraw or convert all of it first");
+            throw new Refusal(
+                    409, "NOT_EMPTY", "account " + account + " still has money: withdraw or convert all of it first");
         }
     }
 
     /** Ends all keys and sessions first: whoever is erased can do nothing any more. */
     void close(final Person person) {
-        awaitLedger(commands.journalEnd());
-        requireEmpty(person);
-        final List<long[]> keys = database.run(connection -> Sql.list(
-                connection, KEYS, row -> new long[] {row.getLong(1), row.getLong(2)}, person.id(), person.account()));
-        keys.forEach(key -> commands.bury(person.account(), key[0], key[1]));
+        final List<Long> accounts = new ArrayList<>(firms.subAccounts(person));
+        // Last, since its buried keys tell that the person is to be erased.
+        accounts.add(person.account());
+        accounts.forEach(this::requireEmpty);
+        accounts.forEach(account -> bury(person, account));
         erase(person);
         mails.tell(
                 person,
                 "Your account is closed",
                 "Your account " + person.account() + " is closed. Your e-mail address and log-in data are erased."
                         + " Send nothing to its deposit addresses any more.\n");
+    }
+
+    private void bury(final Person person, final long account) {
+        final List<long[]> keys = database.run(connection -> Sql.list(
+                connection, KEYS, row -> new long[] {row.getLong(1), row.getLong(2)}, person.id(), account, account));
+        keys.forEach(key -> commands.bury(account, key[0], key[1]));
     }
 
     /** Erases again whom a restored database has brought back. */

@@ -4,6 +4,7 @@ import io.unidatum.exchange.protocol.SpendingLimit;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.security.SecureRandom;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
@@ -20,7 +21,7 @@ final class MarketKeys {
             "(ended_at IS NOT NULL OR coalesce(expires_at < now() - interval '1 minute', false))";
     private static final String LIVE = " WHERE person_id = ? AND NOT " + ENDED;
     private static final String FREE = "SELECT key_id, generation FROM market_key WHERE person_id = ? AND " + ENDED
-            + " ORDER BY key_id LIMIT 1 FOR UPDATE SKIP LOCKED";
+            + " AND account = ? ORDER BY key_id LIMIT 1 FOR UPDATE SKIP LOCKED";
     private static final String PUT = """
         INSERT INTO market_key (key_id, person_id, account, generation, is_session, token_hash, label, may_trade,
           may_withdraw, networks, expires_at, stop_hash)
@@ -47,12 +48,19 @@ final class MarketKeys {
     /**
      * What is asked for.
      *
+     * @param account the person's, or one of its sub-accounts.
      * @param token of a session, null for a key that programs sign with.
      * @param networks that it is accepted from; empty: all.
      * @param expiresAt null: never.
      */
     record Wish(
-            String token, String label, boolean mayTrade, boolean mayWithdraw, String networks, Instant expiresAt) {}
+            long account,
+            String token,
+            String label,
+            boolean mayTrade,
+            boolean mayWithdraw,
+            String networks,
+            Instant expiresAt) {}
 
     MarketKeys(final Database database, final KeyCommands commands, final Warnings warnings) {
         this.database = database;
@@ -69,6 +77,40 @@ final class MarketKeys {
         return create(person, wish, null);
     }
 
+    /** Replaces a session by one for another of the person's accounts, which ends when the first would have. */
+    KeyTerms move(final Person person, final String token, final long account, final String newToken) {
+        final Listed old = session(token);
+        final boolean isMaster = account == person.account();
+        final KeyTerms moved = create(
+                person,
+                new Wish(
+                        account,
+                        newToken,
+                        old.label(),
+                        true,
+                        isMaster,
+                        "",
+                        old.terms().expiresAt()),
+                null);
+        try {
+            // If all were ended in the meantime, the new one may have been missed.
+            end(session(token).terms());
+        } catch (final Refusal ex) {
+            end(moved);
+            throw ex;
+        }
+        return moved;
+    }
+
+    private Listed session(final String token) {
+        final Listed session = database.run(connection -> Sql.find(
+                connection, READ + " WHERE token_hash = ? AND NOT " + ENDED, MarketKeys::read, Tokens.hash(token)));
+        if (session == null) {
+            throw new Refusal(401, "NOT_LOGGED_IN", "log in first");
+        }
+        return session;
+    }
+
     /** Makes a key for programs, and tells its owner. */
     Made make(final Person person, final Wish wish, final List<SpendingLimit> limits) {
         final String token = Tokens.random();
@@ -77,11 +119,12 @@ final class MarketKeys {
             // Nobody has its secret until all limits are in place.
             limits.forEach(limit -> commands.limit(key, limit));
             final String may = wish.mayWithdraw() ? " It can withdraw." : wish.mayTrade() ? " It can trade." : "";
+            final String whose = key.account() == person.account() ? "account" : "sub-account " + key.account();
             final String message = database.run(connection -> warnings.tell(
                     connection,
                     person,
                     "New API key",
-                    "An API key was created for your account: " + Warnings.quote(wish.label()) + "." + may,
+                    "An API key was created for your " + whose + ": " + Warnings.quote(wish.label()) + "." + may,
                     token));
             return new Made(key, message);
         } catch (final Refusal ex) {
@@ -97,18 +140,19 @@ final class MarketKeys {
             Sql.change(connection, "UPDATE person SET email = email WHERE person_id = ?", person.id());
             final int live = Sql.find(
                     connection,
-                    "SELECT count(*) FROM market_key" + LIVE + " AND NOT is_session",
+                    "SELECT count(*) FROM market_key" + LIVE + " AND NOT is_session AND account = ?",
                     row -> row.getInt(1),
-                    person.id());
+                    person.id(),
+                    wish.account());
             if (wish.token() == null && live >= MOST) {
-                throw new Refusal(409, "TOO_MANY_KEYS", "you have " + MOST + " API keys: revoke some first");
+                throw new Refusal(409, "TOO_MANY_KEYS", "this account has " + MOST + " API keys: revoke some first");
             }
-            final long[] free =
-                    Sql.find(connection, FREE, row -> new long[] {row.getLong(1), row.getLong(2)}, person.id());
+            final long[] free = Sql.find(
+                    connection, FREE, row -> new long[] {row.getLong(1), row.getLong(2)}, person.id(), wish.account());
             final long now = Instant.now().getEpochSecond();
             final KeyTerms terms = new KeyTerms(
                     free == null ? random.nextLong(1, Long.MAX_VALUE) : free[0],
-                    person.account(),
+                    wish.account(),
                     free == null ? now : Math.max(now, free[1] + 1),
                     wish.mayTrade(),
                     wish.mayWithdraw(),
@@ -152,24 +196,22 @@ final class MarketKeys {
 
     /** What somebody has that is good for something, the latest first. */
     List<Listed> list(final Person person) {
-        return database.run(connection -> Sql.list(
-                connection,
-                READ + LIVE + " ORDER BY created_at DESC",
-                row -> new Listed(
-                        new KeyTerms(
-                                row.getLong(1),
-                                row.getLong(2),
-                                row.getLong(3),
-                                row.getBoolean(4),
-                                row.getBoolean(5),
-                                row.getTimestamp(6) == null
-                                        ? null
-                                        : row.getTimestamp(6).toInstant(),
-                                row.getString(7)),
-                        row.getString(8),
-                        row.getTimestamp(9).toInstant(),
-                        row.getBoolean(10)),
-                person.id()));
+        return database.run(connection ->
+                Sql.list(connection, READ + LIVE + " ORDER BY created_at DESC", MarketKeys::read, person.id()));
+    }
+
+    private static Listed read(final ResultSet row) throws SQLException {
+        final Instant end =
+                row.getTimestamp(6) == null ? null : row.getTimestamp(6).toInstant();
+        final KeyTerms terms = new KeyTerms(
+                row.getLong(1),
+                row.getLong(2),
+                row.getLong(3),
+                row.getBoolean(4),
+                row.getBoolean(5),
+                end,
+                row.getString(7));
+        return new Listed(terms, row.getString(8), row.getTimestamp(9).toInstant(), row.getBoolean(10));
     }
 
     /** Ends a key for good: in the cluster first, which tells all gateways. Works without the database, too. */
@@ -196,8 +238,11 @@ final class MarketKeys {
                 .terms());
     }
 
-    /** Ends all sessions and keys of somebody. */
+    /** Ends all sessions and keys of somebody, those of sub-accounts included. */
     void endAll(final Person person) {
+        // First, so that no session can move to another account and escape the list.
+        database.run(connection ->
+                Sql.change(connection, "UPDATE market_key SET token_hash = NULL WHERE person_id = ?", person.id()));
         list(person).forEach(key -> end(key.terms()));
     }
 }

@@ -12,7 +12,13 @@ import java.util.Map;
 
 /** What people see of their account, and what they change of it: sessions, API keys, the second factor. Thread safe. */
 record OwnKeys(
-        People people, MarketKeys keys, SecondFactors factors, Passkeys passkeys, FactorCheck check, Support support) {
+        People people,
+        Firms firms,
+        MarketKeys keys,
+        SecondFactors factors,
+        Passkeys passkeys,
+        FactorCheck check,
+        Support support) {
     /** As many characters as the cluster keeps. */
     private static final int NETWORKS_LENGTH = 64;
 
@@ -20,6 +26,7 @@ record OwnKeys(
 
     void addTo(final PeopleEndpoint endpoint) {
         endpoint.with("GET profile", this::profile)
+                .with("PUT session", this::switchAccount)
                 .with("POST keys", this::make)
                 .with("DELETE keys", this::endKey)
                 .with("POST second-factor", this::beginSecondFactor)
@@ -56,6 +63,7 @@ record OwnKeys(
     private static Map<String, Object> describe(final MarketKeys.Listed key, final KeyTerms own) {
         final Map<String, Object> description = new LinkedHashMap<>();
         description.put("api_key", Long.toString(key.terms().id()));
+        description.put("account", Long.toString(key.terms().account()));
         description.put("session", key.isSession());
         description.put("current", own != null && own.id() == key.terms().id());
         description.put("label", key.label());
@@ -68,11 +76,29 @@ record OwnKeys(
         return description;
     }
 
+    private Answer switchAccount(final Question question) {
+        final Person person = people.of(question.token());
+        final long account = firms.own(person, question.number("account"));
+        final String token = Tokens.random();
+        return Answer.of(Map.of("logged_in", true, "account", Long.toString(account)))
+                .with(new People.Begun(keys.move(person, question.token(), account, token), token));
+    }
+
     private Answer make(final Question question) {
         final Person person = people.of(question.token());
         final String label = question.label();
+        final long account = firms.own(person, question.number("account"));
+        if (account != person.account() && question.flag("withdraw")) {
+            throw Refusal.invalid("withdraw", "a sub-account cannot withdraw: transfer to the master account first");
+        }
         final MarketKeys.Wish wish = new MarketKeys.Wish(
-                null, label, question.flag("trade"), question.flag("withdraw"), networks(question), end(question));
+                account,
+                null,
+                label,
+                question.flag("trade"),
+                question.flag("withdraw"),
+                networks(question),
+                end(question));
         final List<SpendingLimit> limits = SpendingLimits.of(question);
         check.require(person, question);
         final MarketKeys.Made made = keys.make(person, wish, limits);

@@ -109,7 +109,8 @@ record People(
     Begun begin(final Person person, final String label) {
         final String token = Tokens.random();
         final Instant end = Instant.now().plus(context.sessionLife);
-        return new Begun(keys.begin(person, new MarketKeys.Wish(token, label, true, true, "", end)), token);
+        return new Begun(
+                keys.begin(person, new MarketKeys.Wish(person.account(), token, label, true, true, "", end)), token);
     }
 
     /** Who has a session. Refuses who has none. */

@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.accounts.AccountsContext;
 import io.unidatum.exchange.accounts.AccountsService;
+import io.unidatum.exchange.ledger.LedgerAdapter;
+import io.unidatum.exchange.ledger.LedgerContext;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.node.TestCommands;
@@ -26,12 +28,13 @@ import java.util.HexFormat;
 import java.util.List;
 import javax.sql.DataSource;
 import org.agrona.CloseHelper;
+import org.flywaydb.core.Flyway;
 
-/** An exchange on which people have accounts, with two gateways and PostgreSQL, and what they do there over HTTP. */
+/** An exchange on which people have accounts, with two gateways and a ledger, and what they do there over HTTP. */
 abstract class PeopleExchange {
     static final int PORT = FreePorts.basePort(1);
     static final String PASSWORD = "correct horse battery";
-    private static final long UNIT = 100_000_000;
+    static final long UNIT = 100_000_000;
 
     static Exchange exchange;
     static EmbeddedPostgres postgres;
@@ -40,21 +43,28 @@ abstract class PeopleExchange {
     static EdgeGateway other;
 
     private static Ed25519Key accountsKey;
+    private static LedgerAdapter ledger;
     private static Browser browser;
 
     static void launch() throws IOException {
         postgres = EmbeddedPostgres.builder().start();
+        Flyway.configure().dataSource(postgres.getPostgresDatabase()).load().migrate();
         exchange = Exchange.launch(1, FreePorts.basePort(1));
         final Ed25519Key key = Ed25519Key.generate();
         try (TestSession operator =
                 exchange.cluster().connect(exchange.cluster().operatorKey())) {
             ExchangeTestCluster.accept(operator, TestCommands.setPrincipal(key.publicKey(), Role.ACCOUNTS, true));
-            for (int i = 0; i < 3; i++) {
-                final long account = ReservedAccounts.FIRST_PERSON + i;
-                ExchangeTestCluster.accept(operator, TestCommands.createAccount(account));
-                ExchangeTestCluster.accept(operator, TestCommands.deposit(account, 2, 1_000 * UNIT));
-            }
+            final long account = ReservedAccounts.FIRST_PERSON;
+            ExchangeTestCluster.accept(operator, TestCommands.createAccount(account));
+            ExchangeTestCluster.accept(operator, TestCommands.deposit(account, 2, 1_000 * UNIT));
         }
+        final LedgerContext books = new LedgerContext();
+        books.members = exchange.cluster().members();
+        books.statusPort = 0;
+        books.postgres.port = postgres.getPort();
+        books.postgres.database = SharedPostgres.USER;
+        books.postgres.user = SharedPostgres.USER;
+        ledger = LedgerAdapter.launch(books);
         accountsKey = key;
         final AccountsContext ctx = context();
         ctx.mailServer = new Secret(AccountsContext.SHOW);
@@ -64,7 +74,7 @@ abstract class PeopleExchange {
     }
 
     static void close() {
-        CloseHelper.closeAll(browser, accounts, gateway, other, exchange, postgres);
+        CloseHelper.closeAll(browser, accounts, gateway, other, ledger, exchange, postgres);
     }
 
     /** Starts it for the first who asks, so that only those cases are skipped where there is none. */
@@ -92,6 +102,8 @@ abstract class PeopleExchange {
         final EdgeGateway launched = exchange.gateway(ctx -> {
             ctx.restPort = port;
             ctx.testAccounts = false;
+            ctx.neighbours.postgresUrl = postgres.getJdbcUrl(SharedPostgres.USER, SharedPostgres.USER);
+            ctx.neighbours.postgresUser = SharedPostgres.USER;
             ctx.neighbours.accounts = List.of("127.0.0.1:" + accounts.port());
         });
         OrdersOverRestTest.awaitReady(new RestClient(launched.restPort()));
@@ -118,6 +130,16 @@ abstract class PeopleExchange {
 
         RestClient here() {
             return at(PORT);
+        }
+
+        /** Creates a sub-account, and returns its number. */
+        String subAccount(final String name) {
+            return here().post("/api/v1/account/sub-accounts", "{\"name\":\"" + name + "\"}")
+                    .text("account");
+        }
+
+        void receive(final int asset, final long amount) {
+            exchange.operate(TestCommands.deposit(Long.parseLong(account), asset, amount));
         }
 
         Program program(final String wish) {

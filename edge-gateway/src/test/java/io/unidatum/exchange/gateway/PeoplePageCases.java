@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Signing up and logging in on the trading page. The first case needs one of the funded accounts. */
+/** Signing up and logging in on the trading page. The first case needs the funded account. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class PeoplePageCases extends PeopleExchange {
     private static final String LOG_OUT_ELSEWHERE = """
@@ -108,7 +108,7 @@ abstract class PeoplePageCases extends PeopleExchange {
         browser.click("#second-factor");
         browser.awaitText(".profile", "Scan this");
         assertThat(browser.findings()).isEmpty();
-        // There is no ledger adapter here.
+        // The page learns from refusals, such as that a session has ended.
         assertThat(browser.errors()).allMatch(error -> error.contains("Failed to load resource"));
     }
 }

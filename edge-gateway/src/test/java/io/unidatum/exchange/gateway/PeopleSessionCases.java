@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.node.ExchangeTestCluster;
 import java.security.InvalidKeyException;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -24,6 +25,7 @@ abstract class PeopleSessionCases extends PeopleExchange {
     @Order(1)
     void shouldEndASessionAtEveryGatewayAndOnOpenSockets() throws InterruptedException {
         final Person ben = signUp("ben@example.com");
+        ben.receive(ExchangeTestCluster.USD, 1_000 * UNIT);
         final RestClient elsewhere = ben.at(other.restPort());
         assertThat(elsewhere.order("buy", "1", "80").status()).isEqualTo(201);
         final WsClient socket = WsClient.connect(other.webSocketPort());
@@ -47,6 +49,7 @@ abstract class PeopleSessionCases extends PeopleExchange {
     @Order(2)
     void shouldTakeNothingFromPagesOfOthers() {
         final Person cid = signUp("cid@example.com");
+        cid.receive(ExchangeTestCluster.USD, 1_000 * UNIT);
         final RestClient forged = new RestClient(PORT).with("Cookie", cid.cookie());
         assertThat(forged.order("buy", "1", "80").status()).isEqualTo(401);
         assertThat(forged.with("X-Session-Account", "1001")
@@ -140,7 +143,7 @@ abstract class PeopleSessionCases extends PeopleExchange {
     }
 
     /** What an authenticator app shows. */
-    private static String code(final String secret) throws InvalidKeyException {
+    static String code(final String secret) throws InvalidKeyException {
         final TimeBasedOneTimePasswordGenerator app = new TimeBasedOneTimePasswordGenerator();
         return app.generateOneTimePasswordString(
                 new SecretKeySpec(new Base32().decode(secret), app.getAlgorithm()), Instant.now(), Locale.ROOT);

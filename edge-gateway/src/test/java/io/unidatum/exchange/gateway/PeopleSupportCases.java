@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.unidatum.exchange.accounts.AccountsContext;
 import io.unidatum.exchange.accounts.SupportRequests;
 import io.unidatum.exchange.accounts.SupportRequests.Kind;
+import io.unidatum.exchange.node.ExchangeTestCluster;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -17,7 +18,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
-import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -37,10 +37,6 @@ abstract class PeopleSupportCases extends PeopleExchange {
     @Order(2)
     void shouldDoWhatSupportIsAskedFor() throws SQLException {
         final DataSource database = postgres.getPostgresDatabase();
-        Flyway.configure().dataSource(database).load().migrate();
-        // No account is closed before the ledger has caught up with the cluster.
-        execute("INSERT INTO journal_position (consumer, sequence, position, chain_hash, frame_sequence,"
-                + " frame_position, frame_chain_hash) VALUES ('ledger', " + Long.MAX_VALUE + ", 0, 0, 0, 0, 0)");
         final SupportRequests support = new SupportRequests(database);
         assertThat(new SupportRequests(postgres.getTemplateDatabase()).list("")).isEmpty();
         final Person max = signUp("max@example.com");
@@ -54,7 +50,7 @@ abstract class PeopleSupportCases extends PeopleExchange {
         assertThatThrownBy(() -> support.approve(factor, "ann")).hasMessageContaining("another person");
         support.approve(factor, "ben");
         support.ask(Long.parseLong(max.account()), Kind.CLOSE, null, "", "ann", "ben");
-        execute("INSERT INTO balances VALUES (" + oda.account() + ", 1, 5, 0, 1)");
+        oda.receive(ExchangeTestCluster.DEC, 5);
         assertThat(oda.here().post("/api/v1/people/close", "{}").text("message"))
                 .contains("in 2 seconds");
         final String mailbox = "{\"email\":\"ned@elsewhere.example\"}";
@@ -91,7 +87,8 @@ abstract class PeopleSupportCases extends PeopleExchange {
     void shouldMailFromTheDatabaseAndEraseAgainWhomARestoreBroughtBack() throws IOException, SQLException {
         final Person pia = signUp("pia@example.com");
         // As the ledger has it from the journal, if pia's account was closed after the backup.
-        execute("INSERT INTO api_keys VALUES (1, " + pia.account() + ", 1, 0, false, 1, now())");
+        await().until(() -> number("SELECT count(*) FROM api_keys WHERE account_id = " + pia.account()) == 1);
+        execute("UPDATE api_keys SET permissions = 0, enabled = false WHERE account_id = " + pia.account());
         // As an earlier build stored an address with a letter beyond ASCII.
         signUp("zoe@example.com");
         execute("UPDATE people.person SET email = 'zoe@bücher.example', email_key = 'zoe@bücher.example'"

@@ -183,6 +183,7 @@ final class EveryOperation {
         session = ask("PUT", people + "/password", "", "{'token':'" + token + "'," + secret + "}")
                 .path("account")
                 .asText();
+        ask("PUT", people + "/session", "", "{}");
         ask("GET", people + "/session", "", null);
         ask("POST", people + "/session/signature", "", "{'connection_id':'" + "0a".repeat(16) + "'}");
         ask("GET", people + "/profile", "", null);
