@@ -36,12 +36,7 @@ final class AdminViews {
         answer.put(
                 "assets",
                 view.assets().stream().map(asset -> asset(view, asset)).toList());
-        answer.put(
-                "fee_tiers",
-                view.feeTiers().stream()
-                        .map(tier ->
-                                Map.of("tier", tier.feeTier(), "maker", tier.makerRate(), "taker", tier.takerRate()))
-                        .toList());
+        FirmViews.putFees(answer, view);
         // People who sign up get their numbers from a range of their own.
         final LongStream accounts =
                 view.accounts().stream().mapToLong(AccountView::account).filter(number -> number < FIRST_OF_PEOPLE);
@@ -115,9 +110,10 @@ final class AdminViews {
                 .toList();
     }
 
-    private static Map<String, Object> account(final AccountView account) {
+    static Map<String, Object> account(final AccountView account) {
         final Map<String, Object> row = new LinkedHashMap<>();
         row.put("account", Long.toString(account.account()));
+        row.put("name", account.isSubAccount() ? account.name() : null);
         row.put("status", word(account.status()));
         row.put("fee_tier", account.feeTier());
         row.put("open_orders", account.openOrders().size());
@@ -161,6 +157,7 @@ final class AdminViews {
         account.instrumentLimits()
                 .forEach((id, own) -> limits.add(limits(view.instrument(id).symbol(), own)));
         details.put("limits", limits);
+        FirmViews.putFirm(details, view, account);
         return details;
     }
 

@@ -79,7 +79,7 @@ LIMIT 50;
 SELECT u.sequence AS id, occurred_at AS time, event, details ->> 'status' AS status, a.name AS asset,
   decimal8((details ->> 'amount')::bigint) AS amount, details ->> 'reason' AS reason
 FROM admin_audit u LEFT JOIN assets a ON a.asset_id = (details ->> 'assetId')::integer
-WHERE account_id = :account AND u.sequence < :before AND event ~ '^(Account|Balance|Kill)'
+WHERE account_id = :account AND u.sequence < :before AND event ~ '^(Account|Balance|Kill|SubAccount)'
 ORDER BY u.sequence DESC LIMIT 51;
 
 -- person personal people
@@ -88,7 +88,7 @@ SELECT email, created_at AS since, totp_secret IS NOT NULL AS app,
 FROM people.person p WHERE account = :account;
 
 -- sessions personal people
-SELECT key_id AS id, is_session, label, k.created_at AS since, expires_at AS expires
+SELECT key_id AS id, k.account, is_session, label, k.created_at AS since, expires_at AS expires
 FROM people.market_key k JOIN people.person p USING (person_id)
 WHERE p.account = :account AND ended_at IS NULL AND coalesce(expires_at > now(), true)
 ORDER BY k.created_at DESC LIMIT 200;

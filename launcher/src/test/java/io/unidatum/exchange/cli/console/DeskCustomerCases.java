@@ -124,4 +124,23 @@ abstract class DeskCustomerCases extends DeskCases {
         confirm("cleared by phone", "Account 1003 is changed");
         awaitRow("1003 Active 0 0");
     }
+
+    @Test
+    void shouldShowAFirmWithItsAccounts() {
+        visit("customer/1002/firm");
+        browser.click("#new-sub-account");
+        browser.type("#field-name", "Desk A");
+        confirm("asked for it", "Desk A");
+        awaitRow("1002 Master account Active");
+        choose("member-2000000000", "rename");
+        browser.type("#field-name", MARKUP);
+        confirm("asked for it", "2000000000");
+        awaitRow("2000000000 " + MARKUP + " Active 0");
+
+        browser.click("#view td a[href$='2000000000']");
+        browser.awaitText("#account", "Sub-account “" + MARKUP + "” of 1002");
+        browser.click("#tab-firm");
+        awaitRow("1002 Master account");
+        assertThat(browser.findings()).isEmpty();
+    }
 }

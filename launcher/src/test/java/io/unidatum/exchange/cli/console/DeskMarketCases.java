@@ -54,4 +54,29 @@ abstract class DeskMarketCases extends DeskCases {
         confirm("listing", "SOL/USD has the rules of BTC/USD");
         awaitRow("SOL/USD Open – 0.01 0.01 1,000,000 SOL 2.5 %");
     }
+
+    @Test
+    void shouldSetARebateAVolumeAndAMarketsOwnFees() {
+        visit("markets");
+        browser.click("#new-fee-tier");
+        browser.type("#field-maker_ppm", "-0,005");
+        browser.type("#field-taker_ppm", "0.04");
+        confirm("for makers", "tier 1");
+        choose("tier-1", "set-volume");
+        browser.choose("#field-asset", "USD");
+        browser.type("#field-amount", "1 000 000");
+        confirm("for makers", "1000000 USD");
+        awaitRow("1 1,000,000 USD −0.005 % 0.04 %");
+
+        browser.click("#set-own-fees");
+        browser.choose("#field-symbol", "DEC/BTC");
+        browser.choose("#field-tier", "1");
+        browser.type("#field-maker_ppm", "-0.01");
+        browser.type("#field-taker_ppm", "0.03");
+        confirm("thin market", "DEC/BTC");
+        awaitRow("DEC/BTC 1 −0.01 % 0.03 %");
+        choose("fees-dec-btc-1", "remove");
+        confirm("it has grown", "DEC/BTC");
+        awaitRow("Set own fees None.");
+    }
 }

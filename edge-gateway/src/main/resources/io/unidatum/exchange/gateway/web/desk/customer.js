@@ -6,13 +6,14 @@ import { dialog } from '../keyboard.js';
 import { offer } from './actions.js';
 import { ask, seesCustomers } from './ask.js';
 import { accountActions } from './customers.js';
+import { firm } from './firm.js';
 import { SLOW_MS, live, refresh } from './live.js';
 import { endings } from './money.js';
-import { amount, button, capital, copyable, facts, hint, label, menu, section, table, timeOf } from './table.js';
+import { accountLink, amount, button, capital, copyable, facts, hint, label, menu, section, table, timeOf } from './table.js';
 import { requests, verdicts } from './waiting.js';
 
 const PAGE = 50;
-const CHANGES = { AccountChanged: 'State or terms', BalanceChanged: 'Balance corrected', AccountLimitsChanged: 'Risk limits' };
+const CHANGES = { AccountChanged: 'State or terms', BalanceChanged: 'Balance corrected', AccountLimitsChanged: 'Risk limits', SubAccountChanged: 'Name of the sub-account' };
 
 const now = (account, draw) => live(`account?account=${account}`, draw);
 const lists = (account, names, draw, before = '') => live(`account/lists?account=${account}&lists=${names}&before=${before}`, draw, SLOW_MS);
@@ -63,10 +64,10 @@ const fills = (account, sought) => [section('Fills', paged(account, 'fills', (ro
   h('a', { href: `#customer/${account}/orders/${row.order_id}` }, row.order_id)])), sought))];
 
 function access(account, sought) {
-  const disable = (text, id) => menu(`key ${id}`, offer(text, 'api-key', { ACCOUNT: account, '--id': id, '--disable': 'true' }, { only: [] }));
+  const disable = (text, id, owner = account) => menu(`key ${id}`, offer(text, 'api-key', { ACCOUNT: owner, '--id': id, '--disable': 'true' }, { only: [] }));
   return [
     seesCustomers() && section('Sessions', lists(account, 'sessions', ({ sessions }) => table('Sessions', ['Browser', 'Key', 'Since', 'Ends', ''],
-      sessions.filter((row) => row.is_session).map((row) => [row.label || 'unknown', row.id, timeOf(row.since), timeOf(row.expires), disable('End', row.id)])))),
+      sessions.filter((row) => row.is_session).map((row) => [row.label || 'unknown', row.id, timeOf(row.since), timeOf(row.expires), disable('End', row.id, row.account)])))),
     section(['Keys', button(offer('New API key', 'api-key', { ACCOUNT: account }, { only: ['--read-only', '--withdraw', '--spend'] }))], hint('API keys, and the key of each session.'),
       now(account, ({ keys }) => table('Keys', ['Key', 'May', 'Only from', ''], keys.map((row) => [
         marked(row.id, sought), ['read', row.trade && 'trade', row.withdraw && 'withdraw'].filter(Boolean).join(', '), row.networks, disable('Disable', row.id)])))),
@@ -77,10 +78,11 @@ function limits(account) {
   const most = (value) => (Number(value) === 0 ? 'no limit' : amount(value));
   return [now(account, (state) => [
     section(['Terms', button(offer('Change terms', 'set-account', { ACCOUNT: account }))], facts('sums', [['Fee tier', state.fee_tier],
+      state.volume && ['Tier by volume', state.earned_tier ?? 'none'], state.volume && ['The firm’s 30-day volume', amount(state.volume, state.volume_asset)],
       ['Open orders, at most', state.max_open_orders || 'the exchange’s limit'], ['Orders per second, at most', most(state.max_orders_per_second)]])),
-    section(['Risk limits', button(offer('Set risk limits', 'account-limits', { ACCOUNT: account }))], table('Risk limits', ['Market', '#Largest order', '#Largest value', '#Largest position', ''],
+    section(['Risk limits', !state.name && button(offer('Set risk limits', 'account-limits', { ACCOUNT: account }))], table('Risk limits', ['Market', '#Largest order', '#Largest value', '#Largest position', ''],
       state.limits.map((row) => [row.symbol || (state.limits.length > 1 ? 'All others' : 'All'), most(row.quantity), most(row.notional), most(row.position),
-        menu(`limits ${row.symbol || 'in all markets'}`, offer('Change', 'account-limits', { ACCOUNT: account, ...row.symbol && { '--instrument': row.symbol } }))])))])];
+        !state.name && menu(`limits ${row.symbol || 'in all markets'}`, offer('Change', 'account-limits', { ACCOUNT: account, ...row.symbol && { '--instrument': row.symbol } }))])))])];
 }
 
 const checks = (account) => [
@@ -117,7 +119,8 @@ function notes(account) {
     paged(account, 'notes', (rows) => h('div', { class: 'stack' }, ...rows.map((row) => h('p', { class: 'note' }, h('span', { dir: 'auto' }, row.text), h('time', {}, `${row.author}, ${timeOf(row.time)}`))))));
 }
 
-const TABS = { money: ['Money', money], orders: ['Orders', orders], fills: ['Fills', fills], access: ['Sessions and keys', access], limits: ['Limits', limits], checks: ['Checks', checks] };
+const TABS = { money: ['Money', money], orders: ['Orders', orders], fills: ['Fills', fills], access: ['Sessions and keys', access], limits: ['Limits', limits],
+  firm: ['Firm', (account) => [now(account, firm)]], checks: ['Checks', checks] };
 let aside;
 
 export function customer(number = '', name = 'money', sought = undefined) {
@@ -129,7 +132,8 @@ export function customer(number = '', name = 'money', sought = undefined) {
     aside = seesCustomers() ? h('div', { class: 'stack', 'data-account': account }, profile(account), notes(account)) : null;
   }
   return [
-    now(account, (state) => h('div', { class: 'head', id: 'account' }, h('h2', { class: 'name' }, `Account ${account} `, label(state.status)), menu(`account ${account}`, ...accountActions(state)))),
+    now(account, (state) => h('div', { class: 'head', id: 'account' }, h('h2', { class: 'name' }, `Account ${account} `, label(state.status)),
+      state.name && hint('Sub-account “', h('bdi', {}, state.name), '” of ', accountLink(state.firm[0].account)), menu(`account ${account}`, ...accountActions(state)))),
     h('nav', { class: 'tabs', 'aria-label': 'Parts of the account' }, ...tabs.map(([key, [title]]) => h('a', { id: `tab-${key}`, href: `#customer/${account}/${key}`, 'aria-current': key === shown && 'true' }, title))),
     h('div', { class: aside && 'beside' }, h('div', { class: 'stack' }, ...draw(account, sought)), aside),
   ];

@@ -21,10 +21,10 @@ export function searchBox() {
   } }, field, h('button', {}, 'Find'));
 }
 
-/** What can be done to any account. */
-export const accountActions = ({ account, status }) => [
+/** What can be done to an account. A sub-account, which has a name, gets its risk limits from its master. */
+export const accountActions = ({ account, status, name }) => [
   status === 'blocked' && offer('Unblock', 'set-account', { ACCOUNT: account, '--status': 'active' }, { only: [] }),
-  offer('Change terms', 'set-account', { ACCOUNT: account }), offer('Set risk limits', 'account-limits', { ACCOUNT: account }),
+  offer('Change terms', 'set-account', { ACCOUNT: account }), !name && offer('Set risk limits', 'account-limits', { ACCOUNT: account }),
   offer('Cancel orders', 'mass-cancel', { ACCOUNT: account }), status !== 'blocked' && offer('Block', 'kill-switch', { ACCOUNT: account })];
 
 function results({ hits, accounts, names = [], emails = [], problem }, sought) {

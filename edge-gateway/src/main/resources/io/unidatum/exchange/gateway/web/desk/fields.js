@@ -38,12 +38,13 @@ function decimal(unitOf) {
   return { ...control, follow: (values) => write(unit, unitOf(values) ?? '') };
 }
 
-function rate(value) {
-  const units = read(value.replace(/\s*%$/, ''));
+function rate(value, mayBeRebate) {
+  const isRebate = mayBeRebate && /^[-−]/.test(value);
+  const units = read(value.slice(isRebate ? 1 : 0).replace(/\s*%$/, ''));
   if (units % PPM !== 0n || units >= 1_000_000n * PPM) {
     throw new Error('Enter less than 100, with at most 4 decimals.');
   }
-  return String(units / PPM);
+  return String((isRebate ? -units : units) / PPM);
 }
 
 function period(field) {
@@ -143,7 +144,9 @@ const KINDS = {
   ASSET: (field, { assets }) => choice(field, assets.map(({ name }) => [name, name])),
   SYMBOL: (field, { markets }) => choice(field, [...markets.map(({ symbol }) => [symbol, symbol]), ...(takesAll(field) ? [['all', 'All markets']] : [])]),
   TIER: (field, known) => choice(field, known.fee_tiers.map(({ tier, maker, taker }) => [String(tier), `${tier}: maker ${percent(maker)}, taker ${percent(taker)}`])),
-  PPM: () => typed(input({ inputmode: 'decimal' }), { parse: rate, format: (ppm) => editable(percentOf(ppm)), say: percent, unit: h('span', { class: 'unit' }, '%') }),
+  // A phone's keypad for decimals has no minus sign.
+  PPM: ({ kind }) => typed(input({ inputmode: kind !== 'MAKER_PPM' && 'decimal' }),
+    { parse: (value) => rate(value, kind === 'MAKER_PPM'), format: (ppm) => editable(percentOf(ppm)), say: percent, unit: h('span', { class: 'unit' }, '%') }),
   AMOUNT: () => decimal((values) => values.ASSET ?? side(values, 1)),
   PRICE: () => decimal((values) => side(values, 1)),
   QUANTITY: () => decimal((values) => side(values, 0)),

@@ -15,6 +15,8 @@ const FIELDS = {
   SYMBOL: ['Market', ''],
   '--instrument': ['Market', ''],
   '--fee-tier': ['Fee tier', ''],
+  MAKER_PPM: ['Maker’s fee', 'With a minus sign, a rebate: makers get it, up to the fee of each trade’s taker.'],
+  TAKER_PPM: ['Taker’s fee', ''],
   '--max-quantity': ['Largest order', ''],
   '--protection-band': ['Protection of market orders', 'How far beyond the best price they may trade.'],
 };
@@ -51,14 +53,23 @@ const ACTIONS = {
   'create-asset': { topic: 'Markets', title: 'New asset', about: 'An asset cannot be renamed or removed.', first: 'NAME', fields: { ID: ['Number', 'The next free one.'], NAME: ['Ticker', 'Up to 8 letters and digits, such as SOL.', 'TICKER'] },
     propose: (values, { assets }) => ({ ID: next(assets) }) },
   'fee-tier': {
-    topic: 'Markets', title: 'Set a fee tier', fields: { TIER: ['Tier', '0 to 254.', 'NUMBER'], MAKER_PPM: ['Maker’s fee', ''], TAKER_PPM: ['Taker’s fee', ''] },
+    topic: 'Markets', title: 'Set a fee tier', fields: { TIER: ['Tier', '0 to 254.', 'NUMBER'] },
     propose(values, { fee_tiers: tiers }) {
       const tier = tiers.find((each) => String(each.tier) === values.TIER);
       return tier ? { MAKER_PPM: tier.maker, TAKER_PPM: tier.taker } : { TIER: next(tiers.map((each) => ({ id: each.tier }))) };
     },
   },
+  'volume-tier': {
+    topic: 'Markets', title: 'Set the volume of a fee tier', about: 'Firms earn the tier by their volume of 30 days, from the next UTC day on.',
+    fields: { TIER: ['Tier', ''], ASSET: ['Counted in', 'The same for all tiers. Counting begins when the first tier gets a volume.'], AMOUNT: ['Smallest volume', '0: volume does not earn this tier.'] },
+    propose: (values, { volume_asset: asset, fee_tiers: tiers }) => ({ ASSET: asset, AMOUNT: tiers.find((each) => String(each.tier) === values.TIER)?.min_volume }),
+  },
+  'market-fees': {
+    topic: 'Markets', title: 'Set a market’s own fees', about: 'They also apply to higher tiers without fees of their own in this market. Open orders keep their fees.',
+    fields: { TIER: ['Tier', ''], '--remove': ['Remove this tier’s own fees in the market', ''] },
+  },
 
-  'kill-switch': { topic: 'Customers', title: 'Block an account', stops: true, about: 'Blocks the account and cancels all its open orders.' },
+  'kill-switch': { topic: 'Customers', title: 'Block an account', stops: true, about: 'Blocks the account and cancels all its open orders, with those of its sub-accounts.' },
   'mass-cancel': { topic: 'Customers', title: 'Cancel orders', stops: true, about: 'Cancels open orders. Their owners can continue to trade.',
     fields: { ACCOUNT: ['Account', 'Its number, or “all”.'], '--side': ['Side', ''] }, none: { '--instrument': 'All markets', '--side': 'Both' } },
   'set-account': {
@@ -76,6 +87,8 @@ const ACTIONS = {
   },
   'create-account': { topic: 'Customers', title: 'New account', about: 'For somebody who does not sign up, such as a market maker.', fields: { ACCOUNT: ['Number', 'The next free one. Numbers are never reused.'] },
     propose: (values, known) => ({ ACCOUNT: known.next_account }) },
+  'sub-account': { topic: 'Customers', title: 'Create or rename a sub-account', about: 'A sub-account has its own balances, orders and keys, and pays its master’s fees.',
+    fields: { ACCOUNT: ['Master account', ''], NAME: ['Name', 'Up to 64 ASCII characters, unique within the firm.'], '--rename': ['Sub-account to rename', 'Its number. Empty: a new one.'] } },
   'api-key': { topic: 'Customers', title: 'Create or change an API key', about: 'The secret of a new key is shown once.',
     fields: { '--id': ['Key to change', 'Empty: a new key. Choose all its permissions again.'], '--generation': ['Generation of the secret'], '--read-only': ['It may only read', ''], '--withdraw': ['It may also withdraw', ''], '--disable': ['Disable the key', ''],
       '--spend': ['It may spend at most', 'It can then spend no other asset. Empty: no change.'], '--spend-freely': ['Lift its spending limits', ''] } },
