@@ -42,5 +42,13 @@ class PeopleTest {
 
     @Nested
     @Order(5)
+    class Firms extends PeopleFirmCases {}
+
+    @Nested
+    @Order(6)
+    class FirmPage extends PeopleFirmPageCases {}
+
+    @Nested
+    @Order(7)
     class Support extends PeopleSupportCases {}
 }

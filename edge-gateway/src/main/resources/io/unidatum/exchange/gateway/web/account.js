@@ -5,6 +5,8 @@ import { units } from './decimal.js';
 import { t } from './texts.js';
 
 const ORDERS_A_MS = 10;
+/** Rates change with the day's tier and with the schedule. */
+const FEES_MS = 60_000;
 
 export class Account extends Source {
   constructor(session, api, stream) {
@@ -15,6 +17,7 @@ export class Account extends Source {
     this.clear();
     session.on('change', () => this.restart());
     stream.on('account', (message) => (message.snapshot ? this.takeSnapshot(message) : this.isKnown && this.takeEvent(message)));
+    setInterval(() => this.isKnown && !document.hidden && this.askFees().catch(() => null), FEES_MS);
     stream.on('warning', ({ warning }) => {
       this.warning = warning;
       this.tell('warning');
@@ -36,7 +39,9 @@ export class Account extends Source {
     this.closed = [];
     this.withdrawals = [];
     this.deposits = [];
-    this.rates = null;
+    this.fees = null;
+    /** Its name, if it is a sub-account. */
+    this.subAccount = null;
     this.warning = null;
     this.problem = null;
     this.fundsProblem = null;
@@ -56,6 +61,21 @@ export class Account extends Source {
 
   available(asset) {
     return units(this.balances.get(asset)?.available ?? '0');
+  }
+
+  /** Null until they are known. */
+  ratesIn(symbol) {
+    return this.fees?.by_symbol.find((rates) => rates.symbol === symbol) ?? this.fees;
+  }
+
+  async askFees() {
+    const whose = this.session.name;
+    const fees = await this.api.get('/api/v1/account/fees');
+    if (whose === this.session.name) {
+      this.fees = fees;
+      this.tell('change');
+    }
+    return fees;
   }
 
   takeSnapshot(message) {
@@ -92,11 +112,13 @@ export class Account extends Source {
       this.api.get('/api/v1/account/info').catch(() => null),
       this.api.get('/api/v1/orders?status=closed&limit=100').catch(() => null),
       this.askFunds(),
+      this.askFees().catch(() => null),
     ]);
     const isSame = whose === this.session.name;
     if (isSame) {
-      this.rates = info ?? this.rates;
+      this.subAccount = info?.sub_account_name ?? this.subAccount;
       this.closed = closed?.orders ?? this.closed;
+      this.tell('info');
       this.tell('change');
     }
     return isSame;
@@ -131,6 +153,8 @@ export class Account extends Source {
     } else if (message.event === 'deposit' || message.event === 'withdrawal') {
       this.tell('money', message);
       this.askFunds();
+    } else if (message.event === 'transfer') {
+      this.tell('money', message);
     } else if (message.event === 'account_status') {
       this.ask();
     }

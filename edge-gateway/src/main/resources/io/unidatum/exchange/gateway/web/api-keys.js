@@ -22,22 +22,24 @@ export function keyList(keys, ask, draw, { session, api }) {
     }
   };
   return keys.length === 0 ? h('p', { class: 'hint' }, t`None.`) : h('ul', {}, ...keys.map((key) => h('li', {},
-    h('span', {}, key.label || t`Unknown browser`, key.current && ` (${t`this session`})`, h('br'), h('span', { class: 'hint' }, facts(key)), !key.session && limitsLeft(api, key.api_key)),
+    h('span', {}, key.label || t`Unknown browser`, key.current && ` (${t`this session`})`, h('br'), h('span', { class: 'hint' }, facts(key, session.person)),
+      !key.session && limitsLeft(api, key, session.person)),
     h('button', { type: 'button', class: 'small', 'aria-label': `${endOf(key)} ${key.label}`, onclick: () => end(key) }, endOf(key)))));
 }
 
-export function newKey(profile, assets, ask, draw) {
+/** With `account`, the key is for that sub-account. */
+export function newKey(profile, assets, ask, draw, account) {
   const send = async (values, fields) => {
     const limits = limitsOf(fields);
     const key = await ask('POST', '/keys', {
-      label: values['key-label'], trade: values.trade === 'on', withdraw: values.withdraw === 'on',
+      account, label: values['key-label'], trade: values.trade === 'on', withdraw: values.withdraw === 'on',
       addresses: values['key-addresses'], days: values['key-days'], ...(limits.length > 0 && { spending_limits: limits }),
       ...await proof(profile, values['key-code']) });
     showSecret(key, draw);
   };
   const check = (name, label, checked) => h('label', { class: 'check' }, h('input', { type: 'checkbox', name, checked }), label);
   return h('details', {}, h('summary', {}, t`Create an API key`), form(t`Create key`, send,
-    field('key-label', t`Label`, { maxlength: 60 }), check('trade', t`Allow trading`, true), check('withdraw', t`Allow withdrawals`, false),
+    field('key-label', t`Label`, { maxlength: 60 }), check('trade', t`Allow trading`, true), !account && check('withdraw', t`Allow withdrawals`, false),
     field('key-addresses', t`Allowed IP addresses (empty: any)`, { required: false, placeholder: '203.0.113.7, 2001:db8::/48', spellcheck: 'false' }),
     field('key-days', t`Expires after days (empty: never)`, { required: false, inputmode: 'numeric' }), limitFields(assets), codeField('key-code', profile)));
 }
@@ -61,8 +63,8 @@ function showSecret(key, draw) {
   box.addEventListener('close', () => (isSaved ? draw().catch((error) => notify(error.message, 'error')) : showSecret(key, draw)));
 }
 
-function facts(key) {
+function facts(key, account) {
   const may = [t`read`, key.trade && t`trade`, key.withdraw && t`withdraw`].filter(Boolean).join(', ');
-  return [t`created ${time(key.created_at)}`, key.session ? '' : may, key.addresses && t`only from ${key.addresses}`,
+  return [key.account !== account && t`Account ${key.account}`, t`created ${time(key.created_at)}`, key.session ? '' : may, key.addresses && t`only from ${key.addresses}`,
     key.expires_at && t`expires ${time(key.expires_at)}`].filter(Boolean).join('; ');
 }

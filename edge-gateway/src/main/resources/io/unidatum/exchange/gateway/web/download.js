@@ -1,6 +1,9 @@
 // Files for accountants. A plain link could not say who asks.
 
-import { h } from './dom.js';
+import { h, notify } from './dom.js';
+import { t } from './texts.js';
+
+const YEARS = 6;
 
 /** The first moment of a day, given as in a date field, in the person's own time zone. */
 export const startOf = (day, later = 0) => {
@@ -9,14 +12,28 @@ export const startOf = (day, later = 0) => {
 };
 
 /** Saves one of the files; both bounds are moments or null. */
-export async function download(session, file, { from, to }, name) {
-  const query = new URLSearchParams({ zone: Intl.DateTimeFormat().resolvedOptions().timeZone, ...(from && { from }), ...(to && { to }) });
+export async function download(session, file, { from, to, ...more }, name) {
+  const query = new URLSearchParams({ zone: Intl.DateTimeFormat().resolvedOptions().timeZone, ...(from && { from }), ...(to && { to }), ...more });
   const path = `/api/v1/account/${file}.csv?${query}`;
   const response = await fetch(path, { headers: await session.headers('GET', path, '') });
   if (!response.ok) {
     throw new Error((await response.json()).error.message);
   }
   save(await response.blob(), name);
+}
+
+/** Buttons that save a year's files, from their names by file. `more` goes into the query. */
+export function yearFiles(session, files, more) {
+  const now = new Date().getFullYear();
+  const year = h('select', { 'aria-label': t`Year` }, ...Array.from({ length: YEARS }, (_, ago) => h('option', {}, now - ago)));
+  const fetchFile = async ({ target }, file) => {
+    target.disabled = true;
+    const days = { from: startOf(`${year.value}-01-01`), to: startOf(`${Number(year.value) + 1}-01-01`) };
+    await download(session, file, { ...days, ...more }, `${file}-${year.value}`).catch((error) => notify(t`No file: ${error.message}`, 'error'));
+    target.disabled = false;
+  };
+  return h('div', { class: 'filters' }, t`CSV files`, year,
+    ...Object.entries(files).map(([file, name]) => h('button', { type: 'button', class: 'small', onclick: (event) => fetchFile(event, file) }, name)));
 }
 
 /** A spreadsheet would run a text that begins like a formula. */

@@ -1,10 +1,17 @@
 // Small forms that ask the exchange something and say what is wrong.
 
-import { h, write } from './dom.js';
+import { h, options, write } from './dom.js';
 
 export function field(id, label, attributes = {}) {
   return h('div', { class: 'field' }, h('label', { for: id }, label),
     h('div', { class: 'control' }, h('input', { id, name: id, required: true, ...attributes })));
+}
+
+/** A list to choose from, by the names of its values. */
+export function list(id, label, names, chosen, choose) {
+  const select = h('select', { id, name: id, onchange: () => choose?.(select.value) }, ...options(names));
+  select.value = chosen;
+  return h('div', { class: 'field' }, h('label', { for: id }, label), h('div', { class: 'control' }, select));
 }
 
 /** A form whose button waits for the answer. What goes wrong stands above the button, and is read out. */

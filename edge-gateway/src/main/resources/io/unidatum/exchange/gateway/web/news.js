@@ -32,8 +32,8 @@ export class News extends Source {
     this.account = account;
     this.market = market;
     session.on('change', () => {
-      if (this.place && !session.isOpen) {
-        // Whoever comes next at this computer reads nothing of it.
+      if (this.place && (!session.isOpen || session.person)) {
+        // Whoever comes next at this computer reads nothing of it, nor of the accounts that a person switched from.
         remember(this.place, '[]');
       }
       this.open(null);
@@ -144,7 +144,13 @@ export class News extends Source {
     return filled && { filled_quantity: filled, average_price: order.average_price, status };
   }
 
-  takeMoney({ deposit, withdrawal }) {
+  takeMoney({ deposit, withdrawal, transfer }) {
+    if (transfer) {
+      const what = `${show(transfer.amount.replace('-', ''))} ${transfer.asset}`;
+      this.add({ id: `transfer ${transfer.transfer_id}`, time: new Date().toISOString(), kind: 'done',
+        message: units(transfer.amount) > 0n ? t`A transfer of ${what} has arrived.` : t`A transfer of ${what} has left this account.` });
+      return;
+    }
     if (deposit) {
       this.add({ id: `deposit ${deposit.deposit_id}`, time: deposit.credited_at,
         message: t`Deposit of ${show(deposit.amount)} ${deposit.asset} was credited.`, kind: 'done' });

@@ -20,7 +20,7 @@ export async function place({ market, account, api, news }, { order, path, body 
   const { terms } = market;
   // Unless somebody is asked and agrees, the exchange refuses a trigger that has been reached: it knows the price better.
   const mustWait = order.stopPrice && !(isCareful() && isReached(order, market.ticker));
-  if (!(await agreed(t`Is this order what you want?`, label, doubts(order, market, account.rates ?? FREE)))) {
+  if (!(await agreed(t`Is this order what you want?`, label, doubts(order, market, account.ratesIn(terms.symbol) ?? FREE)))) {
     return false;
   }
   try {

@@ -41,8 +41,8 @@ export const valueNow = (amount, asset, { symbols, tickers }) =>
   valueOf(amount, routeOf(asset, currencyOf(symbols), symbols), (symbol) => tickers.get(symbol)?.last_price);
 
 /**
- * Value and profit at each of the moments, oldest first. Profit is the change of value that no deposit, withdrawal or
- * adjustment explains.
+ * Value and profit at each of the moments, oldest first. Profit is the change of value that no deposit, withdrawal,
+ * transfer or adjustment explains.
  *
  * @param balances units by asset, after all entries.
  * @param entries of the ledger, newest first.

@@ -12,6 +12,12 @@ export const FREE = { taker_rate: '0', maker_rate: '0' };
 /** The higher of the account's two fee rates, in millionths: what is held must cover it. */
 export const worstRate = (info) => larger(perMillion(info.taker_rate), perMillion(info.maker_rate));
 
+/** The most that a limit order earns for what it leaves in the order book. A taker's lower fee lessens it. */
+export function rebate(order, info, filled) {
+  const rate = -perMillion(info.maker_rate);
+  return order.type === 'limit' && order.mayRest && rate > 0n ? (times(order.quantity - filled, order.price) * rate) / MILLION : 0n;
+}
+
 /** The worst price of a market order that would begin at this one. */
 export function protectionPrice(terms, side, price) {
   const tick = units(terms.tick_size);

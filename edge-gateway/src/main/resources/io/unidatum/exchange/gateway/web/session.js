@@ -76,16 +76,28 @@ export class Session extends Source {
     }, () => undefined);
   }
 
+  /** Replaces the session by one for a sub-account; without a number, for the master account. */
+  async switchTo(account) {
+    this.isSwitching = true;
+    try {
+      this.logIn((await people('PUT', '/session', { account }, this.person)).account);
+    } finally {
+      this.isSwitching = false;
+    }
+  }
+
   unlessEnded(error) {
     if (error.code !== 'SESSION_ENDED') {
       throw error;
     }
   }
 
-  /** The exchange says that this person is logged in no more. */
+  /** The exchange says that this person is logged in no more, unless it means the session that is being replaced. */
   end() {
-    this.person = null;
-    this.tell('change');
+    if (!this.isSwitching) {
+      this.person = null;
+      this.tell('change');
+    }
   }
 
   useTestAccount(account) {
@@ -152,10 +164,14 @@ export class Session extends Source {
 
   /** What a WebSocket must be told first; null if nothing. */
   async greeting(connectionId) {
-    if (this.person) {
-      const signed = await people('POST', '/session/signature', { connection_id: connectionId }, this.person).catch(this.unlessEnded);
+    const { person } = this;
+    if (person) {
+      const signed = await people('POST', '/session/signature', { connection_id: connectionId }, person).catch(this.unlessEnded);
       if (signed) {
         return { type: 'auth', ...signed };
+      }
+      if (this.isSwitching || this.person !== person) {
+        throw new Error('the session is being replaced');
       }
       this.end();
       return null;

@@ -25,9 +25,10 @@ export const limitsOf = (form) => [...form.querySelectorAll('.limit')]
   .map(({ children: [amount, asset, period] }) => ({ asset: asset.value, amount: text(read(amount.value)), period: period.value }));
 
 /** Fills itself when the exchange has answered. */
-export function limitsLeft(api, key) {
+export function limitsLeft(api, key, account) {
+  const whose = key.account === account ? '' : `&sub_account=${key.account}`;
   const place = h('span', { class: 'hint' });
-  api.get(`/api/v1/account/spending-limits?api_key=${key}`).then(({ limits }) => place.append(...limits.flatMap(({ amount, asset, period, remaining }) =>
+  api.get(`/api/v1/account/spending-limits?api_key=${key.api_key}${whose}`).then(({ limits }) => place.append(...limits.flatMap(({ amount, asset, period, remaining }) =>
     [h('br'), t`${show(amount)} ${asset} ${PERIODS[period]}, ${show(remaining)} left`])), () => undefined);
   return place;
 }

@@ -84,7 +84,7 @@ export function readForm(values, terms, last) {
 /** The same without the quantity. */
 export function readPrices(values, terms) {
   const type = TYPES[values.type];
-  const order = { side: values.side, type: values.type };
+  const order = { side: values.side, type: values.type, mayRest: !['IOC', 'FOK'].includes(values.life) };
   const body = { symbol: terms.symbol, side: values.side, time_in_force: values.life };
   if (values.type !== 'oco') {
     body.type = values.type;

@@ -1,15 +1,22 @@
 // What the order form says of an order: before, what it would hold and cost; afterwards, what became of it.
 
 import { decimalsOf, money, round, show, text, units } from './decimal.js';
-import { preview } from './preview.js';
+import { preview, rebate } from './preview.js';
 import { t } from './texts.js';
+
+/** A rate in percent; a negative one is paid to the trader. */
+export function rateOf(rate) {
+  const size = `${show(text(units(rate.replace('-', '')) * 100n))} %`;
+  return units(rate) < 0n ? t`${size} rebate` : size;
+}
 
 /** Lines of what an order would do; `missing` is what the account lacks for it, null if nothing. */
 export function outlook(order, { terms, ticker, book, isLive }, account) {
   const paying = order.side === 'buy' ? terms.quote : terms.base;
   const available = account.available(paying);
   const last = ticker?.last_price ? units(ticker.last_price) : null;
-  const { holds, trade } = preview(order, terms, account.rates, book, last);
+  const rates = account.ratesIn(terms.symbol);
+  const { holds, trade } = preview(order, terms, rates, book, last);
   const worth = (value) => `${money(text(value), terms.quote)} ${terms.quote}`;
   const rows = [[t`Holds`, holds.amount === null ? '–' : `${show(text(holds.amount))} ${holds.asset}`]];
   if (trade && isLive) {
@@ -19,6 +26,10 @@ export function outlook(order, { terms, ticker, book, isLive }, account) {
     rows.push([order.side === 'buy' ? t`Estimated cost` : t`Estimated proceeds`, worth(trade.total)]);
   } else if (!trade) {
     rows.push([t`Fills at once`, t`nothing`]);
+  }
+  const earned = rebate(order, rates, trade?.filled ?? 0n);
+  if (earned > 0n) {
+    rows.push([t`Maker rebate`, t`up to ${show(text(earned))} ${terms.quote}`]);
   }
   const missing = holds.amount !== null && holds.amount > available
     ? t`This order needs ${show(text(holds.amount))} ${paying}, more than you have available.` : null;
@@ -46,13 +57,18 @@ const REASONS = {
   reduce_only: t`there is no position left to reduce`, price_collar: t`the next price is outside the allowed range, and trading is halted`,
   oco: t`the other order of the pair traded or ended`, oto: t`the order that it belongs to ended`, expired: t`its time is over`,
   disconnect: t`your program was disconnected`, dead_man: t`your dead-man timer ran out`, kill_switch: t`by your kill switch`,
-  operator: t`by the exchange’s operator`,
+  operator: t`by the exchange’s operator`, maker_protection: t`your market-maker protection was triggered`,
 };
 
 /** Why the order, or the rest of it, is gone. */
 export const reasonOf = (order) => REASONS[order.cancel_reason] ?? String(order.cancel_reason ?? order.status).replaceAll('_', ' ');
 
-const REFUSALS = { INSUFFICIENT_BALANCE: t`Your available balance is too low for this.`, WOULD_TRIGGER: t`The last price has already reached the trigger.` };
+const REFUSALS = {
+  INSUFFICIENT_BALANCE: t`Your available balance is too low for this.`, WOULD_TRIGGER: t`The last price has already reached the trigger.`,
+  MAKER_PROTECTION: t`Your market-maker protection has frozen post-only orders in this market.`,
+  MASTER_ACCOUNT_ONLY: t`Only the master account can do this.`, TOO_MANY_SUB_ACCOUNTS: t`You cannot have more sub-accounts.`,
+  ALREADY_EXISTS: t`Another sub-account has this name.`, INVALID_NAME: t`Use up to 64 Latin letters without accents, digits and signs.`,
+};
 
 /** What the exchange says to programs, for people: without addresses, and without names of fields. */
 export function plainly({ code, message }) {
@@ -63,6 +79,9 @@ export function plainly({ code, message }) {
     .replaceAll('lot_size', 'quantity step').replaceAll('_', ' ');
   return `${words[0].toUpperCase()}${words.slice(1)}${/[.!?]$/.test(words) ? '' : '.'}`;
 }
+
+/** The same request, failing in plain words. */
+export const inWords = (asked) => asked.catch((error) => Promise.reject(new Error(plainly(error))));
 
 /** What became of an order that was just placed: in words, and whether that is a success. */
 export function outcome(order, terms) {

@@ -1,23 +1,21 @@
 // Who trades here, a second trader, and how the page looks and speaks.
 
-import { Part, h, notify, options, write } from '../dom.js';
+import { Part, h, notify, write } from '../dom.js';
 import { beCareful, isCareful } from '../doubts.js';
+import { showFees } from '../fees.js';
+import { showFirm } from '../firm.js';
+import { list } from '../forms.js';
 import { icon, iconButton } from '../icons.js';
 import { dialog, showKeys } from '../keyboard.js';
 import { showLayout } from '../layout.js';
 import { showProfile } from '../profile.js';
 import { recall, remember } from '../store.js';
+import { switchAccount } from '../sub-account.js';
 import { LANGUAGES, chooseLanguage, language, t } from '../texts.js';
 
 const FIRST = 1001;
 const COUNT = 100;
 const THEMES = { system: t`Same as the system`, dark: t`Dark`, light: t`Light` };
-
-function list(id, label, names, chosen, choose) {
-  const select = h('select', { id, onchange: () => choose(select.value) }, ...options(names));
-  select.value = chosen;
-  return h('div', { class: 'field' }, h('label', { for: id }, label), h('div', { class: 'control' }, select));
-}
 
 export class AccountMenu extends Part {
   build() {
@@ -26,6 +24,7 @@ export class AccountMenu extends Part {
     this.append(this.second, h('button', { type: 'button', 'aria-haspopup': 'dialog', onclick: () => this.open() }, icon('person'), this.who),
       iconButton('layout', t`Layout`, showLayout));
     this.watch(this.session, 'change title mode');
+    this.watch(this.account, 'info');
     this.watch(this.market, 'symbol');
     this.paint(recall('theme') ?? 'system');
     matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => this.paint(document.documentElement.dataset.theme));
@@ -40,11 +39,11 @@ export class AccountMenu extends Part {
       address.searchParams.set('account', String(FIRST + ((Number(session.account) - FIRST + 1) % COUNT)));
       this.second.href = address.href;
     }
-    write(this.who, session.isOpen ? session.title : t`Settings`);
+    write(this.who, session.isOpen ? [this.account.subAccount, session.title].filter(Boolean).join(' · ') : t`Settings`);
   }
 
   open() {
-    const { session } = this;
+    const { session, account: { subAccount } } = this;
     const button = (label, act, id) => h('button', { type: 'button', id, onclick: () => {
       box.close();
       act();
@@ -66,7 +65,10 @@ export class AccountMenu extends Part {
         t`Ask before an order that looks like a mistake`),
       document.querySelector('footer .links').cloneNode(true),
       h('div', { class: 'buttons' }, session.person && button(t`Security and API keys`, () => showProfile(this), 'profile'),
-        button(t`Shortcuts`, showKeys),
+        session.isOpen && !subAccount && button(t`Sub-accounts`, () => showFirm(this), 'sub-accounts'),
+        session.person && subAccount && button(t`Back to the master account`, () => switchAccount(session), 'to-master'),
+        button(t`Fees`, () => showFees(this), 'fees'),
+        h('a', { class: 'button', id: 'proof', href: `proof${location.search}`, target: '_blank' }, t`Proof of reserves`), button(t`Shortcuts`, showKeys),
         session.isOpen && button(session.account ? t`Stop trading` : t`Log out`, () => session.signOut().catch((error) => notify(error.message, 'error')))));
   }
 

@@ -3,15 +3,14 @@
 import { KINDS, when, words } from '../columns.js';
 import { money, show, text, units } from '../decimal.js';
 import { deposit } from '../deposit.js';
-import { Part, h, notify, write } from '../dom.js';
-import { download, startOf } from '../download.js';
+import { Part, h, write } from '../dom.js';
+import { yearFiles } from '../download.js';
 import { currencyOf, valueNow } from '../portfolio.js';
 import { Table } from '../table.js';
 import { t } from '../texts.js';
 import { withdraw } from '../withdraw.js';
 
 const ON_ITS_WAY_MS = 3_000;
-const YEARS = 6;
 const FILES = { fills: t`Fills`, deposits: t`Deposits`, withdrawals: t`Withdrawals`, statement: t`Ledger` };
 const STATES = { pending: t`pending`, credited: t`credited`, unclaimed: t`unclaimed`, sent: t`sent`, completed: t`completed`, failed: t`failed` };
 
@@ -28,13 +27,14 @@ export class FundsPanel extends Part {
       { name: t`Value`, text: ({ value }) => value }, { build: actions }], ({ asset }) => asset);
     this.moves = new Table(t`Deposits and withdrawals`, MOVES, ({ key }) => key);
     this.problem = h('p', { class: 'hint' });
-    this.append(this.balances.element, this.problem, this.moves.element, this.files());
+    this.records = yearFiles(this.session, FILES);
+    this.append(this.balances.element, this.problem, this.moves.element, this.records);
     this.watch(this.account, 'change funds');
     this.watch(this.session, 'change');
     this.watch(this.market, 'ticker');
     new ResizeObserver(() => this.later()).observe(this);
     // The chain's confirmations are not told by themselves.
-    setInterval(() => this.offsetWidth > 0 && this.session.isOpen && this.account.askFunds(), ON_ITS_WAY_MS);
+    setInterval(() => this.offsetWidth > 0 && this.session.isOpen && !this.account.subAccount && this.account.askFunds(), ON_ITS_WAY_MS);
   }
 
   draw() {
@@ -43,7 +43,8 @@ export class FundsPanel extends Part {
       return;
     }
     this.records.hidden = !session.isOpen;
-    write(this.problem, account.fundsProblem ?? '');
+    this.classList.toggle('sub-account', Boolean(account.subAccount));
+    write(this.problem, account.subAccount ? t`A sub-account gets its funds by transfer from the master account.` : account.fundsProblem ?? '');
     const currency = currencyOf(market.symbols);
     // A new account has no balance yet, and needs a way to its first deposit.
     const assets = account.isKnown ? [...new Set([...account.balances.keys(), ...market.assets])] : [];
@@ -58,21 +59,6 @@ export class FundsPanel extends Part {
     ].sort((a, b) => (a.at < b.at ? 1 : -1));
     this.moves.element.hidden = moves.length === 0;
     this.moves.show(moves);
-  }
-
-  /** A year's files for tax returns. */
-  files() {
-    const now = new Date().getFullYear();
-    const year = h('select', { 'aria-label': t`Year` }, ...Array.from({ length: YEARS }, (_, ago) => h('option', {}, now - ago)));
-    const save = async ({ target }, file) => {
-      target.disabled = true;
-      const days = { from: startOf(`${year.value}-01-01`), to: startOf(`${Number(year.value) + 1}-01-01`) };
-      await download(this.session, file, days, `${file}-${year.value}`).catch((error) => notify(t`No file: ${error.message}`, 'error'));
-      target.disabled = false;
-    };
-    this.records = h('div', { class: 'filters' }, t`CSV files`, year,
-      ...Object.entries(FILES).map(([file, name]) => h('button', { type: 'button', class: 'small', onclick: (event) => save(event, file) }, name)));
-    return this.records;
   }
 }
 

@@ -20,7 +20,7 @@ const LISTS = {
     file: 'fills', fields: 'time trade_id order_id symbol side role price quantity quote_quantity fee' },
   entries: { label: t`Ledger`, path: '/api/v1/account/ledger?', most: 1_000, columns: ENTRIES, keyOf: (entry) => `${entry.sequence} ${entry.entry}`, of: 'asset',
     by: { field: 'kind', label: t`Type`, all: t`All types`, names: KINDS },
-    file: 'statement', fields: 'time kind asset amount symbol trade_id deposit_id withdrawal_id reason' },
+    file: 'statement', fields: 'time kind asset amount symbol trade_id deposit_id withdrawal_id reason transfer_id' },
 };
 
 export class HistoryPanel extends Part {

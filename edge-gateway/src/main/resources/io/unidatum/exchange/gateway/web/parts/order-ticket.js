@@ -3,6 +3,7 @@
 import { Part, h, reconcile, write } from '../dom.js';
 import { editable, money, show, text, units } from '../decimal.js';
 import { deposit } from '../deposit.js';
+import { showProtection } from '../maker-protection.js';
 import { place } from '../orders.js';
 import { FREE, heldPrice, worstRate } from '../preview.js';
 import { recall, remember } from '../store.js';
@@ -10,7 +11,7 @@ import { t } from '../texts.js';
 import { arrange, reset, ticketFields, valuesOf, writeValues } from '../ticket-fields.js';
 import { quantityFor, readForm, readPrices } from '../ticket-form.js';
 import { quantityOfTotal, step, takeLevel, tidy, totalOfQuantity } from '../ticket-typing.js';
-import { action, dust, outlook } from '../ticket-words.js';
+import { action, dust, outlook, rateOf } from '../ticket-words.js';
 
 const CLOSED = { halted: t`Trading in this market is halted.`, cancel_only: t`This market takes no new orders at the moment.` };
 
@@ -23,6 +24,7 @@ export class OrderTicket extends Part {
       this.submit = h('button', { class: 'submit' }),
       this.funding = h('button', { type: 'button', onclick: () => deposit(this.paying, this.api) }),
       this.hint = h('p', { class: 'hint' }));
+    this.form.querySelector('details').append(h('button', { type: 'button', id: 'maker-protection', class: 'small', onclick: () => showProtection(this) }, t`Market-maker protection`));
     this.share = this.form.querySelector('[type=range]');
     this.door = h('sign-in');
     this.append(this.door, this.form);
@@ -106,7 +108,7 @@ export class OrderTicket extends Part {
       // Then at the market's price.
     }
     this.form.elements.quantity.value = part === 0 ? '' : quantityFor(part, values, terms, account.available(this.paying),
-      isBuy ? heldPrice(order, terms, book, last) : null, worstRate(account.rates ?? FREE));
+      isBuy ? heldPrice(order, terms, book, last) : null, worstRate(account.ratesIn(terms.symbol) ?? FREE));
     this.later();
   }
 
@@ -153,7 +155,8 @@ export class OrderTicket extends Part {
     const { market, account, values } = this;
     const { terms } = market;
     const { paying, form: { elements } } = this;
-    const rows = [[t`Available`, `${money(text(account.available(paying)), paying)} ${paying}`]];
+    const rates = account.ratesIn(terms.symbol);
+    const rows = [...account.subAccount ? [[t`Sub-account`, account.subAccount]] : [], [t`Available`, `${money(text(account.available(paying)), paying)} ${paying}`]];
     if (document.activeElement !== elements.total) {
       elements.total.value = totalOfQuantity(elements, terms);
     }
@@ -166,16 +169,15 @@ export class OrderTicket extends Part {
       problem = error;
     }
     const { take_profit: profit, stop_loss: loss } = this.readable?.body ?? {};
-    if (this.readable && account.rates) {
+    if (this.readable && rates) {
       const { rows: more, missing } = outlook(this.readable.order, market, account);
       rows.push(...more, ...[profit && [t`Take profit`, show(profit.price ?? profit.stop_price)], loss && [t`Stop-loss`, show(loss.stop_price)]].filter(Boolean));
       problem = missing && { field: 'quantity', message: missing, always: true };
     }
-    if (!this.readable && account.rates) {
-      const rate = (role) => `${show(text(units(account.rates[role]) * 100n))} %`;
-      rows.push([t`Maker / taker fee`, `${rate('maker_rate')} / ${rate('taker_rate')}`]);
+    if (!this.readable && rates) {
+      rows.push([t`Maker / taker fee`, `${rateOf(rates.maker_rate)} / ${rateOf(rates.taker_rate)}`]);
     }
-    this.funding.hidden = !account.isKnown || !(problem?.always || account.available(paying) === 0n);
+    this.funding.hidden = !account.isKnown || Boolean(account.subAccount) || !(problem?.always || account.available(paying) === 0n);
     write(this.funding, t`Deposit ${paying}`);
     reconcile(this.sums, rows, ([name]) => name, ([name]) => h('div', {}, h('dt', {}, name), h('dd', { dir: 'auto' })), (row, [, value]) => write(row.lastChild, value));
     this.explain(problem);
