@@ -708,6 +708,24 @@ paths:
         - {name: qr, in: query, schema: {type: boolean, default: false}, description: "Adds a QR code of the address"}
         - {$ref: "#/components/parameters/minSequence"}
       responses: {"200": {$ref: "#/components/responses/DepositAddress"}, default: {$ref: "#/components/responses/Error"}}
+  /api/v1/account/proof:
+    get:
+      summary: Get the proof that the account's balances are counted in the newest statement
+      operationId: getBalanceProof
+      tags: [Funds]
+      responses:
+        "200": {description: "/docs/proof-of-reserves explains how to check it", content: {application/json: {schema: {$ref: "#/components/schemas/BalanceProof"}}}}
+        default: {$ref: "#/components/responses/Error"}
+  /api/v1/proof:
+    get:
+      summary: Get the signed statement of what the exchange owes, and its reserves
+      operationId: getProofOfReserves
+      tags: [Funds]
+      security: []
+      parameters: [{name: number, in: query, schema: {type: integer, format: int64, minimum: 1}, description: "Of an older statement; default: the newest"}]
+      responses:
+        "200": {description: "Only the newest statement has reserves", content: {application/json: {schema: {$ref: "#/components/schemas/ProofOfReserves"}}}}
+        default: {$ref: "#/components/responses/Error"}
   /api/v1/settlement/trades/{trade_id}:
     get:
       summary: Get the proof that a trade was settled on the DeCoin chain
@@ -2063,6 +2081,56 @@ components:
           properties: {path: {type: string}, size: {type: integer}}
     SmallestDeposit: {type: string, description: "What is less waits, and is credited together with the next ones"}
     DepositConfirmations: {type: integer, nullable: true, description: "Blocks after which the smallest deposit is credited; null: once the network calls its block final"}
+    ProofOfReserves:
+      type: object
+      required: [number, statement, signature]
+      properties:
+        number: {type: integer, format: int64}
+        statement: {type: string, description: "The signed text: key, time, sequence, and each asset's total and root"}
+        signature: {type: string, description: "Ed25519, in hex"}
+        reserves_message: {type: string, description: "What the addresses have signed"}
+        reserves: {type: array, items: {$ref: "#/components/schemas/Reserve"}}
+        unreachable_networks: {type: array, items: {type: string}, description: "Their reserves could not be read, and are missing"}
+    Reserve:
+      type: object
+      required: [asset, network, address, amount, height, signature]
+      properties:
+        asset: {type: string}
+        network: {type: string}
+        address: {type: string}
+        amount: {type: string}
+        height: {type: integer, format: int64, description: "Of the block after which the address had the amount"}
+        signature: {type: string, nullable: true, description: "Null if the key is not online"}
+        public_key: {type: string, description: "On DeCoin"}
+    BalanceProof:
+      type: object
+      required: [number, statement, signature, account, assets]
+      properties:
+        number: {type: integer, format: int64}
+        statement: {type: string}
+        signature: {type: string}
+        account: {type: string}
+        assets: {type: array, items: {$ref: "#/components/schemas/AssetProof"}}
+    AssetProof:
+      type: object
+      required: [asset, leaves]
+      properties:
+        asset: {type: string}
+        leaves: {type: array, items: {$ref: "#/components/schemas/ProofLeaf"}, description: "Their amounts add up to the balance"}
+    ProofLeaf:
+      type: object
+      required: [amount, salt, path]
+      properties:
+        amount: {type: string}
+        salt: {type: string}
+        path: {type: array, items: {$ref: "#/components/schemas/ProofStep"}, description: "The siblings, from the leaf up to the root"}
+    ProofStep:
+      type: object
+      required: [side, sum, hash]
+      properties:
+        side: {type: string, enum: [left, right]}
+        sum: {type: string}
+        hash: {type: string}
     Settlement:
       type: object
       description: "While the trade is unsettled, batch_id and the fields after it are absent. /docs/settlement explains how to check the proof"

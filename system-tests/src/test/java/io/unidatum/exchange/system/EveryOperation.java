@@ -135,6 +135,13 @@ final class EveryOperation {
         ask("GET", withdrawals, "", null);
         ask("GET", withdrawals + "/{id}", "", null, id);
         ask(1001, "GET", "/api/v1/settlement/trades/{trade_id}", "", null, tradeId);
+        Await.until(
+                "a statement",
+                SOON,
+                () -> exchange.trader(ACCOUNT).get("/api/v1/proof").status() == 200);
+        ask("GET", "/api/v1/proof", "", null);
+        ask("GET", "/api/v1/proof", "?number=1", null);
+        ask("GET", "/api/v1/account/proof", "", null);
     }
 
     private void askFirm() throws IOException, InterruptedException {
