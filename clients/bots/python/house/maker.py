@@ -13,6 +13,7 @@ from .venue import Book, Venue, VenueError
 
 # Of the funds for a side, this share is quoted: the rest covers margin, slippage and fees.
 USABLE = Decimal("0.9")
+LEFT_TO_TIMER = "the dead-man timer has to cancel the quotes"
 
 
 @dataclass(frozen=True)
@@ -44,8 +45,8 @@ class Maker:
         except VenueError as error:
             # Not its text, which may hold the signed request.
             reason = f"the other venue: {type(error).__name__}"
-        if reason:
-            self._withdraw()
+        if reason and not self._withdraw():
+            reason += f"; {LEFT_TO_TIMER}"
         state = f"not quoting: {reason}" if reason else "quoting"
         if state != self._told:
             self._told = state
@@ -53,7 +54,8 @@ class Maker:
 
     def stop(self) -> None:
         """Withdraws the quotes and hedges the last fills. What it cannot hedge now, the next run does."""
-        self._withdraw()
+        if not self._withdraw():
+            logging.warning(LEFT_TO_TIMER)
         try:
             self._hedge()
         except (ExchangeError, VenueError) as error:
@@ -111,10 +113,12 @@ class Maker:
         left = self._limits.max_inventory - inventory
         return min(left / 2, left - self._quoted[side], funds * USABLE)
 
-    def _withdraw(self) -> None:
+    def _withdraw(self) -> bool:
+        """Returns whether the quotes are known to be gone."""
         if any(self._quoted.values()):
             try:
                 self._here.withdraw_quotes(self._symbol)
                 self._quoted = dict.fromkeys(self._quoted, Decimal(0))
-            except ExchangeError as error:
-                logging.warning("the dead-man timer has to cancel the quotes: %s", error.code)
+            except ExchangeError:
+                return False
+        return True
