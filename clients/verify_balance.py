@@ -12,6 +12,7 @@ import re
 import sys
 import time
 import urllib.request
+from datetime import datetime
 from typing import Any
 
 STATEMENT = r"Proof of liabilities, version 1\nkey (\w+)\nnumber (\d+)\ntime (\S+)\nsequence (\d+)\nprevious \w{64}\n"
@@ -86,6 +87,16 @@ def fetch(path: str, account: int | None = None) -> Any:
         return json.load(response)
 
 
+def newest(account: int, may_retry: bool = True) -> Any:
+    """The public statement comes first and has no number, so that the exchange cannot choose one for you."""
+    published, proof = fetch("/api/v1/proof"), fetch("/api/v1/account/proof", account)
+    if published["statement"] == proof["statement"]:
+        return proof
+    require(may_retry, "the published statement differs")
+    time.sleep(1.1)  # The next one may have come in between.
+    return newest(account, False)
+
+
 def verify(proof: Any, key: str, account: int, is_online: bool) -> dict[str, int]:
     """What is counted for the account, by asset."""
     text = proof["statement"]
@@ -94,7 +105,8 @@ def verify(proof: Any, key: str, account: int, is_online: bool) -> dict[str, int
     lines = [line.split() for line in head[5].splitlines()]
     roots = {asset: (units(total), root) for _, asset, total, root in lines}
     require(head[1] == key and len(roots) == len(lines), "the statement contradicts itself")
-    require(not is_online or fetch(f"/api/v1/proof?number={head[2]}")["statement"] == text, "the public sees another")
+    age = time.time() - datetime.strptime(head[3], "%Y-%m-%dT%H:%M:%S%z").timestamp()
+    require(not is_online or abs(age) <= 600, "the statement's time is more than ten minutes from your clock")
     counted = {}
     for each in proof["assets"]:
         asset = each["asset"]
@@ -114,9 +126,10 @@ if __name__ == "__main__":
     parser.add_argument("owned", nargs="*", metavar="ASSET=AMOUNT", help="what must be counted")
     parser.add_argument("--file", type=argparse.FileType(), help="a saved proof")
     args = parser.parse_args()
-    found = json.load(args.file) if args.file else fetch("/api/v1/account/proof", args.account)
+    found = json.load(args.file) if args.file else newest(args.account)
     balances = verify(found, args.key, args.account, not args.file)
     print(*(f"{name} {value // 10**8}.{value % 10**8:08}" for name, value in balances.items()), sep="\n")
     for name, _, owned in (each.partition("=") for each in args.owned):
         require(balances.get(name, 0) == units(owned), f"your {name} is not counted as {owned}")
-    print("PROVEN" if args.owned else "PROVEN, if these are your balances")
+    verdict = "SIGNED, but not compared with the published statement" if args.file else "PROVEN"
+    print(verdict if args.owned else f"{verdict}. Check that these are your balances.")

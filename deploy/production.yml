@@ -4,6 +4,7 @@
 x-production: &production
   JVM_PROFILE: ${JVM_PROFILE:-server}
   ENABLE_TEST_ACCOUNTS: "false"
+  PROOF_INTERVAL_S: ${PROOF_INTERVAL_S:-0}
   DECOIN_DEVNET_URL: ""
 
 x-node: &node

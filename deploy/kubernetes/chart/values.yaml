@@ -17,6 +17,8 @@ settings:
   JVM_PROFILE: server
   FILE_SYNC_LEVEL: 1
   LOG_FORMAT: json
+  # Publishes totals and addresses once a minute: docs/proof-of-reserves.md.
+  # PROOF_INTERVAL_S: 60
 
 # Memory includes Aeron's shared memory. Each takes nodeSelector and tolerations. 'secrets' restarts a process when it
 # changes: 'install' sets it to a checksum.

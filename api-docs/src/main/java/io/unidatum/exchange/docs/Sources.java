@@ -32,6 +32,7 @@ final class Sources {
         final Map<String, String> served = new TreeMap<>(TOP);
         SBE.forEach(name -> served.put("sbe-schemas/src/main/resources/sbe/" + name, "sbe/" + name));
         FIX.forEach(name -> served.put("edge-gateway/src/main/resources/fix/" + name, "fix/" + name));
+        served.put("clients/verify_balance.py", "verify_balance.py");
         final Path docs = repository.resolve("docs");
         try (Stream<Path> files = Files.walk(docs)) {
             files.map(file -> docs.relativize(file).toString())

@@ -54,6 +54,11 @@ class DocsBuilderTest {
     }
 
     @Test
+    void shouldServeTheCheckerOfTheProofOfReserves() {
+        assertThat(text("proof-of-reserves.html")).contains("href=\"verify_balance.py\"");
+    }
+
+    @Test
     void shouldLeadToTheRowOfAnAlertOrAnError() {
         assertThat(isThere("", "operations#NodeDown")).isTrue();
         assertThat(text("errors.html")).contains("<tr id=\"MALFORMED_JSON\">", "<code id=\"MALFORMED_REQUEST\">");

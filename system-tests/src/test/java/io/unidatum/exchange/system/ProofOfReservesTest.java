@@ -74,6 +74,9 @@ class ProofOfReservesTest {
         assertThat(program(1, key, "" + ACCOUNT, "BTC=10000.00000001")).contains("your BTC is not counted");
         assertThat(program(1, Ed25519Key.generate().publicKeyHex(), "" + ACCOUNT))
                 .contains("the signature is wrong");
+        assertThat(program(0, key, "" + ACCOUNT, "--file", save(proof)))
+                .contains("not compared with the published statement")
+                .doesNotContain("PROVEN");
         assertThat(program(1, key, "1072", "--file", save(proof))).contains(OFF_THE_TREE);
         for (final Forgery forgery : forgeries()) {
             assertThat(program(1, key, "" + ACCOUNT, "--file", save(forged(forgery))))
@@ -100,6 +103,14 @@ class ProofOfReservesTest {
                 browser.awaitText("#verdict", forgery.reason());
             }
             assertThat(browser.errors()).isEmpty();
+
+            final ObjectNode renumbered = proof.deepCopy();
+            renumbered.put("number", proof.path("number").asLong() + 1);
+            await(PUBLIC + "?number=" + renumbered.path("number"), found -> true);
+            browser.type("#file", save(renumbered));
+            browser.awaitText("#verdict", "The history was replaced");
+            browser.type("#file", save(renumbered.put("number", 999_999_999)));
+            browser.awaitText("#verdict", "does not publish its statement");
         }
     }
 
@@ -134,9 +145,9 @@ class ProofOfReservesTest {
         }
 
         final long last = await(PUBLIC, found -> true).path("number").asLong();
-        await(PUBLIC, found -> found.path("number").asLong() > last);
+        assertThat(last).isGreaterThan(before.path("number").asLong());
         JsonNode previous = before;
-        for (long number = before.path("number").asLong() + 1; number <= last + 1; number++) {
+        for (long number = before.path("number").asLong() + 1; number <= last; number++) {
             final JsonNode next = await(PUBLIC + "?number=" + number, found -> true);
             assertThat(field(next, "previous"))
                     .isEqualTo(Statement.hash(previous.path("statement").asText()));

@@ -28,7 +28,7 @@ final class SharedExchange implements ParameterResolver {
         Whole() {
             final Map<String, String> settings = new HashMap<>(RunningExchange.copies(1, 1, 2));
             settings.putAll(QUICK_START);
-            settings.put("PROOF_INTERVAL_S", "3");
+            settings.put("PROOF_INTERVAL_S", "8");
             try {
                 folder = TestFolders.create("system-tests");
             } catch (final IOException ex) {

@@ -12,8 +12,8 @@ public final class ProofContext {
             name = "PROOF_INTERVAL_S",
             min = 0,
             text = "Time between statements of the proof of reserves, which publish each asset's total and the "
-                    + "exchange's addresses; 0 = none")
-    public Duration interval = Duration.ofMinutes(1);
+                    + "exchange's addresses; 0 = none. 60 is recommended, and the default in development")
+    public Duration interval = Duration.ZERO;
 
     /** The networks and their vault. */
     public CustodyContext custody = new CustodyContext();

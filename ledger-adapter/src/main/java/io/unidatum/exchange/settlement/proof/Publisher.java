@@ -19,6 +19,7 @@ import io.unidatum.exchange.settlement.decoin.DecoinAddress;
 import io.unidatum.exchange.settlement.decoin.LocalTransferSigner;
 import io.unidatum.exchange.settlement.decoin.TransferSigner;
 import java.io.IOException;
+import java.net.URI;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ final class Publisher {
     private final Database writing;
     private final VaultClient vault;
     private final TransferSigner decoin;
-    private final Map<String, EthereumPayments> nodes = new HashMap<>();
+    private final Map<URI, EthereumPayments> nodes = new HashMap<>();
     private Liabilities liabilities = Liabilities.NONE;
 
     Publisher(final ProofContext context, final DataSource source, final Term term) throws IOException {
@@ -101,10 +102,7 @@ final class Publisher {
         final List<Reserve> reserves = new ArrayList<>();
         for (final NetworkSettings network : context.custody.networks) {
             try {
-                reserves.addAll(
-                        network.isBitcoin()
-                                ? Reserve.onBitcoin(network, reading)
-                                : Reserve.onEthereum(network, node(network), reading));
+                reserves.addAll(network.isBitcoin() ? Reserve.onBitcoin(network, reading) : onEthereum(network));
             } catch (final NodeException ex) {
                 LOGGER.debug("event=reserves_not_read network={} reason=\"{}\"", network.name(), ex.getMessage());
                 unreachable.add(network.name());
@@ -113,9 +111,16 @@ final class Publisher {
         return reserves;
     }
 
-    private EthereumPayments node(final NetworkSettings network) {
-        return nodes.computeIfAbsent(
-                network.name(), name -> new EthereumPayments(network.nodes().get(0)));
+    private List<Reserve> onEthereum(final NetworkSettings network) throws SQLException, NodeException {
+        NodeException failure = null;
+        for (final URI url : network.nodes()) {
+            try {
+                return Reserve.onEthereum(network, nodes.computeIfAbsent(url, EthereumPayments::new), reading);
+            } catch (final NodeException ex) {
+                failure = ex;
+            }
+        }
+        throw failure;
     }
 
     private Signatures sign(final Statement statement, final List<Holder> holders) throws NodeException {

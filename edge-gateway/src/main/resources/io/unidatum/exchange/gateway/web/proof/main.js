@@ -7,6 +7,8 @@ import { Session } from '../session.js';
 import { countedBalances, readStatement } from './verify.js';
 
 const OLD_MS = 10 * 60_000;
+/** The next statement may have come in between, and a gateway keeps the last one for a second. */
+const RETRY_MS = 1_100;
 const find = (id) => document.getElementById(id);
 const session = new Session();
 const customer = new Api(session);
@@ -34,10 +36,14 @@ async function newest(isRetry = false) {
   if (!session.isOpen) {
     return { common: await published() };
   }
-  const proof = await customer.get('/api/v1/account/proof');
-  const [common, now] = await Promise.all([published(`?number=${proof.number}`), customer.get('/api/v1/account/balance')]);
-  // Reserves are missing if the next statement came in between.
-  return common.reserves || isRetry ? { proof, common, now } : newest(true);
+  // First and without a number: the exchange must not choose a statement for whoever asks.
+  const common = await published();
+  const [proof, now] = await Promise.all([customer.get('/api/v1/account/proof'), customer.get('/api/v1/account/balance')]);
+  if (proof.statement === common.statement || isRetry) {
+    return { proof, common, now };
+  }
+  await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+  return newest(true);
 }
 
 /** A saved proof is worth most when the exchange no longer answers. */
@@ -53,11 +59,11 @@ function totals(statement, { statement: signed, signature }, common) {
     return found.length > 0 ? figure(found.reduce((sum, each) => sum + units(each.amount), 0n)) : '–';
   };
   return [
-    table(['Asset', 'Owed to all accounts', 'Reserves with signature', 'Reserves without'],
+    table(['Asset', 'Owed to all accounts', 'Claimed, at addresses that signed', 'Claimed, at others'],
       [...statement.roots].map(([asset, { total }]) => [asset, figure(total), held(asset, true), held(asset, false)])),
     remark(`Statement ${statement.number} of ${new Date(statement.time).toLocaleString()}, at sequence ${statement.sequence}. ${find('key').value
       ? 'It is signed with the key that you entered.' : `It names its own key, ${statement.key}: enter the key below to be sure who signed it.`}`),
-    remark(reserves ? 'Money at a bank or a custodian is not shown.' : 'Reserves are shown for the newest statement only.'),
+    remark(reserves ? 'The amounts of the reserves are the exchange\'s claim: look them up on their networks. Money at a bank or a custodian is not shown.' : 'Reserves are shown for the newest statement only.'),
     ...(common?.unreachable_networks ?? []).map((network) => remark(`The exchange could not read its reserves on ${network}.`)),
     details('Signed statement', h('pre', {}, `${signed}\n${signature}`)),
     ...(reserves?.length ? [details('Addresses and their signatures', h('pre', {}, common.reserves_message), ...reserves.map((each) =>
@@ -90,14 +96,14 @@ async function judge({ proof, common, now }) {
   try {
     const statement = await readStatement(proof ?? common, find('key').value.trim().toLowerCase());
     if (proof && common && proof.statement !== common.statement) {
-      throw new Error('the public sees another statement under the same number');
+      return { tone: 'stop', words: now ? 'The published statement differs from yours'
+        : 'The history was replaced: another statement is published under this number. Keep your proof' };
     }
     const result = await own(statement, proof, now);
-    if (!common) {
-      result.parts.push(remark('The exchange does not show this statement to the public right now.'));
+    if (load === newest && !(Math.abs(Date.now() - Date.parse(statement.time)) <= OLD_MS)) {
+      return { tone: 'warn', words: `The newest statement is of ${statement.time}, more than ten minutes from your clock: it proves nothing about now` };
     }
-    const isOld = load === newest && Date.now() - Date.parse(statement.time) > OLD_MS;
-    return { ...result, ...(isOld && { tone: 'warn', words: `${result.words}. The statement is more than ten minutes old` }),
+    return { ...result, ...(!common && { tone: 'warn', words: 'The proof is valid, but the exchange does not publish its statement now' }),
       totals: totals(statement, proof ?? common, common) };
   } catch (error) {
     return error.name === 'NotSupportedError' ? { tone: 'warn', words: 'Your browser cannot check Ed25519 signatures: update it' }

@@ -426,6 +426,7 @@ final class LocalExchange {
         unlessGiven(values, "PUBLIC_URL", restUrl().replace("//127.0.0.1:", "//localhost:"));
         if (testAccounts()) {
             unlessGiven(values, "SIGN_UP", "true");
+            unlessGiven(values, "PROOF_INTERVAL_S", "60");
             unlessGiven(values, "MAIL_SERVER", "show");
             unlessGiven(values, "ADDRESS_WAIT_MINUTES", "1");
         }
