@@ -237,6 +237,31 @@ class PublicMarketDataTest {
     }
 
     @Test
+    void shouldGiveOneAddressAQuarterOfThePlacesAndFreeThoseOfAClientThatLeftRequestsBehind() throws IOException {
+        final byte[] request = subscribe(SYMBOL, DataChannel.ORDERBOOK, 1000);
+        try (EdgeGateway small = Exchange.shared().gateway(ctx -> {
+            ctx.binary.port = 0;
+            ctx.binary.maxMarketDataSessions = 4;
+        })) {
+            OrdersOverRestTest.awaitReady(new RestClient(small.restPort()));
+            try (RawBinaryClient first = new RawBinaryClient(small.binaryPort());
+                    RawBinaryClient second = new RawBinaryClient(small.binaryPort())) {
+                result(first.write(request));
+                assertThat(second.write(request).fatalReject()).isEqualTo(RejectCode.TOO_MANY_SESSIONS);
+            }
+            for (int i = 0; i < 5; i++) {
+                await().atMost(DEADLINE).ignoreExceptions().until(() -> {
+                    try (RawBinaryClient client = new RawBinaryClient(small.binaryPort())) {
+                        final SubscriptionResult result = result(client.write(request));
+                        Collections.nCopies(200, request).forEach(client::write);
+                        return result == SubscriptionResult.SUBSCRIBED;
+                    }
+                });
+            }
+        }
+    }
+
+    @Test
     void shouldSayWhatIsWrongWithASubscription() throws IOException {
         try (RawBinaryClient client = new RawBinaryClient(gateway.binaryPort())) {
             assertThat(result(client.write(subscribe("NO/SUCH", DataChannel.TRADES, 0))))

@@ -53,8 +53,8 @@ public final class BinaryContext {
             min = 0,
             max = 10_000,
             allowed = "a number of sessions",
-            text = "Maximum connections per gateway that read market data over the binary port; 0 = none. They need "
-                    + "no API key, and share the port's thread with order entry")
+            text = "Maximum connections per gateway that read market data over the binary port; 0 = none. One address "
+                    + "may have a quarter. They need no API key, and share the port's thread with order entry")
     public int maxMarketDataSessions = 200;
 
     @Setting(

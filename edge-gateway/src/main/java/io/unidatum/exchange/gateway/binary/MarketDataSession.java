@@ -32,7 +32,7 @@ final class MarketDataSession implements MarketListener {
     private final BiConsumer<LogoutReason, String> end;
     private long writableNs = System.nanoTime();
     private long subscribedNs = writableNs;
-    private boolean isClosed;
+    private volatile boolean isClosed;
 
     /** What a client asks for. The symbol is printable ASCII. */
     record Request(boolean isSubscribe, String symbol, DataChannel channel, int depth) {}
@@ -84,8 +84,12 @@ final class MarketDataSession implements MarketListener {
         }
     }
 
+    /** Requests that still wait are skipped from now on. Any thread. */
     void onClosed() {
         isClosed = true;
+    }
+
+    void endSubscriptions() {
         subscriptions.values().forEach(entry -> entry.subscription().end());
         subscriptions.clear();
     }
@@ -138,6 +142,9 @@ final class MarketDataSession implements MarketListener {
         final int limit = parts.limits().webSocketQueueBytes;
         unread.addAndGet(frame.length);
         socket.write(Buffer.buffer(frame)).onComplete(done -> {
+            if (done.failed()) {
+                onClosed();
+            }
             final long before = unread.getAndAdd(-frame.length);
             if (before >= limit / 2 && before - frame.length < limit / 2) {
                 parts.markets().loop().execute(this::catchUp);
@@ -147,6 +154,6 @@ final class MarketDataSession implements MarketListener {
 
     private void catchUp() {
         writableNs = System.nanoTime();
-        subscriptions.values().forEach(entry -> entry.subscription().catchUp());
+        Subscription.catchUp(subscriptions.values().stream().map(Entry::subscription));
     }
 }

@@ -4,6 +4,7 @@ import io.github.bucket4j.Bucket;
 import io.unidatum.exchange.gateway.market.Markets;
 import io.unidatum.exchange.gateway.settings.GatewayLimits;
 import io.unidatum.exchange.gateway.socket.ClientWebSocket;
+import io.unidatum.exchange.gateway.socket.Sockets;
 import io.unidatum.exchange.gateway.view.InstrumentDirectory;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.publicdata.DataChannel;
@@ -22,6 +23,10 @@ import org.agrona.DirectBuffer;
 public final class MarketDataSessions {
     static final long TICK_MS = 1_000;
 
+    /** Of all connections together: each new one brings a new burst, and the hub's loop also carries orders. */
+    private static final int REQUESTS_PER_SECOND = 5_000;
+
+    private final Bucket allRequests = Sockets.perSecond(REQUESTS_PER_SECOND);
     private final Map<BinarySession, Reader> readers = new HashMap<>();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final SubscribeDecoder subscribe = new SubscribeDecoder();
@@ -30,10 +35,13 @@ public final class MarketDataSessions {
     private final Parts parts;
     private final int maxSessions;
 
+    /** Connections that are closed, but whose requests may still wait on the hub's loop. They keep their place. */
+    private int closing;
+
     /** Where market data comes from; the limits are those of WebSocket. */
     public record Parts(Markets markets, InstrumentDirectory instruments, GatewayLimits limits) {}
 
-    private record Reader(MarketDataSession data, Bucket requests) {}
+    private record Reader(MarketDataSession data, Bucket requests, String address) {}
 
     MarketDataSessions(final BinaryVerticle server, final Parts parts, final int maxSessions) {
         this.server = server;
@@ -53,7 +61,7 @@ public final class MarketDataSessions {
                     RejectCode.BAD_MESSAGE, header.templateId(), "expected Subscribe or Unsubscribe of schema 6");
             return false;
         }
-        if (!readers.containsKey(session) && readers.size() >= maxSessions) {
+        if (!readers.containsKey(session) && !hasRoomFor(session.address())) {
             session.refuse(
                     RejectCode.TOO_MANY_SESSIONS,
                     header.templateId(),
@@ -61,8 +69,11 @@ public final class MarketDataSessions {
             return false;
         }
         final Reader reader = readers.computeIfAbsent(session, this::open);
-        if (!reader.requests().tryConsume(1)) {
-            session.refuse(RejectCode.RATE_LIMITED, header.templateId(), "too many messages: send at most 50 a second");
+        if (!reader.requests().tryConsume(1) || !allRequests.tryConsume(1)) {
+            session.refuse(
+                    RejectCode.RATE_LIMITED,
+                    header.templateId(),
+                    "too many requests, from you or from all: try again later");
             return false;
         }
         parts.markets().loop().execute(() -> reader.data().onRequest(request));
@@ -77,8 +88,21 @@ public final class MarketDataSessions {
     void onClosed(final BinarySession session) {
         final Reader reader = readers.remove(session);
         if (reader != null) {
-            parts.markets().loop().execute(reader.data()::onClosed);
+            reader.data().onClosed();
+            closing++;
+            parts.markets().loop().execute(() -> {
+                reader.data().endSubscriptions();
+                server.onLoop(() -> closing--);
+            });
         }
+    }
+
+    /** One address may have a quarter of the places. */
+    private boolean hasRoomFor(final String address) {
+        final long own = readers.values().stream()
+                .filter(reader -> reader.address().equals(address))
+                .count();
+        return readers.size() + closing < maxSessions && own < Math.max(1, maxSessions / 4);
     }
 
     private Reader open(final BinarySession session) {
@@ -86,7 +110,8 @@ public final class MarketDataSessions {
         final MarketDataSession data = new MarketDataSession(
                 parts, session.socket(), (reason, text) -> server.onLoop(() -> session.end(reason, text)));
         // A message names one symbol only, so a client must be able to send all of its subscriptions at once.
-        return new Reader(data, ClientWebSocket.messageLimit(parts.limits().maxSubscriptionsPerConnection));
+        return new Reader(
+                data, ClientWebSocket.messageLimit(parts.limits().maxSubscriptionsPerConnection), session.address());
     }
 
     /** Null if the message is not a whole request. */

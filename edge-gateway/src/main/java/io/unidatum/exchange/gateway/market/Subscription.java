@@ -1,5 +1,7 @@
 package io.unidatum.exchange.gateway.market;
 
+import java.util.stream.Stream;
+
 /**
  * One listener's interest in something of a market: a snapshot, the confirmation, and then what changes. Who does not
  * keep up misses updates, and gets another snapshot when there is room again. Lives on the hub's event loop.
@@ -12,6 +14,7 @@ public abstract class Subscription {
     private boolean active;
     private boolean confirmed;
     private boolean behind;
+    private long servedNs = System.nanoTime();
 
     protected Subscription(final MarketListener listener) {
         this.listener = listener;
@@ -32,6 +35,7 @@ public abstract class Subscription {
     /** Sends the snapshot, and the first time the confirmation. */
     public final void begin(final MarketMessage snapshot) {
         listener.send(snapshot);
+        servedNs = System.nanoTime();
         active = true;
         behind = false;
         if (!confirmed) {
@@ -54,6 +58,14 @@ public abstract class Subscription {
         } else {
             listener.send(update);
         }
+    }
+
+    /** Catches up on one listener's subscriptions. There may not be room for all, so they take turns. */
+    public static void catchUp(final Stream<Subscription> subscriptions) {
+        subscriptions
+                .filter(subscription -> subscription.behind)
+                .sorted((one, other) -> Long.signum(one.servedNs - other.servedNs))
+                .forEachOrdered(subscription -> subscription.catchUp());
     }
 
     /** Sends a snapshot where updates were left out, now that there is room again. */

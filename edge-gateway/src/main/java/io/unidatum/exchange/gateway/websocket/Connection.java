@@ -102,6 +102,7 @@ final class Connection extends ClientWebSocket implements MarketListener, Connec
     void onWritable() {
         fullSinceNs = 0;
         account.onWritable();
+        Subscription.catchUp(subscriptions.values().stream());
     }
 
     /** How long the client has read nothing although the socket is full, in ns; 0 if there is room. */

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Books as clients keep them from the hub's messages, against a plain book. */
@@ -77,6 +79,37 @@ class MarketHubTest {
         hub.onMessages(List.of(change(random)));
         slow.expect(bids, asks, sequence);
         assertThat(slow.snapshots).isEqualTo(2);
+    }
+
+    @Test
+    void shouldServeEachSubscriptionOfAClientThatHasRoomForOnlyOneSnapshotAtATime() {
+        final Random random = new Random(5);
+        hub.onMessages(List.of(changeAndSnapshot(random)));
+        final List<String> snapshots = new ArrayList<>();
+        final AtomicBoolean hasRoom = new AtomicBoolean();
+        final MarketListener slow = new MarketListener() {
+            @Override
+            public boolean isWritable() {
+                return hasRoom.get();
+            }
+
+            @Override
+            public void send(final MarketMessage message) {
+                hasRoom.set(false);
+                snapshots.add(message.json());
+            }
+        };
+        final List<Subscription> subscriptions = Stream.of(Channel.ORDERBOOK, Channel.TRADES, Channel.TICKER)
+                .map(channel -> hub.subscribe(slow, channel, DEC_USD, 5, null))
+                .toList();
+
+        for (int round = 0; round < subscriptions.size(); round++) {
+            hub.onMessages(List.of(change(random)));
+            hasRoom.set(true);
+            Subscription.catchUp(subscriptions.stream());
+        }
+
+        assertThat(snapshots).filteredOn(text -> text.contains("subscribed")).hasSize(3);
     }
 
     @Test
