@@ -8,9 +8,13 @@ import io.unidatum.exchange.client.ClientDriverContext;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.node.TestSession;
+import io.unidatum.exchange.protocol.CommandEncoder;
+import io.unidatum.exchange.sbe.common.WithdrawalState;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /** The journal of real nodes, read by one who begins anew in the middle of it. */
@@ -25,7 +29,7 @@ class OpenWithdrawalsTest {
             cluster.bootstrap(2);
             try (TestSession operator = cluster.connect(cluster.operatorKey())) {
                 ExchangeTestCluster.accept(
-                        operator, TestCommands.withdrawalRules(ExchangeTestCluster.DEC, 0, ONE / 100));
+                        operator, TestCommands.withdrawalRules(ExchangeTestCluster.DEC, 10, ONE / 100));
             }
             final long first = request(cluster, 3 * ONE);
             try (Reading reading = new Reading(cluster)) {
@@ -54,7 +58,32 @@ class OpenWithdrawalsTest {
                 final long second = request(cluster, ONE);
                 await().atMost(DEADLINE).until(() -> reading.withdrawals.all().containsKey(second));
                 assertThat(reading.withdrawals.all()).hasSize(2);
+
+                final AssetTotals totals = reading.withdrawals.totals();
+                final long before = totals.at(Long.MAX_VALUE).get("DEC");
+                complete(cluster, second, 7);
+                await().atMost(DEADLINE).until(() -> totals.at(Long.MAX_VALUE).get("DEC") == before - ONE - 7);
             }
+        }
+    }
+
+    private static void complete(final ExchangeTestCluster cluster, final long id, final long networkFee)
+            throws Exception {
+        final long account = ExchangeTestCluster.FIRST_ACCOUNT;
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[512]);
+        final CommandEncoder command = new CommandEncoder(buffer, 0)
+                .requestId(account, id)
+                .account(account)
+                .validUntil(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis() + 25_000));
+        command.endWithdrawal()
+                .withdrawalId(id)
+                .networkFee(networkFee)
+                .state(WithdrawalState.COMPLETED)
+                .transactionId()
+                .w0(1);
+        try (TestSession adapter = cluster.connect(cluster.adapterKey())) {
+            ExchangeTestCluster.accept(
+                    adapter, new TestCommands.Command(new UnsafeBuffer(buffer, 0, command.length()), account, id));
         }
     }
 
