@@ -54,9 +54,7 @@ abstract class PeopleExchange {
         try (TestSession operator =
                 exchange.cluster().connect(exchange.cluster().operatorKey())) {
             ExchangeTestCluster.accept(operator, TestCommands.setPrincipal(key.publicKey(), Role.ACCOUNTS, true));
-            final long account = ReservedAccounts.FIRST_PERSON;
-            ExchangeTestCluster.accept(operator, TestCommands.createAccount(account));
-            ExchangeTestCluster.accept(operator, TestCommands.deposit(account, 2, 1_000 * UNIT));
+            ExchangeTestCluster.accept(operator, TestCommands.createAccount(ReservedAccounts.FIRST_PERSON));
         }
         final LedgerContext books = new LedgerContext();
         books.members = exchange.cluster().members();

@@ -104,7 +104,9 @@ abstract class PeopleFirmPageCases extends PeopleExchange {
         browser.awaitText("#tab-open", "(1)");
         taker.here().post("/api/v1/orders", """
                 {"symbol":"ETH/USD","side":"sell","type":"market","quantity":"0.5"}""");
-        browser.awaitText("#notices", "your market-maker protection was triggered");
+        browser.click("#bell");
+        browser.awaitText("#panel-news", "your market-maker protection was triggered");
+        browser.click("#bell");
         browser.type("#ticket-quantity", "1" + Keys.ENTER);
         browser.awaitText("#notices", "has frozen post-only orders in this market");
         browser.click("#maker-protection");

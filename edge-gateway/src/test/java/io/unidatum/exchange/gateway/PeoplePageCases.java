@@ -2,12 +2,15 @@ package io.unidatum.exchange.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.node.ExchangeTestCluster;
+import io.unidatum.exchange.node.TestCommands;
+import io.unidatum.exchange.protocol.ReservedAccounts;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Signing up and logging in on the trading page. The first case needs the funded account. */
+/** Signing up and logging in on the trading page. The first case signs up the first person. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class PeoplePageCases extends PeopleExchange {
     private static final String LOG_OUT_ELSEWHERE = """
@@ -20,6 +23,7 @@ abstract class PeoplePageCases extends PeopleExchange {
     @Test
     @Order(1)
     void shouldLetSomebodyTradeWhoJustSignedUp() {
+        exchange.operate(TestCommands.deposit(ReservedAccounts.FIRST_PERSON, ExchangeTestCluster.USD, 1_000 * UNIT));
         final Browser browser = browser();
         browser.size(1440, 900).open("http://localhost:" + PORT + "/");
         browser.awaitText("log-in", "Password");

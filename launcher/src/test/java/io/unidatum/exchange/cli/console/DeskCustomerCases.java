@@ -137,7 +137,7 @@ abstract class DeskCustomerCases extends DeskCases {
         confirm("asked for it", "2000000000");
         awaitRow("2000000000 " + MARKUP + " Active 0");
 
-        browser.click("#view td a[href$='2000000000']");
+        browser.click("#view th a[href$='2000000000']");
         browser.awaitText("#account", "Sub-account “" + MARKUP + "” of 1002");
         browser.click("#tab-firm");
         awaitRow("1002 Master account");
