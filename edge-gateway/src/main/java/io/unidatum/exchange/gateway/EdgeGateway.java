@@ -20,6 +20,7 @@ import io.unidatum.exchange.gateway.market.FeedMessage;
 import io.unidatum.exchange.gateway.market.FeedSubscriber;
 import io.unidatum.exchange.gateway.market.MarketHub;
 import io.unidatum.exchange.gateway.market.Markets;
+import io.unidatum.exchange.gateway.market.TradeShortcut;
 import io.unidatum.exchange.gateway.orders.RoundTrips;
 import io.unidatum.exchange.gateway.rest.MountedApi;
 import io.unidatum.exchange.gateway.rest.RestLoad;
@@ -245,6 +246,7 @@ public final class EdgeGateway implements AutoCloseable {
     }
 
     private void startFeeds(final ClientDriver driver, final Views views, final MarketHub hub) {
+        views.feed().shortcut(new TradeShortcut(hub, this::onMarketLoop));
         final AtomicReference<FeedSubscriber> subscriber = new AtomicReference<>();
         subscriber.set(new FeedSubscriber(
                 driver.aeronDirectoryName(),

@@ -9,6 +9,7 @@ import io.unidatum.exchange.client.view.InstrumentView;
 import io.unidatum.exchange.client.view.OrderView;
 import io.unidatum.exchange.gateway.account.AccountFeed;
 import io.unidatum.exchange.gateway.auth.ApiKeyDirectory;
+import io.unidatum.exchange.gateway.market.TradeShortcut;
 import io.unidatum.exchange.gateway.orders.MinNotionalRule;
 import io.unidatum.exchange.gateway.view.ConnectionDirectory;
 import io.unidatum.exchange.gateway.view.Instrument;
@@ -25,6 +26,7 @@ final class ViewListener extends AccountFeed {
     private final ConnectionDirectory connections;
     private final MinNotionalRule smallest;
     private Consumer<ConnectionView> connectionSink = connection -> {};
+    private TradeShortcut shortcut;
 
     ViewListener(
             final InstrumentDirectory instruments,
@@ -42,8 +44,14 @@ final class ViewListener extends AccountFeed {
         connectionSink = consumer;
     }
 
+    /** Sets who is told of all trades; before the view's thread starts. */
+    void shortcut(final TradeShortcut trades) {
+        shortcut = trades;
+    }
+
     @Override
     public void onLoaded(final ExchangeView loaded) {
+        shortcut.restart();
         publishInstruments(loaded);
         loaded.instruments()
                 .forEach(instrument -> instruments.traded(instrument.instrumentId(), instrument.lastPrice()));
@@ -84,12 +92,16 @@ final class ViewListener extends AccountFeed {
     @Override
     public void onFill(final OrderView order, final FillView fill) {
         instruments.traded(order.instrumentId(), fill.price());
+        if (!fill.maker()) {
+            shortcut.onTrade(fill, view().instrument(fill.instrumentId()).instrumentSequence());
+        }
         super.onFill(order, fill);
     }
 
     @Override
     public void onFrameEnd(final long lastSequence, final boolean lastOfCommand) {
         smallest.encodingVersion(view().encodingVersion());
+        shortcut.onFrameEnd();
         super.onFrameEnd(lastSequence, lastOfCommand);
         // Behind what listeners are told: whoever is superseded hears of it first.
         frameConnections.forEach(connectionSink);

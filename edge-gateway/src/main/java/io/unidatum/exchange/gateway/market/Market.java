@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /** What is known of one instrument's market, and who listens to it. Lives on the hub's event loop. */
 public final class Market {
@@ -29,11 +30,13 @@ public final class Market {
     private final Set<ChannelSubscription> pending = new LinkedHashSet<>();
     private final List<FeedMessage.Trade> newTrades = new ArrayList<>();
     private final TradeMarks marks = new TradeMarks();
+    private final ToldTrades told = new ToldTrades();
     private final int instrumentId;
     private final AtomicInteger orderListeners;
     private String symbol = "";
     private FeedMessage.Ticker ticker;
     private boolean tickerChanged;
+    private boolean tradesChanged;
     private boolean pastKnown;
     /** The newest trade that only the database has told of; 0 if none. */
     private long lastPastId;
@@ -116,17 +119,27 @@ public final class Market {
                 marks.onRemoved(trades.removeFirst().sequence());
             }
             lastPastId = Math.min(lastPastId, trade.tradeId() - 1);
-            newTrades.add(trade);
+            tradesChanged = true;
+            if (told.isNew(trade)) {
+                newTrades.add(trade);
+            }
         } else if (message instanceof FeedMessage.MissingTrades missing) {
             // The database has them, for who asks by REST.
             trades.clear();
             marks.clear();
             pastKnown = false;
+            missingAfter = told.hasTold(missing.before()) && newTrades.isEmpty() ? missingAfter : missing.after();
             newTrades.clear();
-            missingAfter = missing.after();
         } else if (message instanceof FeedMessage.Ticker now) {
             ticker = now;
             tickerChanged = true;
+        }
+    }
+
+    /** Only the channel of trades takes the shortcut: all else is kept in step with the feed. */
+    void on(final TradeShortcut.Early early) {
+        if (told.isNext(early)) {
+            newTrades.add(early.trade());
         }
     }
 
@@ -174,6 +187,9 @@ public final class Market {
             }
             missingAfter = NOTHING;
             newTrades.clear();
+        }
+        if (tradesChanged) {
+            tradesChanged = false;
             followers.forEach(MarketFollower::onTrades);
         }
         if (tickerChanged) {
@@ -247,8 +263,8 @@ public final class Market {
             case LEVEL3 -> orders.snapshot();
             case TRADES ->
                 new MarketMessage(
-                        () -> MarketJson.trades(this, latestTrades(SNAPSHOT_TRADES), true),
-                        () -> MarketSbe.trades(this, latestTrades(SNAPSHOT_TRADES), true, NOTHING));
+                        () -> MarketJson.trades(this, toldTrades(SNAPSHOT_TRADES), true),
+                        () -> MarketSbe.trades(this, toldTrades(SNAPSHOT_TRADES), true, NOTHING));
             default -> tickerMessage(true);
         };
     }
@@ -256,6 +272,15 @@ public final class Market {
     /** The latest trades that are known, oldest first. */
     public List<FeedMessage.Trade> latestTrades(final int count) {
         return trades.stream().skip(Math.max(0, trades.size() - count)).toList();
+    }
+
+    /** The same with those that have only come by the shortcut so far. */
+    List<FeedMessage.Trade> toldTrades(final int count) {
+        final List<FeedMessage.Trade> all = Stream.concat(
+                        trades.stream(),
+                        told.aheadOf(trades.isEmpty() ? 0 : trades.getLast().sequence()))
+                .toList();
+        return all.subList(Math.max(0, all.size() - count), all.size());
     }
 
     /** The trades after one, as far as they are known, oldest first; after 0, those that the feed has told of. */

@@ -32,7 +32,7 @@ public final class MarketAnswers {
         final Market market = hub.require(instrument);
         final ObjectNode json = Json.object().put("symbol", market.symbol());
         final ArrayNode list = json.putArray("trades");
-        market.latestTrades(limit).forEach(trade -> list.insert(0, MarketJson.trade(trade)));
+        market.toldTrades(limit).forEach(trade -> list.insert(0, MarketJson.trade(trade)));
         json.put("sequence", market.book().sequence());
         return mark(json);
     }

@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * All markets as the feed last told of them. Lives on one event loop, where every method but {@link #status()} and
- * {@link #wantsOrders()} must be called. What a list of feed messages changed is published once at its end, so a busy
- * feed conflates by itself.
+ * those that say what it wants must be called. What a list of feed messages changed is published once at its end, so a
+ * busy feed conflates by itself.
  */
 public final class MarketHub {
     public static final int MAX_TRADES = 1_000;
@@ -28,6 +28,7 @@ public final class MarketHub {
     private final List<FeedListener> listeners = new ArrayList<>();
     private final AtomicInteger orderListeners = new AtomicInteger();
     private volatile Status status = new Status(0, 0, 0);
+    private volatile boolean wantsTrades;
 
     /**
      * How the feed stands.
@@ -50,6 +51,21 @@ public final class MarketHub {
     /** Whether anybody listens to a book order by order. Any thread may ask. */
     public boolean wantsOrders() {
         return orderListeners.get() > 0;
+    }
+
+    /** Whether anybody has ever subscribed to trades. Any thread may ask. */
+    boolean wantsTrades() {
+        return wantsTrades;
+    }
+
+    void onEarlyTrades(final List<TradeShortcut.Early> trades) {
+        for (final TradeShortcut.Early early : trades) {
+            final Market market = market(early.trade().instrumentId());
+            market.on(early);
+            changed.add(market);
+        }
+        changed.forEach(Market::publish);
+        changed.clear();
     }
 
     /** Tells somebody of all that happens; before the first message, or on the event loop. */
@@ -103,6 +119,7 @@ public final class MarketHub {
         final Market market = market(instrument);
         final ChannelSubscription subscription =
                 new ChannelSubscription(listener, channel, market, market.servedDepth(depth), id);
+        wantsTrades |= channel == Channel.TRADES;
         market.add(subscription);
         return subscription;
     }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -171,6 +172,51 @@ class MarketHubTest {
 
         hub.onMessages(List.of(trade(112)));
         assertThat(reader.last.has("missing_after")).isFalse();
+    }
+
+    @Test
+    void shouldTellEachTradeOnceAndInOrderWhicheverWayItComesFirst() {
+        final Random random = new Random(7);
+        final Client reader = new Client(0);
+        hub.onMessages(List.of(snapshot()));
+        hub.subscribe(reader, Channel.TRADES, DEC_USD, 0, null);
+        final List<Long> heard = new ArrayList<>();
+        int toldEarly = 0;
+        long fed = 0;
+        long read = 0;
+
+        while (fed < 2_000) {
+            final int before = reader.messages;
+            if (random.nextBoolean()) {
+                hub.onMessages(List.of(trade(++fed)));
+            } else if (++read % 7 != 0) {
+                // A busy hub misses some.
+                hub.onEarlyTrades(List.of(new TradeShortcut.Early(trade(read), read - 1)));
+                toldEarly += reader.messages - before;
+            }
+            if (reader.messages > before) {
+                heard.add(reader.last.get("sequence").asLong());
+            }
+            assertThat(hub.market(1).toldTrades(1)).allMatch(last -> last.sequence() == heard.size());
+            read = Math.max(fed - 3, Math.min(read, fed + 3));
+        }
+
+        assertThat(heard)
+                .isEqualTo(LongStream.rangeClosed(1, heard.size()).boxed().toList());
+        assertThat(toldEarly).isGreaterThan(200);
+    }
+
+    @Test
+    void shouldReportNoGapWhereTheShortcutHasToldEveryTrade() {
+        final Client reader = new Client(0);
+        hub.onMessages(List.of(snapshot(), trade(1)));
+        hub.subscribe(reader, Channel.TRADES, DEC_USD, 0, null);
+        hub.onEarlyTrades(List.of(new TradeShortcut.Early(trade(5), 1), new TradeShortcut.Early(trade(9), 5)));
+
+        hub.onMessages(List.of(new FeedMessage.MissingTrades(1, 1, 9), trade(9), trade(12)));
+
+        assertThat(reader.last.has("missing_after")).isFalse();
+        assertThat(reader.last.get("trades").findValuesAsText("trade_id")).containsExactly("12");
     }
 
     private static FeedMessage.Trade trade(final long sequence) {
