@@ -85,7 +85,12 @@ class CommandEncoderTest {
         message.putShort((short) blockLength)
                 .putShort((short) templateId)
                 .putShort((short) 1)
-                .putShort((short) (templateId == 21 || templateId == 50 ? 5 : 4));
+                .putShort((short)
+                        switch (templateId) {
+                            case 21, 50 -> 5;
+                            case 22, 23, 24, 51, 52 -> 6;
+                            default -> 4;
+                        });
         for (long field = 1; field <= 6; field++) {
             message.putLong(field);
         }

@@ -45,6 +45,8 @@ class ErrorCatalogueTest {
                 .forEach(ERRORS::add);
         accounts = java("../accounts", path -> true);
         sources = accounts
+                // Gateways pass on its refusals.
+                + java("../ledger-adapter", path -> path.contains("/proof/"))
                 + java(".", path -> !path.matches(".*/(fix|spotapi)/.*"))
                         // Only those two call it.
                         .replace("badRequest(\"UNSUPPORTED\", message)", "");
