@@ -17,19 +17,21 @@ record Closing(Database database, KeyCommands commands, Firms firms, MailQueue m
           WHERE person_id = ? AND account = ?
           UNION ALL SELECT api_key_id, generation FROM public.api_keys WHERE account_id = ?) k GROUP BY id
         """;
+    private static final String FUNDED = """
+        SELECT account_id FROM public.accounts JOIN public.balances USING (account_id)
+        WHERE (account_id = ? OR master_account = ?) AND (available <> 0 OR held <> 0) LIMIT 1
+        """;
     private static final String CLOSED = Person.COLUMNS + """
         FROM person JOIN (SELECT account_id FROM public.api_keys GROUP BY account_id
           HAVING bool_and(permissions = 0 AND NOT enabled)) k ON k.account_id = person.account
         """;
 
-    /** Refuses an account that has money, or orders and withdrawals that hold some. */
-    private void requireEmpty(final long account) {
-        final boolean hasMoney = database.run(connection -> Sql.find(
-                connection,
-                "SELECT EXISTS (SELECT FROM public.balances WHERE account_id = ? AND (available <> 0 OR held <> 0))",
-                row -> row.getBoolean(1),
-                account));
-        if (hasMoney) {
+    /** Refuses a firm that has money, or orders and withdrawals that hold some. One query, so no transfer hides any. */
+    private void requireEmpty(final Person person) {
+        firms.awaitLedger();
+        final Long account = database.run(
+                connection -> Sql.find(connection, FUNDED, row -> row.getLong(1), person.account(), person.account()));
+        if (account != null) {
             throw new Refusal(
                     409, "NOT_EMPTY", "account " + account + " still has money: withdraw or convert all of it first");
         }
@@ -37,10 +39,11 @@ record Closing(Database database, KeyCommands commands, Firms firms, MailQueue m
 
     /** Ends all keys and sessions first: whoever is erased can do nothing any more. */
     void close(final Person person) {
+        requireEmpty(person);
+        MarketKeys.forgetTokens(database, person);
         final List<Long> accounts = new ArrayList<>(firms.subAccounts(person));
         // Last, since its buried keys tell that the person is to be erased.
         accounts.add(person.account());
-        accounts.forEach(this::requireEmpty);
         accounts.forEach(account -> bury(person, account));
         erase(person);
         mails.tell(

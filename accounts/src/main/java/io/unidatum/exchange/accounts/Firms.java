@@ -28,9 +28,9 @@ record Firms(Database database, KeyCommands commands) {
         return account;
     }
 
-    /** All that exist by now. On return, the ledger has caught up with the cluster. */
+    /** All that exist by now. */
     List<Long> subAccounts(final Person person) {
-        awaitLedger(commands.journalEnd());
+        awaitLedger();
         return known(person);
     }
 
@@ -38,7 +38,9 @@ record Firms(Database database, KeyCommands commands) {
         return database.run(connection -> Sql.list(connection, SUB_ACCOUNTS, row -> row.getLong(1), person.account()));
     }
 
-    private void awaitLedger(final long sequence) {
+    /** Until the ledger has caught up, a sub-account may be missing, or an account with money look empty. */
+    void awaitLedger() {
+        final long sequence = commands.journalEnd();
         final long endNs = System.nanoTime() + TIMEOUT_NS;
         while (database.run(connection -> LedgerProgress.request(connection, sequence)) < sequence) {
             if (System.nanoTime() - endNs > 0 || Thread.currentThread().isInterrupted()) {

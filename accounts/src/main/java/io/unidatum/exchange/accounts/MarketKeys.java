@@ -238,11 +238,15 @@ final class MarketKeys {
                 .terms());
     }
 
-    /** Ends all sessions and keys of somebody, those of sub-accounts included. */
-    void endAll(final Person person) {
-        // First, so that no session can move to another account and escape the list.
+    /** Comes before all keys are ended, so that no session can move to another account and escape. */
+    static void forgetTokens(final Database database, final Person person) {
         database.run(connection ->
                 Sql.change(connection, "UPDATE market_key SET token_hash = NULL WHERE person_id = ?", person.id()));
+    }
+
+    /** Ends all sessions and keys of somebody, those of sub-accounts included. */
+    void endAll(final Person person) {
+        forgetTokens(database, person);
         list(person).forEach(key -> end(key.terms()));
     }
 }

@@ -66,9 +66,23 @@ abstract class PeopleFirmPageCases extends PeopleExchange {
         browser.awaitText("#panel-ledger", "+250.50");
         assertThat(browser.text("#panel-ledger tbody:nth-of-type(2)")).contains("Transfer");
 
+        menu("#profile");
+        browser.awaitText(".profile", "7 BTC per day, 7 left");
+        assertThat(browser.run("return document.querySelector('dialog [name=withdraw]')"))
+                .as("a new key is the sub-account's")
+                .isNull();
+        browser.press(Keys.ESCAPE);
+
         menu("#to-master");
         browser.awaitText(".sums", "4,749.50 USD");
         browser.awaitText("#panel-ledger", "−250.50");
+
+        // As a tab that has missed a switch in another one.
+        assertThat(browser.run("""
+                const { session } = document.querySelector('account-menu');
+                session.person = '2000000000';
+                return session.signOut().then(() => fetch('/api/v1/people/session')).then((answer) => answer.text());
+                """)).isEqualTo("{\"logged_in\":false}");
     }
 
     @Test

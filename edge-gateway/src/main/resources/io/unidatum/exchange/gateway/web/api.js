@@ -58,12 +58,14 @@ export class Api {
         if (!inDoubt && error.status !== 503) {
           throw error;
         }
-        if (error.status !== 0 && error.status < 500) {
+        // Being turned away says nothing of the attempt before.
+        const isShutOut = error.status === 401 || error.code === 'OTHER_SESSION';
+        if (error.status !== 0 && error.status < 500 && !isShutOut) {
           throw error;
         }
         await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
         // Whoever has come in the meantime did not ask for this.
-        if (Date.now() - started > timeoutMs || this.session.name !== whose) {
+        if (isShutOut || Date.now() - started > timeoutMs || this.session.name !== whose) {
           throw inDoubt
             ? new ApiError(504, 'IN_DOUBT', t`The exchange did not respond in time. It may have executed your request: check your orders before you try again.`)
             : error;

@@ -7,7 +7,7 @@ import { field, form, list } from './forms.js';
 import { dialog } from './keyboard.js';
 import { nameField, showSubAccount } from './sub-account.js';
 import { t } from './texts.js';
-import { inWords } from './ticket-words.js';
+import { inWords, plainly } from './ticket-words.js';
 
 const BASE = '/api/v1/account';
 const LATEST = 10;
@@ -68,6 +68,15 @@ function transferForm(api, assets, nameOf, draw) {
   let accounts = [];
   const available = () => accounts.find(({ account }) => account === from.value)?.balances.find((each) => each.asset === asset.value)?.available ?? '0';
   const follow = () => write(hint, `${t`Available`}: ${show(available())} ${asset.value}`);
+  const fail = (error) => {
+    if (error.code !== 'IN_DOUBT') {
+      throw new Error(plainly(error));
+    }
+    // Another click would be another transfer.
+    amount.value = '';
+    draw().catch(() => undefined);
+    throw new Error(t`The exchange did not respond in time. The transfer may have been made: check the balances before you try again.`);
+  };
   const send = async () => {
     write(done, '');
     if (from.value === to.value) {
@@ -77,7 +86,7 @@ function transferForm(api, assets, nameOf, draw) {
     if (size === 0n) {
       throw new Error(t`Enter a number above 0.`);
     }
-    const made = await inWords(api.post(`${BASE}/transfers`, { from_account: from.value, to_account: to.value, asset: asset.value, amount: text(size) }));
+    const made = await api.post(`${BASE}/transfers`, { from_account: from.value, to_account: to.value, asset: asset.value, amount: text(size) }).catch(fail);
     amount.value = '';
     write(done, t`Transferred: ${moved(made, nameOf)}.`);
     await draw(made);

@@ -18,6 +18,9 @@ export async function showProfile(page) {
   const content = h('div', { class: 'profile' });
   const draw = async () => {
     const profile = await ask('GET', '/profile');
+    // A sub-account's session makes keys for it alone, and could not read the limits of others.
+    const sub = session.person === profile.account ? undefined : session.person;
+    const keys = profile.keys.filter((key) => !key.session && (!sub || key.account === sub));
     const book = await addressBook(profile, assets, ask, draw);
     content.replaceChildren(...[
       h('p', {}, t`${profile.email}, account ${profile.account}`),
@@ -25,7 +28,7 @@ export async function showProfile(page) {
       h('h3', {}, t`Passkeys`), ...passkeys(profile, ask, draw),
       h('h3', {}, t`Authenticator app`), authenticatorApp(profile, ask, draw),
       h('h3', {}, t`Address book`), ...book,
-      h('h3', {}, t`API keys`), keyList(profile.keys.filter((key) => !key.session), ask, draw, page), newKey(profile, assets, ask, draw),
+      h('h3', {}, sub ? t`API keys of this sub-account` : t`API keys`), keyList(keys, ask, draw, page), newKey(profile, assets, ask, draw, sub),
       h('h3', {}, t`E-mail address and closing`), newEmail(profile, ask), closing(profile, ask),
     ].filter(Boolean));
   };

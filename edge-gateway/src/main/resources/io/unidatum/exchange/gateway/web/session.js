@@ -1,10 +1,13 @@
 // Who trades here: somebody who logged in, a test account of the development mode, or an API key whose secret this page
 // alone can use.
 
-import { Source } from './dom.js';
+import { Source, notify } from './dom.js';
 import { keep, kept, forget } from './keychain.js';
 import { people } from './people.js';
 import { t } from './texts.js';
+
+/** Until the answer to a switch in another tab has replaced the cookie. */
+const SWITCH_MS = 2_000;
 
 const encoder = new TextEncoder();
 
@@ -97,6 +100,16 @@ export class Session extends Source {
     if (!this.isSwitching) {
       this.person = null;
       this.tell('change');
+      const warn = () => this.warnIfLoggedIn();
+      setTimeout(() => (document.hasFocus() ? warn() : addEventListener('focus', warn, { once: true })), SWITCH_MS);
+    }
+  }
+
+  /** Another tab may have moved the session: this one must not look logged out, nor trade for another account unasked. */
+  async warnIfLoggedIn() {
+    const present = await people('GET', '/session').catch(() => null);
+    if (present?.logged_in && !this.isOpen) {
+      notify(t`This browser is still logged in. Reload the page to continue or to log out.`, 'warn');
     }
   }
 
@@ -137,7 +150,9 @@ export class Session extends Source {
 
   async signOut() {
     if (this.person) {
-      await people('DELETE', '/session', undefined, this.person).catch(this.unlessEnded);
+      // Another tab may have moved the session to another account.
+      const { account = this.person } = await people('GET', '/session');
+      await people('DELETE', '/session', undefined, account).catch(this.unlessEnded);
       this.person = null;
     }
     this.key = null;
