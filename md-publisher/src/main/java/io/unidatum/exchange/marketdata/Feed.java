@@ -259,7 +259,7 @@ final class Feed implements MarketListener {
         return offer(publication, encoder.buffer(), length);
     }
 
-    /** {@return false if the message was not taken though somebody is there to take it} */
+    /** Returns false if the message was not taken though somebody is there to take it. */
     static boolean offer(final Publication publication, final DirectBuffer message, final int length) {
         for (int attempt = 0; attempt < OFFER_ATTEMPTS; attempt++) {
             final long result = publication.offer(message, 0, length);

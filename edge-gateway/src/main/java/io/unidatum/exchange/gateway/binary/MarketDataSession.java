@@ -94,7 +94,7 @@ final class MarketDataSession implements MarketListener {
         subscriptions.clear();
     }
 
-    /** {@return the response; null if the subscription sends it} */
+    /** Returns the response, or null if the subscription sends it. */
     private SubscriptionResult carryOut(final Request request) {
         final Channel channel = Channel.of(request.channel());
         if (channel == null) {

@@ -119,12 +119,9 @@ public final class Bootstrap {
             apply(client, instruments());
             if (testAccounts) {
                 apply(client, accounts());
-                // Replaces rules, so it is done with the first funds alone: what an operator says later holds.
-                final boolean first = apply(client, funds());
-                if (first) {
+                // Done with the first funds alone, also of an interrupted setup: what an operator says later holds.
+                if (apply(client, funds())) {
                     apply(client, withdrawals());
-                }
-                if (isNew) {
                     apply(client, List.of(Requests.setEncodingVersion(ENCODING_VERSION)));
                 }
             }
