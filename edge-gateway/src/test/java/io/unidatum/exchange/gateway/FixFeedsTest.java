@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.gateway.fix.session.FixPurpose;
 import io.unidatum.exchange.node.FreePorts;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.tools.ToolProvider;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -230,7 +232,13 @@ class FixFeedsTest {
     @Test
     void shouldShowAFirstSessionThatRuns() throws Exception {
         final String manual = Files.readString(Path.of("../docs/fix-api.md"));
-        final Path source = Path.of("../docs/examples/FirstFix.java").toAbsolutePath();
+        final String libraries = System.getProperty("java.class.path");
+        // Once, and not in each run: compiling costs several times what the session does.
+        final String[] compilation = {
+            "-proc:none", "-cp", libraries, "-d", folder.toString(), "../docs/examples/FirstFix.java"
+        };
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, compilation))
+                .isZero();
         final String settings = block(manual, "ini")
                 .replaceFirst("SocketConnectPort=\\d+", "SocketConnectPort=" + first.fixPort(FixPurpose.ORDERS))
                 .replace(
@@ -243,11 +251,11 @@ class FixFeedsTest {
             final ProcessBuilder builder = new ProcessBuilder(
                             Path.of(System.getProperty("java.home"), "bin", "java")
                                     .toString(),
-                            // It compiles its source and ends: the second compiler would double the cost.
+                            // It ends soon: the second compiler would double the cost.
                             "-XX:TieredStopAtLevel=1",
                             "-cp",
-                            System.getProperty("java.class.path"),
-                            source.toString())
+                            folder + File.pathSeparator + libraries,
+                            "FirstFix")
                     .directory(home.toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(home.resolve("output").toFile());

@@ -68,6 +68,7 @@ class PreviewOverRestTest {
 
     @Test
     void shouldRefuseWhatWouldBeRefusedWithTheSameError() {
+        // No test trades ETH for 1006, so it has no position to reduce.
         for (final String order : List.of(
                 "\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1000000,\"price\":100000",
                 "\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":102,\"post_only\":true",
@@ -76,8 +77,8 @@ class PreviewOverRestTest {
                 "\"side\":\"sell\",\"type\":\"limit\",\"quantity\":1,\"price\":100,\"reduce_only\":true",
                 "\"side\":\"sell\",\"type\":\"limit\",\"quantity\":1,\"price\":100,\"reduce\":true")) {
             final String body = "{\"symbol\":\"ETH/USD\"," + order + "}";
-            final RestClient.Answer trial = trader(1010).post("/api/v1/orders/test", body);
-            final RestClient.Answer placed = trader(1010).post("/api/v1/orders", body);
+            final RestClient.Answer trial = trader(1006).post("/api/v1/orders/test", body);
+            final RestClient.Answer placed = trader(1006).post("/api/v1/orders", body);
             assertThat(placed.status()).as(order).isGreaterThanOrEqualTo(400);
             assertThat(trial.status()).as(order + trial.json()).isEqualTo(placed.status());
             assertThat(trial.code()).as(order).isEqualTo(placed.code());

@@ -183,7 +183,7 @@ class WebhooksTest {
 
     /** The sender that is killed. */
     public static void main(final String[] args) throws IOException {
-        sender(Integer.parseInt(args[0]));
+        sender(Integer.parseInt(args[0]), 0);
         System.in.read();
         System.exit(0);
     }
@@ -295,8 +295,9 @@ class WebhooksTest {
     @Test
     void shouldRefuseLocalhostInProduction() throws IOException {
         final long key = exchange.createApiKey(account, true, true);
+        final int statusPort = FreePorts.basePort(1);
         try (EdgeGateway production = gateway(false);
-                WebhookSender sender = sender(production.restPort())) {
+                WebhookSender sender = sender(production.restPort(), statusPort)) {
             final RestClient client = new RestClient(production.restPort());
             await().atMost(SOON)
                     .until(() -> client.signed(key, "GET", PATH, null, null).status() == 200);
@@ -304,6 +305,8 @@ class WebhooksTest {
                             .code())
                     .isEqualTo("INVALID_WEBHOOK_URL");
             await().atMost(SOON).until(() -> sender.health().toString().contains("for development only"));
+            assertThat(new RestClient(statusPort).get("/metrics").response().body())
+                    .containsPattern("exchange_webhooks_up\\{.*} 0");
         }
     }
 
@@ -318,16 +321,16 @@ class WebhooksTest {
     }
 
     private static void startSenders() throws IOException {
-        senders = List.of(sender(gateway.restPort()), sender(gateway.restPort()));
+        senders = List.of(sender(gateway.restPort(), 0), sender(gateway.restPort(), 0));
         await().atMost(SOON)
                 .until(() -> senders.stream().allMatch(sender -> sender.health().containsValue("UP")));
     }
 
-    private static WebhookSender sender(final int gatewayPort) throws IOException {
+    private static WebhookSender sender(final int gatewayPort, final int statusPort) throws IOException {
         final SenderContext ctx = new SenderContext();
         ctx.gatewayUrl = URI.create("http://127.0.0.1:" + gatewayPort);
         ctx.secret = SECRET;
-        ctx.port = 0;
+        ctx.port = statusPort;
         ctx.allowsLocalhost = true;
         ctx.timeout = Duration.ofSeconds(20);
         ctx.resolver = host -> {

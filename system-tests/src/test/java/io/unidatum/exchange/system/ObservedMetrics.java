@@ -22,12 +22,13 @@ final class ObservedMetrics {
     /** Prometheus makes these itself. */
     private static final Set<String> OWN_METRICS = Set.of("up", "ALERTS");
 
-    /** `run` takes no backups and has no second site: BackupsTest and StandbyTest hold what these say. */
+    /** `run` has no backups, second site or webhook sender: BackupsTest, StandbyTest and WebhooksTest hold these. */
     private static final Set<String> OF_OTHER_PROCESSES = Set.of(
             "exchange_backup_age_seconds",
             "exchange_standby_lag_ms",
             "exchange_standby_postgres_lag_ms",
-            "exchange_standby_failing");
+            "exchange_standby_failing",
+            "exchange_webhooks_up");
 
     private static final Set<String> OWN_LABELS = Set.of("job", "instance");
 
