@@ -41,7 +41,9 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(SharedExchange.class)
 class ProofOfReservesTest {
     private static final Duration SOON = Duration.ofSeconds(60);
-    private static final long ACCOUNT = 1071;
+    /** Neither the load nor the demonstration trades for it. */
+    private static final long ACCOUNT = 1058;
+
     private static final String OWN = "/api/v1/account/proof";
     private static final String PUBLIC = "/api/v1/proof";
     private static final String OFF_THE_TREE = "does not lead to the signed root";
@@ -77,7 +79,7 @@ class ProofOfReservesTest {
         assertThat(program(0, key, "" + ACCOUNT, "--file", save(proof)))
                 .contains("not compared with the published statement")
                 .doesNotContain("PROVEN");
-        assertThat(program(1, key, "1072", "--file", save(proof))).contains(OFF_THE_TREE);
+        assertThat(program(1, key, "1059", "--file", save(proof))).contains(OFF_THE_TREE);
         for (final Forgery forgery : forgeries()) {
             assertThat(program(1, key, "" + ACCOUNT, "--file", save(forged(forgery))))
                     .contains(forgery.reason());
@@ -161,13 +163,13 @@ class ProofOfReservesTest {
 
     private static List<Forgery> forgeries() {
         final String leaves = "/assets/0/leaves";
-        final JsonNode foreign = exchange.trader(1072).get(OWN).body();
+        final JsonNode foreign = exchange.trader(1059).get(OWN).body();
         return List.of(
                 new Forgery(OFF_THE_TREE, json -> json.withObject(leaves + "/0").put("amount", "20000")),
                 new Forgery("negative", json -> json.withObject(leaves + "/0/path/0")
                         .put("sum", "-1")),
                 new Forgery(OFF_THE_TREE, json -> json.withObject(leaves + "/0/path/0")
-                        .put("sum", "0")),
+                        .put("sum", "0.00000001")),
                 new Forgery("out of range", json -> json.withObject(leaves + "/0/path/0")
                         .put("sum", "9".repeat(12))),
                 new Forgery(OFF_THE_TREE, json -> ((ArrayNode) json.at(leaves)).add(json.at(leaves + "/0"))),
