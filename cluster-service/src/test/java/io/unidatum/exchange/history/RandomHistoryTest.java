@@ -31,6 +31,11 @@ class RandomHistoryTest {
                 EncodingVersions.LISTS_AND_LIMITS,
                 (buffer, offset, length, first, count, hash, position) -> onFrame(buffer, offset));
         withLists.run(COMMANDS);
+        final RandomHistory withFirms = new RandomHistory(
+                1,
+                EncodingVersions.FIRMS,
+                (buffer, offset, length, first, count, hash, position) -> onFrame(buffer, offset));
+        withFirms.run(COMMANDS);
 
         assertThat(history.accepted().keySet())
                 .contains("limit", "iceberg", "IOC", "FOK", "market", "market by amount", "oco")
@@ -40,9 +45,11 @@ class RandomHistoryTest {
                 .contains("withdrawal rules", "withdraw", "withdrawal completed", "withdrawal failed")
                 .contains("status OPEN", "status HALTED", "status POST_ONLY", "status CANCEL_ONLY", "status AUCTION");
         assertThat(withLists.accepted().keySet()).contains("OCO", "OTO", "BRACKET", "spending limit");
+        assertThat(withFirms.accepted().keySet()).contains("market fees", "protection", "transfer");
         assertThat(templates)
                 .contains(10, 11, 12, 13, 14, 17, 18, 19, 20, 21, 22, 23, 24, 29, 30, 31, 32, 33)
-                .contains(40, 41, 42, 43, 44, 46, 47, 48, 49, 50);
+                .contains(40, 41, 42, 43, 44, 46, 47, 48, 49, 50)
+                .contains(60, 61, 62, 63, 64);
         // An operator's mass cancel is not sent by the history.
         assertThat(EnumSet.complementOf(EnumSet.copyOf(reasons)))
                 .containsOnly(CancelReason.OPERATOR, CancelReason.SBE_UNKNOWN, CancelReason.NULL_VAL);

@@ -9,11 +9,13 @@ import java.util.Set;
  * and nobody notices. A service that merely waits for the log gives up by itself ({@link LogJoin}).
  */
 public final class StuckElection {
-    /** Each ends soon, if only in an error, unless the consensus module waits for its service. */
+    /** Each ends soon or moves the service on, unless the consensus module waits for its service. */
     private static final Set<String> WAITING = Set.of(
             ElectionState.FOLLOWER_CATCHUP_AWAIT.name(),
             ElectionState.FOLLOWER_LOG_AWAIT.name(),
-            ElectionState.LEADER_INIT.name());
+            ElectionState.FOLLOWER_REPLAY.name(),
+            ElectionState.LEADER_INIT.name(),
+            ElectionState.LEADER_REPLAY.name());
 
     private final long mostLooks;
     private long step;

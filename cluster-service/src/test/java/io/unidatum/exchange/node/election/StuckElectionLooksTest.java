@@ -2,6 +2,7 @@ package io.unidatum.exchange.node.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What counts as progress; a real node is ended by StuckElectionTest. */
@@ -16,6 +17,14 @@ class StuckElectionLooksTest {
     @Test
     void shouldWaitForAServiceThatExecutesOldCommandsFirst() {
         assertThat(looks(100, "LEADER_INIT", 0, 1)).isFalse();
+    }
+
+    @Test
+    void shouldFindAReplayThatStandsStillAndWaitForOneThatIsLong() {
+        for (final String state : List.of("LEADER_REPLAY", "FOLLOWER_REPLAY")) {
+            assertThat(looks(100, state, 0, 1)).as(state).isFalse();
+            assertThat(looks(4, state, 0, 0)).as(state).isTrue();
+        }
     }
 
     @Test
