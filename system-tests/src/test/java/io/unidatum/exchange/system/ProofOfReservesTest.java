@@ -127,6 +127,8 @@ class ProofOfReservesTest {
                 .containsAll(exchange.ethereum().isPresent() ? List.of("DEC", "ETH", "USD") : List.of("DEC"));
         assertThat(newest.path("reserves")).allSatisfy(reserve -> {
             assertThat(reserve.path("signature").isTextual()).isTrue();
+            // The development wallets have more USD than 64 bits count.
+            assertThat(reserve.path("amount").asText()).matches("[0-9.]+").isNotEqualTo("92233720368.54775807");
             if (reserve.has("public_key")) {
                 assertThat(isSignedOnDecoin(reserve, message)).isTrue();
             }

@@ -13,7 +13,6 @@ import io.unidatum.exchange.network.proof.SigningRequest;
 import io.unidatum.exchange.network.proof.SigningRequest.Holder;
 import io.unidatum.exchange.network.proof.SigningRequest.Signatures;
 import io.unidatum.exchange.network.proof.Statement;
-import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.settlement.decoin.DecoinAddress;
 import io.unidatum.exchange.settlement.decoin.LocalTransferSigner;
@@ -150,7 +149,7 @@ final class Publisher {
         json.put("asset", reserve.asset());
         json.put("network", reserve.holder().network());
         json.put("address", reserve.holder().address());
-        json.put("amount", Decimal8.format(reserve.amount()));
+        json.put("amount", reserve.amount().stripTrailingZeros().toPlainString());
         json.put("height", reserve.height());
         json.put("signature", signature);
         return json;

@@ -7,19 +7,23 @@ import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.address.Addresses;
 import io.unidatum.exchange.network.ethereum.EthereumPayments;
 import io.unidatum.exchange.network.proof.SigningRequest.Holder;
+import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.settlement.decoin.KeyPath;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What one of the exchange's addresses has of an asset, in base units.
+ * What one of the exchange's addresses has of an asset.
  *
+ * @param amount rounded down to the exchange's decimals. A token's can be more than a {@code long} counts.
  * @param height of the block after which it had that.
  * @param decoinKey null on other networks.
  */
-record Reserve(Holder holder, String asset, long amount, long height, KeyPath decoinKey) {
+record Reserve(Holder holder, String asset, BigDecimal amount, long height, KeyPath decoinKey) {
     /** Of a network, the largest first: each costs a signature a minute. */
     private static final int MAX_ADDRESSES = 200;
 
@@ -39,7 +43,7 @@ record Reserve(Holder holder, String asset, long amount, long height, KeyPath de
                 row -> new Reserve(
                         new Holder("decoin", row.getString(1), false, 0),
                         "DEC",
-                        row.getLong(2),
+                        Decimal8.toBigDecimal(row.getLong(2)),
                         row.getLong(3),
                         KeyPath.parse(row.getString(4))),
                 MAX_ADDRESSES));
@@ -53,7 +57,7 @@ record Reserve(Holder holder, String asset, long amount, long height, KeyPath de
                 row -> new Reserve(
                         new Holder(network.name(), row.getString(1), row.getInt(2) > 0, Math.max(0, row.getInt(2))),
                         network.coin().asset(),
-                        row.getLong(3),
+                        Decimal8.toBigDecimal(row.getLong(3)),
                         row.getLong(4),
                         null),
                 network.name(),
@@ -73,9 +77,10 @@ record Reserve(Holder holder, String asset, long amount, long height, KeyPath de
                 continue;
             }
             for (final NetworkAsset asset : network.assets()) {
-                final long amount = asset.amount(node.balance(holder.address(), asset, height))
-                        .orElse(Long.MAX_VALUE);
-                if (amount > 0) {
+                final BigDecimal amount = new BigDecimal(
+                                node.balance(holder.address(), asset, height), asset.decimals())
+                        .setScale(Decimal8.DECIMALS, RoundingMode.DOWN);
+                if (amount.signum() > 0) {
                     reserves.add(new Reserve(holder, asset.asset(), amount, height, null));
                 }
             }
