@@ -24,6 +24,7 @@ final class BlockSpace {
     private CompletableFuture<List<NodeTransaction>> mempool;
     private long othersPending;
     private long askedAtMs = Long.MIN_VALUE / 2;
+    private long unansweredAtMs;
     private long knownAtMs = Long.MIN_VALUE / 2;
     private boolean isWanted;
 
@@ -53,18 +54,23 @@ final class BlockSpace {
     /** Performs one step, which looks at what others have pending while that matters. Returns the work done. */
     int doWork(final long nowMs) {
         if (mempool != null) {
-            return mempool.isDone() ? collect(nowMs) : 0;
+            if (mempool.isDone()) {
+                return collect();
+            }
+            unansweredAtMs = nowMs;
+            return 0;
         }
         final boolean isDue = isWanted || book.openCount() > 0;
         if (!isDue || !survey.isDone() || nowMs - askedAtMs < context.pollMs) {
             return 0;
         }
         askedAtMs = nowMs;
+        unansweredAtMs = nowMs;
         mempool = client.mempool();
         return 1;
     }
 
-    private int collect(final long nowMs) {
+    private int collect() {
         final CompletableFuture<List<NodeTransaction>> answer = mempool;
         mempool = null;
         if (answer.isCompletedExceptionally()) {
@@ -79,7 +85,8 @@ final class BlockSpace {
             }
         }
         othersPending = free() - left;
-        knownAtMs = nowMs;
+        // Not now: the answer may have waited here while this thread stood still.
+        knownAtMs = unansweredAtMs;
         isWanted = false;
         return 1;
     }
