@@ -22,8 +22,7 @@ record AddressBook(AccountsContext context, Database database, Warnings warnings
     record State(boolean isOn, Instant endsAt) {}
 
     List<Entry> list(final Person person) {
-        return database.run(connection -> Sql.list(
-                connection,
+        return database.list(
                 "SELECT address_id, label, asset, address, good_from FROM withdrawal_address WHERE person_id = ?"
                         + " ORDER BY asset, label, address_id",
                 row -> new Entry(
@@ -32,17 +31,16 @@ record AddressBook(AccountsContext context, Database database, Warnings warnings
                         row.getString(3),
                         row.getString(4),
                         row.getTimestamp(5).toInstant()),
-                person.id()));
+                person.id());
     }
 
     State state(final Person person) {
-        final State state = database.run(connection -> Sql.find(
-                connection,
+        final State state = database.find(
                 "SELECT ends_at FROM address_book WHERE person_id = ? AND (ends_at IS NULL OR ends_at > now())",
                 row -> new State(
                         true,
                         row.getTimestamp(1) == null ? null : row.getTimestamp(1).toInstant()),
-                person.id()));
+                person.id());
         return state == null ? new State(false, null) : state;
     }
 
@@ -82,8 +80,8 @@ record AddressBook(AccountsContext context, Database database, Warnings warnings
     }
 
     void remove(final Person person, final long id) {
-        final int removed = database.run(connection -> Sql.change(
-                connection, "DELETE FROM withdrawal_address WHERE person_id = ? AND address_id = ?", person.id(), id));
+        final int removed = database.change(
+                "DELETE FROM withdrawal_address WHERE person_id = ? AND address_id = ?", person.id(), id);
         if (removed == 0) {
             throw new Refusal(404, "UNKNOWN_ADDRESS", "there is no such address in your address book");
         }
@@ -91,11 +89,10 @@ record AddressBook(AccountsContext context, Database database, Warnings warnings
 
     /** Binds withdrawals to the book, from now on. */
     void switchOn(final Person person) {
-        database.run(connection -> Sql.change(
-                connection,
+        database.change(
                 "INSERT INTO address_book (person_id) VALUES (?)"
                         + " ON CONFLICT (person_id) DO UPDATE SET ends_at = NULL, stop_hash = NULL",
-                person.id()));
+                person.id());
     }
 
     /**

@@ -40,11 +40,10 @@ record Attempts(Database database) {
 
     /** Takes one back: it succeeded, so nobody was guessing. */
     void giveBack(final String subject) {
-        database.run(connection -> Sql.change(
-                connection, "UPDATE attempt SET attempts = attempts - 1 WHERE subject = ? AND attempts > 0", subject));
+        database.change("UPDATE attempt SET attempts = attempts - 1 WHERE subject = ? AND attempts > 0", subject);
     }
 
     void forget(final String subject) {
-        database.run(connection -> Sql.change(connection, "DELETE FROM attempt WHERE subject = ?", subject));
+        database.change("DELETE FROM attempt WHERE subject = ?", subject);
     }
 }

@@ -29,8 +29,7 @@ record Closing(Database database, KeyCommands commands, Firms firms, MailQueue m
     /** Refuses a firm that has money, or orders and withdrawals that hold some. One query, so no transfer hides any. */
     private void requireEmpty(final Person person) {
         firms.awaitLedger();
-        final Long account = database.run(
-                connection -> Sql.find(connection, FUNDED, row -> row.getLong(1), person.account(), person.account()));
+        final Long account = database.find(FUNDED, row -> row.getLong(1), person.account(), person.account());
         if (account != null) {
             throw new Refusal(
                     409, "NOT_EMPTY", "account " + account + " still has money: withdraw or convert all of it first");
@@ -54,18 +53,16 @@ record Closing(Database database, KeyCommands commands, Firms firms, MailQueue m
     }
 
     private void bury(final Person person, final long account) {
-        final List<long[]> keys = database.run(connection -> Sql.list(
-                connection, KEYS, row -> new long[] {row.getLong(1), row.getLong(2)}, person.id(), account, account));
+        final List<long[]> keys =
+                database.list(KEYS, row -> new long[] {row.getLong(1), row.getLong(2)}, person.id(), account, account);
         keys.forEach(key -> commands.bury(account, key[0], key[1]));
     }
 
     /** Erases again whom a restored database has brought back. */
     void repeat() {
-        final boolean hasLedger = database.run(connection ->
-                Sql.find(connection, "SELECT to_regclass('public.api_keys') IS NOT NULL", row -> row.getBoolean(1)));
+        final boolean hasLedger = database.is("SELECT to_regclass('public.api_keys') IS NOT NULL");
         if (hasLedger) {
-            database.run(connection -> Sql.list(connection, CLOSED, Person::read))
-                    .forEach(this::erase);
+            database.list(CLOSED, Person::read).forEach(this::erase);
         }
     }
 

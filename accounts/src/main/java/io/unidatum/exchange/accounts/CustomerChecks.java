@@ -3,7 +3,6 @@ package io.unidatum.exchange.accounts;
 import io.unidatum.exchange.runtime.OperatorChecks;
 import io.unidatum.exchange.runtime.OperatorChecks.Answer;
 import io.unidatum.exchange.runtime.OperatorChecks.Decision;
-import io.unidatum.exchange.runtime.postgres.Sql;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -30,11 +29,10 @@ record CustomerChecks(Database database, OperatorChecks checks) {
     }
 
     private Answer known(final Person person) {
-        return database.run(connection -> Sql.find(
-                connection,
+        return database.find(
                 "SELECT state, reason FROM customer_check WHERE person_id = ?",
                 row -> new Answer(Decision.valueOf(row.getString(1).toUpperCase(Locale.ROOT)), row.getString(2)),
-                person.id()));
+                person.id());
     }
 
     private Answer ask(final Person person, final String clientAddress) {
@@ -47,13 +45,12 @@ record CustomerChecks(Database database, OperatorChecks checks) {
         facts.put("email", person.email());
         facts.put("client_address", clientAddress);
         final Answer answer = checks.ask(facts).join();
-        database.run(connection -> Sql.change(
-                connection,
+        database.change(
                 "INSERT INTO customer_check (person_id, state, reason, decided_by) VALUES (?, ?, ?, 'checks')"
                         + " ON CONFLICT DO NOTHING",
                 person.id(),
                 answer.decision().text(),
-                answer.reason()));
+                answer.reason());
         return answer;
     }
 }

@@ -2,8 +2,11 @@ package io.unidatum.exchange.accounts;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
@@ -45,9 +48,7 @@ final class Database implements AutoCloseable {
         config.setValidationTimeout(VALIDATION_MS);
         config.setInitializationFailTimeout(-1);
         pool = new HikariDataSource(config);
-        migration = new Thread(this::migrate, "people-migration");
-        migration.setDaemon(true);
-        migration.start();
+        migration = Daemons.start("people-migration", this::migrate);
     }
 
     /** Until PostgreSQL is there for the first time. */
@@ -99,6 +100,23 @@ final class Database implements AutoCloseable {
             LOGGER.warn("event=people_database_failed reason={}", ex.toString());
             throw unavailable();
         }
+    }
+
+    /** One statement in a transaction of its own, like the next three: see {@link Sql}. */
+    int change(final String sql, final Object... values) {
+        return run(connection -> Sql.change(connection, sql, values));
+    }
+
+    <T> T find(final String sql, final Sql.Row<T> row, final Object... values) {
+        return run(connection -> Sql.find(connection, sql, row, values));
+    }
+
+    <T> List<T> list(final String sql, final Sql.Row<T> row, final Object... values) {
+        return run(connection -> Sql.list(connection, sql, row, values));
+    }
+
+    boolean is(final String sql, final Object... values) {
+        return run(connection -> Sql.is(connection, sql, values));
     }
 
     private static Refusal unavailable() {

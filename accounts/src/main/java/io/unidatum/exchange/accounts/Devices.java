@@ -16,13 +16,11 @@ record Devices(Database database) {
     boolean knows(final Person person, final String token) {
         return person != null
                 && token != null
-                && database.run(connection -> Sql.find(
-                        connection,
+                && database.is(
                         "SELECT EXISTS (SELECT FROM device WHERE token_hash = ? AND person_id = ? AND used_at > ?)",
-                        row -> row.getBoolean(1),
                         Tokens.hash(token),
                         person.id(),
-                        Instant.now().minus(LIFE)));
+                        Instant.now().minus(LIFE));
     }
 
     /** Remembers a device. Returns its token: a new one unless it has one of this exchange. */
@@ -33,11 +31,8 @@ record Devices(Database database) {
                     "DELETE FROM device WHERE used_at < ?",
                     Instant.now().minus(LIFE));
             final boolean isOurs = token != null
-                    && Sql.find(
-                            connection,
-                            "SELECT EXISTS (SELECT FROM device WHERE token_hash = ?)",
-                            row -> row.getBoolean(1),
-                            Tokens.hash(token));
+                    && Sql.is(
+                            connection, "SELECT EXISTS (SELECT FROM device WHERE token_hash = ?)", Tokens.hash(token));
             final String kept = isOurs ? token : Tokens.random();
             Sql.change(
                     connection,

@@ -1,7 +1,6 @@
 package io.unidatum.exchange.accounts;
 
 import io.unidatum.exchange.runtime.postgres.LedgerProgress;
-import io.unidatum.exchange.runtime.postgres.Sql;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -35,7 +34,7 @@ record Firms(Database database, KeyCommands commands) {
     }
 
     private List<Long> known(final Person person) {
-        return database.run(connection -> Sql.list(connection, SUB_ACCOUNTS, row -> row.getLong(1), person.account()));
+        return database.list(SUB_ACCOUNTS, row -> row.getLong(1), person.account());
     }
 
     /** Until the ledger has caught up, a sub-account may be missing, or an account with money look empty. */

@@ -86,8 +86,7 @@ record Invitations(AccountsContext context, Database database, Attempts attempts
 
     /** What a link was sent for. */
     Link find(final String token) {
-        final Link link = database.run(connection ->
-                Sql.find(connection, GOOD, row -> new Link(row.getString(1), row.getLong(2)), Tokens.hash(token)));
+        final Link link = database.find(GOOD, row -> new Link(row.getString(1), row.getLong(2)), Tokens.hash(token));
         if (link == null) {
             throw new Refusal(410, "LINK_EXPIRED", "this link has been used or has expired: ask for another one");
         }

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.accounts;
 
+import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import jakarta.mail.MessagingException;
 import java.sql.Connection;
@@ -36,11 +37,7 @@ final class MailQueue implements AutoCloseable {
     private final AccountsContext context;
     private final Database database;
     private final Mailer mailer;
-    private final ExecutorService senders = Executors.newFixedThreadPool(THREADS, task -> {
-        final Thread thread = new Thread(task, "accounts-mail");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService senders = Executors.newFixedThreadPool(THREADS, Daemons.named("accounts-mail"));
     private volatile boolean isRefused;
 
     private record Waiting(long id, String to, String subject, String text, int tries, Instant end) {}

@@ -103,8 +103,8 @@ final class MarketKeys {
     }
 
     private Listed session(final String token) {
-        final Listed session = database.run(connection -> Sql.find(
-                connection, READ + " WHERE token_hash = ? AND NOT " + ENDED, MarketKeys::read, Tokens.hash(token)));
+        final Listed session =
+                database.find(READ + " WHERE token_hash = ? AND NOT " + ENDED, MarketKeys::read, Tokens.hash(token));
         if (session == null) {
             throw new Refusal(401, "NOT_LOGGED_IN", "log in first");
         }
@@ -196,8 +196,7 @@ final class MarketKeys {
 
     /** What somebody has that is good for something, the latest first. */
     List<Listed> list(final Person person) {
-        return database.run(connection ->
-                Sql.list(connection, READ + LIVE + " ORDER BY created_at DESC", MarketKeys::read, person.id()));
+        return database.list(READ + LIVE + " ORDER BY created_at DESC", MarketKeys::read, person.id());
     }
 
     private static Listed read(final ResultSet row) throws SQLException {
@@ -218,11 +217,10 @@ final class MarketKeys {
     void end(final KeyTerms key) {
         commands.set(key, false);
         try {
-            database.run(connection -> Sql.change(
-                    connection,
+            database.change(
                     "UPDATE market_key SET ended_at = now(), token_hash = NULL WHERE key_id = ? AND generation = ?",
                     key.id(),
-                    key.generation()));
+                    key.generation());
         } catch (final Refusal ex) {
             // It is listed until it expires, and worthless all the same.
             LOGGER.warn("event=end_of_key_not_noted key={}", key.id());
@@ -240,8 +238,7 @@ final class MarketKeys {
 
     /** Comes before all keys are ended, so that no session can move to another account and escape. */
     static void forgetTokens(final Database database, final Person person) {
-        database.run(connection ->
-                Sql.change(connection, "UPDATE market_key SET token_hash = NULL WHERE person_id = ?", person.id()));
+        database.change("UPDATE market_key SET token_hash = NULL WHERE person_id = ?", person.id());
     }
 
     /** Ends all sessions and keys of somebody, those of sub-accounts included. */

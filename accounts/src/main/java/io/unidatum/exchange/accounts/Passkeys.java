@@ -75,8 +75,7 @@ final class Passkeys {
     }
 
     List<Listed> list(final Person person) {
-        return database.run(connection -> Sql.list(
-                connection,
+        return database.list(
                 "SELECT passkey_id, credential_id, label, created_at FROM passkey WHERE person_id = ?"
                         + " ORDER BY passkey_id",
                 row -> new Listed(
@@ -84,7 +83,7 @@ final class Passkeys {
                         row.getBytes(2),
                         row.getString(3),
                         row.getTimestamp(4).toInstant()),
-                person.id()));
+                person.id());
     }
 
     /** Adds a passkey that a device has just made. Returns the message where messages are shown, else null. */
@@ -136,8 +135,8 @@ final class Passkeys {
     }
 
     void remove(final Person person, final String id) {
-        final int removed = database.run(connection -> Sql.change(
-                connection, "DELETE FROM passkey WHERE person_id = ? AND passkey_id::text = ?", person.id(), id));
+        final int removed =
+                database.change("DELETE FROM passkey WHERE person_id = ? AND passkey_id::text = ?", person.id(), id);
         if (removed == 0) {
             throw new Refusal(404, "UNKNOWN_PASSKEY", "you have no such passkey");
         }
@@ -165,21 +164,19 @@ final class Passkeys {
         } catch (final WebAuthnException ex) {
             throw wrong(ex);
         }
-        database.run(connection -> Sql.change(
-                connection,
+        database.change(
                 "UPDATE passkey SET sign_count = ? WHERE passkey_id = ?",
                 data.getAuthenticatorData().getSignCount(),
-                known.id()));
+                known.id());
         return known.person();
     }
 
     private Known find(final byte[] credentialId) {
-        final Known known = database.run(connection -> Sql.find(
-                connection,
+        final Known known = database.find(
                 Person.COLUMNS + ", passkey_id, credential, sign_count FROM person JOIN passkey USING (person_id)"
                         + " WHERE credential_id = ?",
                 row -> new Known(row.getLong(6), row.getBytes(7), row.getLong(8), Person.read(row)),
-                credentialId == null ? new byte[0] : credentialId));
+                credentialId == null ? new byte[0] : credentialId);
         if (known == null) {
             throw new Refusal(
                     401, "UNKNOWN_PASSKEY", "this exchange does not know this passkey: log in with a password");
@@ -193,8 +190,8 @@ final class Passkeys {
                 ? new byte[0]
                 : data.getChallenge().getValue();
         final String token = Base64.getUrlEncoder().withoutPadding().encodeToString(challenge);
-        final int used = database.run(connection -> Sql.change(
-                connection, "DELETE FROM challenge WHERE token_hash = ? AND expires_at > now()", Tokens.hash(token)));
+        final int used = database.change(
+                "DELETE FROM challenge WHERE token_hash = ? AND expires_at > now()", Tokens.hash(token));
         if (used == 0) {
             throw new Refusal(401, "WRONG_PASSKEY", "this took too long: try again");
         }

@@ -65,8 +65,7 @@ record People(
         checks.require(person, address);
         long account;
         do {
-            account = database.run(
-                    connection -> Sql.find(connection, "SELECT nextval('account_number')", row -> row.getLong(1)));
+            account = database.find("SELECT nextval('account_number')", row -> row.getLong(1));
         } while (!commands.open(account) && !isPlayAccount(account));
         final long opened = account;
         LOGGER.info("event=account_opened account={}", opened);

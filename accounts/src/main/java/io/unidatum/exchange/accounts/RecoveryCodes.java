@@ -42,11 +42,7 @@ final class RecoveryCodes {
     }
 
     boolean hasSome(final Connection connection, final Person person) throws SQLException {
-        return Sql.find(
-                connection,
-                "SELECT EXISTS (SELECT FROM recovery_code WHERE person_id = ?)",
-                row -> row.getBoolean(1),
-                person.id());
+        return Sql.is(connection, "SELECT EXISTS (SELECT FROM recovery_code WHERE person_id = ?)", person.id());
     }
 
     /** Uses up a code; returns false if it is none of this person's. */

@@ -29,8 +29,7 @@ final class SecondFactors {
     String begin(final Person person) {
         final byte[] secret = new byte[OneTimeCodes.SECRET_BYTES];
         random.nextBytes(secret);
-        database.run(connection ->
-                Sql.change(connection, "UPDATE person SET totp_pending = ? WHERE person_id = ?", secret, person.id()));
+        database.change("UPDATE person SET totp_pending = ? WHERE person_id = ?", secret, person.id());
         return OneTimeCodes.base32(secret);
     }
 
@@ -64,11 +63,7 @@ final class SecondFactors {
 
     /** Whether codes of an authenticator app count. */
     boolean hasApp(final Person person) {
-        return database.run(connection -> Sql.find(
-                connection,
-                "SELECT totp_secret IS NOT NULL FROM person WHERE person_id = ?",
-                row -> row.getBoolean(1),
-                person.id()));
+        return database.is("SELECT totp_secret IS NOT NULL FROM person WHERE person_id = ?", person.id());
     }
 
     /**

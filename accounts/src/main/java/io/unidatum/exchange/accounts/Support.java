@@ -1,6 +1,7 @@
 package io.unidatum.exchange.accounts;
 
 import io.unidatum.exchange.accounts.SupportRequests.Kind;
+import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -49,11 +50,8 @@ final class Support implements AutoCloseable {
     private final Invitations invitations;
     private final Closing closing;
     private final MailQueue mails;
-    private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(task -> {
-        final Thread thread = new Thread(task, "accounts-support");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService worker =
+            Executors.newSingleThreadScheduledExecutor(Daemons.named("accounts-support"));
 
     private long eraseNs = System.nanoTime();
 
@@ -184,7 +182,7 @@ final class Support implements AutoCloseable {
     }
 
     private boolean carryOut() {
-        final Case due = database.run(connection -> Sql.find(connection, DUE, Support::read));
+        final Case due = database.find(DUE, Support::read);
         if (due == null) {
             return false;
         }
@@ -210,12 +208,11 @@ final class Support implements AutoCloseable {
             mails.tell(person, "Your account", "What you asked for was not done: " + result + ".\n");
         }
         final String outcome = result;
-        database.run(connection -> Sql.change(
-                connection,
+        database.change(
                 "UPDATE support_request SET ended_at = now(), effective_at = now(), result = ?, email = NULL"
                         + " WHERE request_id = ?",
                 outcome,
-                due.id()));
+                due.id());
         LOGGER.info("event=support_request_ended request={} result=\"{}\"", due.id(), outcome);
         return true;
     }

@@ -136,7 +136,7 @@ public final class SupportRequests {
      * @throws SQLException if PostgreSQL cannot be used.
      */
     public List<Request> list(final String account) throws SQLException {
-        return run(connection -> !Sql.find(connection, SERVES_PEOPLE, row -> row.getBoolean(1))
+        return run(connection -> !Sql.is(connection, SERVES_PEOPLE)
                 ? List.of()
                 : Sql.list(connection, REQUESTS, SupportRequests::read, account, account));
     }
@@ -176,11 +176,7 @@ public final class SupportRequests {
 
     /** Refuses an address that somebody has. */
     static void requireFree(final Connection connection, final String email) throws SQLException {
-        if (Sql.find(
-                connection,
-                "SELECT EXISTS (SELECT FROM people.person WHERE email_key = ?)",
-                row -> row.getBoolean(1),
-                Person.keyOf(email))) {
+        if (Sql.is(connection, "SELECT EXISTS (SELECT FROM people.person WHERE email_key = ?)", Person.keyOf(email))) {
             throw new Refusal(409, "EMAIL_TAKEN", "this e-mail address already has an account");
         }
     }

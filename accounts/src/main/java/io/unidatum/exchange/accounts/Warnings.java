@@ -72,8 +72,7 @@ record Warnings(AccountsContext context, Database database, MailQueue mails) {
     /** Whose account a message was about. */
     Person whose(final String token) {
         final byte[] hash = Tokens.hash(token);
-        final Person person =
-                database.run(connection -> Sql.find(connection, WHOSE, Person::read, hash, hash, hash, hash, hash));
+        final Person person = database.find(WHOSE, Person::read, hash, hash, hash, hash, hash);
         if (person == null) {
             throw new Refusal(
                     410,

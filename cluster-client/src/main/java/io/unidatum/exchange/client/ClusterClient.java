@@ -3,6 +3,7 @@ package io.unidatum.exchange.client;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.protocol.CommandProof;
 import io.unidatum.exchange.protocol.CommandRules;
+import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.order.BatchDecoder;
@@ -58,11 +59,7 @@ public final class ClusterClient implements AutoCloseable {
         if (ctx.driver == null) {
             final AgentRunner ownThread = new AgentRunner(
                     ctx.idle.create(), ex -> LOG.error("action=cluster-client-duty-cycle failed", ex), null, agent);
-            AgentRunner.startOnThread(ownThread, task -> {
-                final Thread thread = new Thread(task, ctx.threadName);
-                thread.setDaemon(true);
-                return thread;
-            });
+            AgentRunner.startOnThread(ownThread, Daemons.named(ctx.threadName));
             runner = ownThread;
             wake = () -> {};
         } else {

@@ -95,7 +95,7 @@ final class ClusterSession implements CommandTransport, AutoCloseable {
                 return pollOpen(nowNs);
             }
             if (connecting != null) {
-                return pollConnecting(nowNs);
+                return pollConnecting();
             }
             if (nowNs - nextAttemptNs >= 0) {
                 connecting = AeronCluster.asyncConnect(context());
@@ -164,7 +164,7 @@ final class ClusterSession implements CommandTransport, AutoCloseable {
         return work;
     }
 
-    private int pollConnecting(final long nowNs) {
+    private int pollConnecting() {
         final int step = connecting.step();
         cluster = connecting.poll();
         if (cluster != null) {

@@ -34,6 +34,7 @@ import io.unidatum.exchange.gateway.spotapi.wsapi.SpotApiSockets;
 import io.unidatum.exchange.gateway.websocket.AccountStreams;
 import io.unidatum.exchange.gateway.websocket.Subscriptions;
 import io.unidatum.exchange.gateway.websocket.WebSocketVerticle;
+import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.trace.Tracing;
 import io.vertx.core.Vertx;
@@ -259,11 +260,7 @@ public final class EdgeGateway implements AutoCloseable {
                 ex -> LOGGER.error("event=feeds_error", ex),
                 null,
                 new CompositeAgent(views.agent(), subscriber.get())));
-        AgentRunner.startOnThread(runner, task -> {
-            final Thread thread = new Thread(task, "gateway-feeds");
-            thread.setDaemon(true);
-            return thread;
-        });
+        AgentRunner.startOnThread(runner, Daemons.named("gateway-feeds"));
     }
 
     private void onMarketLoop(final Runnable task) {

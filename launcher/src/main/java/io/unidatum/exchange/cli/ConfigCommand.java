@@ -1,29 +1,24 @@
 package io.unidatum.exchange.cli;
 
+import io.unidatum.exchange.cli.base.BaseCommand;
 import io.unidatum.exchange.cli.settings.NeedsAllCommands;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import io.unidatum.exchange.cli.settings.SettingTable;
 import java.io.PrintWriter;
-import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange config}: all settings. */
 @Command(
         name = "config",
         description = "Shows every setting, its value, and where the value comes from. Secrets are hidden.")
-public final class ConfigCommand implements Callable<Integer>, NeedsAllCommands {
+public final class ConfigCommand extends BaseCommand implements NeedsAllCommands {
     @Option(names = "--markdown", description = "Print the manual's page on configuration instead.")
     private boolean markdown;
 
     @Option(names = "--example", description = "Print .env.exchange.example instead.")
     private boolean example;
-
-    @Spec
-    private CommandSpec spec;
 
     private final SettingSource source;
 
@@ -33,7 +28,7 @@ public final class ConfigCommand implements Callable<Integer>, NeedsAllCommands 
 
     @Override
     public Integer call() {
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         final CommandLine root = spec.root().commandLine();
         if (markdown) {
             out.print(SettingTable.of(root).markdown());

@@ -1,15 +1,13 @@
 package io.unidatum.exchange.cli;
 
+import io.unidatum.exchange.cli.base.BaseCommand;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange keygen}: a new key for a gateway, an adapter or an operator. */
 @Command(
@@ -19,12 +17,9 @@ import picocli.CommandLine.Spec;
             "The cluster accepts it once an operator has given it a role: exchange admin principal ROLE "
                     + "PUBLIC_KEY."
         })
-public final class KeygenCommand implements Callable<Integer> {
+public final class KeygenCommand extends BaseCommand {
     @Parameters(paramLabel = "FILE", description = "The file to create; an existing one is never overwritten.")
     private Path file;
-
-    @Spec
-    private CommandSpec spec;
 
     @Override
     public Integer call() throws IOException {
@@ -37,7 +32,7 @@ public final class KeygenCommand implements Callable<Integer> {
         } catch (final IOException ex) {
             throw new UserError(file + " cannot be written");
         }
-        spec.commandLine().getOut().println(key.publicKeyHex());
+        out().println(key.publicKeyHex());
         return 0;
     }
 }

@@ -1,27 +1,22 @@
 package io.unidatum.exchange.cli;
 
+import io.unidatum.exchange.cli.base.BaseCommand;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 import picocli.CommandLine.Unmatched;
 
 /** Stands in production for a command of development and tests, and says where that is. */
 @Command(
         hidden = true,
         description = "For development and tests; not part of this distribution, which is for production.")
-final class LaboratoryCommand implements Callable<Integer> {
+final class LaboratoryCommand extends BaseCommand {
     /** The laboratory's commands, in the order of its help. */
     static final List<String> NAMES = List.of(
             "run", "down", "clean", "demo", "replay", "bench", "drill", "decoin-devnet", "prepare", "train-all");
 
     @Unmatched
     private List<String> arguments;
-
-    @Spec
-    private CommandSpec spec;
 
     /** Adds one for each command of the laboratory that is not on the class path. */
     static void addMissing(final CommandLine root) {

@@ -176,7 +176,7 @@ public final class WithdrawalChecks {
     }
 
     private static List<Withdrawal> undecided(final Connection connection, final String assets) throws SQLException {
-        final boolean hasRule = Sql.find(connection, HAS_RULE, row -> row.getBoolean(1));
+        final boolean hasRule = Sql.is(connection, HAS_RULE);
         final String obstacle = hasRule ? RULE + "(w.account_id, a.name, w.address, w.requested_at)" : "NULL::text";
         return Sql.list(
                 connection,

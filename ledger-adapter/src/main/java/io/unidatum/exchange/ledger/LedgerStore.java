@@ -137,8 +137,7 @@ final class LedgerStore implements AutoCloseable {
     /** Asks to be the only writer for as long as the connection lives; returns false if another adapter is. */
     boolean tryLock() throws SQLException {
         try {
-            return Sql.find(
-                    connection, "SELECT pg_try_advisory_lock(?, ?)", row -> row.getBoolean(1), LOCK_CLASS, lockKey);
+            return Sql.is(connection, "SELECT pg_try_advisory_lock(?, ?)", LOCK_CLASS, lockKey);
         } finally {
             connection.commit();
         }
@@ -362,6 +361,6 @@ final class LedgerStore implements AutoCloseable {
     }
 
     private boolean loadCountsPositions() throws SQLException {
-        return Sql.find(connection, "SELECT encoding_2_sequence() IS NOT NULL", row -> row.getBoolean(1));
+        return Sql.is(connection, "SELECT encoding_2_sequence() IS NOT NULL");
     }
 }

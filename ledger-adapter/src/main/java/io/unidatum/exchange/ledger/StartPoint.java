@@ -7,29 +7,7 @@ import java.util.Map;
  * From where to follow the journal, as PostgreSQL has it. Compared by identity: each loading makes a new one, and what
  * was read under an older one is void.
  */
-final class StartPoint {
-    private final JournalPoint stored;
-    private final JournalPoint beforeLastFrame;
-    private final Known known;
-
-    StartPoint(final JournalPoint stored, final JournalPoint beforeLastFrame, final Known known) {
-        this.stored = stored;
-        this.beforeLastFrame = beforeLastFrame;
-        this.known = known;
-    }
-
-    JournalPoint stored() {
-        return stored;
-    }
-
-    JournalPoint beforeLastFrame() {
-        return beforeLastFrame;
-    }
-
-    Known known() {
-        return known;
-    }
-
+record StartPoint(JournalPoint stored, JournalPoint beforeLastFrame, Known known) {
     /**
      * What events alone do not say.
      *

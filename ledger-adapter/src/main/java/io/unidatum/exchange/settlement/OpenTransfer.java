@@ -26,11 +26,7 @@ final class OpenTransfer {
         /** The node has it. */
         PENDING,
         /** The node has had it for too long. */
-        STUCK;
-
-        String code() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        STUCK
     }
 
     private final Kind kind;

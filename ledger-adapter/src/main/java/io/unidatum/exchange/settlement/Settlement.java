@@ -2,6 +2,7 @@ package io.unidatum.exchange.settlement;
 
 import io.unidatum.exchange.ledger.LedgerCompanion;
 import io.unidatum.exchange.ledger.fence.Terms;
+import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
 import java.util.Map;
@@ -76,11 +77,7 @@ public final class Settlement implements LedgerCompanion {
                 ex -> LOGGER.error("unhandled error in the settlement thread", ex),
                 null,
                 agent);
-        AgentRunner.startOnThread(runner, task -> {
-            final Thread thread = new Thread(task, "settlement");
-            thread.setDaemon(true);
-            return thread;
-        });
+        AgentRunner.startOnThread(runner, Daemons.named("settlement"));
     }
 
     @Override

@@ -24,7 +24,7 @@ final class SettlementLock implements AutoCloseable {
         final Connection connection = dataSource.getConnection();
         boolean acquired = false;
         try {
-            acquired = Sql.find(connection, "SELECT pg_try_advisory_lock(?)", row -> row.getBoolean(1), KEY);
+            acquired = Sql.is(connection, "SELECT pg_try_advisory_lock(?)", KEY);
         } finally {
             if (!acquired) {
                 connection.close();

@@ -168,7 +168,7 @@ final class WalletAudit {
             final Wallet wallet = entry.getKey();
             if (wallet.version() == entry.getValue().version()) {
                 try {
-                    explain(wallet, entry.getValue().answer().join(), nowMs);
+                    explain(wallet, entry.getValue().answer().join());
                 } catch (final CompletionException ex) {
                     isRoundGood = false;
                     guard.recheck(String.valueOf(ex.getCause()));
@@ -183,8 +183,7 @@ final class WalletAudit {
         return 1;
     }
 
-    private void explain(final Wallet wallet, final List<NodeTransaction> history, final long nowMs)
-            throws SQLException {
+    private void explain(final Wallet wallet, final List<NodeTransaction> history) throws SQLException {
         final Map<String, Long> known = flows.known(history);
         final Set<String> deposits = flows.depositAddresses(history);
         final Map<String, NodeTransaction> inflows = new LinkedHashMap<>();
@@ -203,7 +202,6 @@ final class WalletAudit {
             if (book.isOurs(transaction.sender()) || deposits.contains(transaction.sender())) {
                 accuse(
                         wallet,
-                        nowMs,
                         " took part in transaction " + transaction.id() + ", which is not in the records:"
                                 + " the records are older than the chain, or somebody else has its sender's key");
                 return;
@@ -221,7 +219,6 @@ final class WalletAudit {
         } else {
             accuse(
                     wallet,
-                    nowMs,
                     " should hold " + wallet.onChain() + " base units by the records, but the chain says otherwise");
         }
     }
@@ -284,7 +281,7 @@ final class WalletAudit {
     }
 
     /** Twice in a row, with the chain verified in between: it is not just a node that is being replaced. */
-    private void accuse(final Wallet wallet, final long nowMs, final String of) {
+    private void accuse(final Wallet wallet, final String of) {
         final String what = wallet.name() + " wallet " + wallet.address() + of;
         if (suspects.add(wallet)) {
             guard.recheck(what);

@@ -2,6 +2,7 @@ package io.unidatum.exchange.marketdata;
 
 import io.lettuce.core.RedisException;
 import io.unidatum.exchange.marketdata.RedisMailbox.Request;
+import io.unidatum.exchange.runtime.Unchecked;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -56,11 +57,7 @@ final class RedisWriter implements AutoCloseable {
     public void close() {
         closed = true;
         thread.interrupt();
-        try {
-            thread.join(CLOSE_TIMEOUT_MS);
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
-        }
+        Unchecked.await(() -> thread.join(CLOSE_TIMEOUT_MS));
     }
 
     private void run() {

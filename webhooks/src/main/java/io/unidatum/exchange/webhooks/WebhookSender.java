@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Counter;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.Unchecked;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
@@ -96,11 +97,8 @@ public final class WebhookSender implements AutoCloseable {
     public void close() {
         isClosed = true;
         threads.shutdown();
-        try {
-            threads.awaitTermination(ctx.timeout.toMillis() + LEASE_MARGIN_MS, TimeUnit.MILLISECONDS);
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
-        }
+        Unchecked.await(
+                () -> threads.awaitTermination(ctx.timeout.toMillis() + LEASE_MARGIN_MS, TimeUnit.MILLISECONDS));
         threads.shutdownNow();
         CloseHelper.quietCloseAll(server, metrics, () -> vertx.close().await());
     }

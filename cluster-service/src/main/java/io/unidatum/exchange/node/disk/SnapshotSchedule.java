@@ -14,7 +14,6 @@ record SnapshotSchedule(long intervalNs, long logBytes) {
      * Whether a snapshot is due.
      *
      * @param nowNs time of day in the cluster's unit, ns since 1970.
-     * @return true if so.
      */
     boolean isDue(final SnapshotList list, final long logPosition, final long nowNs) {
         final SnapshotList.Snapshot last = list.newest();

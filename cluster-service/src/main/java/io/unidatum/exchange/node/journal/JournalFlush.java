@@ -3,6 +3,7 @@ package io.unidatum.exchange.node.journal;
 import io.aeron.archive.Archive;
 import io.unidatum.exchange.node.archive.RecordingExtent;
 import io.unidatum.exchange.node.archive.UnflushedRecording;
+import io.unidatum.exchange.runtime.Daemons;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -35,11 +36,10 @@ public final class JournalFlush {
 
     /** Flushes on a thread of its own, which ends when it is no longer used. */
     public JournalFlush(final Archive archive) {
-        this(archive, new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-            final Thread thread = new Thread(task, "journal-flush");
-            thread.setDaemon(true);
-            return thread;
-        }));
+        this(
+                archive,
+                new ThreadPoolExecutor(
+                        0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), Daemons.named("journal-flush")));
     }
 
     /**

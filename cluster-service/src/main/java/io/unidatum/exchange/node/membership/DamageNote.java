@@ -1,7 +1,7 @@
 package io.unidatum.exchange.node.membership;
 
+import io.unidatum.exchange.runtime.Unchecked;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,11 +15,7 @@ public final class DamageNote {
 
     /** Writes the note. If it is lost, the damage is found again. */
     public static void write(final LocalMember self, final Path file) {
-        try {
-            Files.writeString(self.dataDir().resolve(NAME), file.toString());
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        Unchecked.run(() -> Files.writeString(self.dataDir().resolve(NAME), file.toString()));
     }
 
     /** Reads the note and deletes it. */

@@ -1,9 +1,8 @@
 package io.unidatum.exchange.gateway.account;
 
-import io.unidatum.exchange.gateway.history.History;
 import io.unidatum.exchange.gateway.history.OrderRows;
+import io.unidatum.exchange.gateway.history.Query;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -87,30 +86,24 @@ record OrderSteps(List<Step> steps, long until) {
             throws SQLException {
         final List<Step> found = new ArrayList<>();
         long complete = until;
-        try (PreparedStatement statement = History.prepare(connection, STEPS)) {
-            statement.setArray(1, connection.createArrayOf("bigint", accounts.toArray()));
-            for (int kind = 1; kind <= KINDS; kind++) {
-                final long first = kind == ACCEPTED
-                        ? from.firstOrder()
-                        : kind == MAKER || kind == TAKER ? from.firstTrade() : from.after();
-                statement.setLong(2 * kind, first);
-                statement.setInt(2 * kind + 1, limit);
-            }
-            final Map<String, LongSummaryStatistics> sequences = new HashMap<>();
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    final Step step = step(rows);
-                    found.add(step);
-                    sequences
-                            .computeIfAbsent(
-                                    rows.getLong("account_id") + "/" + step.kind(), key -> new LongSummaryStatistics())
-                            .accept(step.sequence());
-                }
-            }
-            for (final LongSummaryStatistics one : sequences.values()) {
-                if (one.getCount() == limit) {
-                    complete = Math.min(complete, one.getMax());
-                }
+        final Query query = new Query(connection, STEPS).with(connection.createArrayOf("bigint", accounts.toArray()));
+        for (int kind = 1; kind <= KINDS; kind++) {
+            final long first = kind == ACCEPTED
+                    ? from.firstOrder()
+                    : kind == MAKER || kind == TAKER ? from.firstTrade() : from.after();
+            query.with(first, limit);
+        }
+        final Map<String, LongSummaryStatistics> sequences = new HashMap<>();
+        query.each(rows -> {
+            final Step step = step(rows);
+            found.add(step);
+            sequences
+                    .computeIfAbsent(rows.getLong("account_id") + "/" + step.kind(), key -> new LongSummaryStatistics())
+                    .accept(step.sequence());
+        });
+        for (final LongSummaryStatistics one : sequences.values()) {
+            if (one.getCount() == limit) {
+                complete = Math.min(complete, one.getMax());
             }
         }
         final long end = complete;

@@ -1,13 +1,10 @@
 package io.unidatum.exchange.gateway.account;
 
-import io.unidatum.exchange.gateway.history.History;
 import io.unidatum.exchange.gateway.history.OrderRows;
+import io.unidatum.exchange.gateway.history.Query;
 import java.sql.Array;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -44,30 +41,21 @@ final class StoredFunds {
 
     static List<Funding> read(final Connection connection, final Set<Long> accounts, final long after, final long until)
             throws SQLException {
-        final List<Funding> found = new ArrayList<>();
-        try (PreparedStatement statement = History.prepare(connection, FUNDS)) {
-            final Array ids = connection.createArrayOf("bigint", accounts.toArray());
-            for (int part = 0; part < PARTS; part++) {
-                statement.setArray(3 * part + 1, ids);
-                statement.setLong(3 * part + 2, after);
-                statement.setLong(3 * part + 3, until);
-            }
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    found.add(new Funding(
-                            Funding.Kind.valueOf(rows.getString("kind")),
-                            rows.getLong("account_id"),
-                            rows.getString("id"),
-                            rows.getString("asset"),
-                            rows.getLong("amount"),
-                            rows.getLong("fee"),
-                            rows.getString("transaction_id"),
-                            rows.getString("reason"),
-                            rows.getLong("sequence"),
-                            OrderRows.epochNs(rows, "time")));
-                }
-            }
+        final Array ids = connection.createArrayOf("bigint", accounts.toArray());
+        final Query query = new Query(connection, FUNDS);
+        for (int part = 0; part < PARTS; part++) {
+            query.with(ids, after, until);
         }
-        return found;
+        return query.list(rows -> new Funding(
+                Funding.Kind.valueOf(rows.getString("kind")),
+                rows.getLong("account_id"),
+                rows.getString("id"),
+                rows.getString("asset"),
+                rows.getLong("amount"),
+                rows.getLong("fee"),
+                rows.getString("transaction_id"),
+                rows.getString("reason"),
+                rows.getLong("sequence"),
+                OrderRows.epochNs(rows, "time")));
     }
 }

@@ -1,11 +1,9 @@
 package io.unidatum.exchange.gateway.account;
 
-import io.unidatum.exchange.gateway.history.History;
 import io.unidatum.exchange.gateway.history.OrderRows;
+import io.unidatum.exchange.gateway.history.Query;
 import io.unidatum.exchange.gateway.view.InstrumentDirectory;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -73,24 +71,13 @@ final class StoredOrders {
             return executions;
         }
         final Map<Long, OrderAsOf> orders = new HashMap<>();
-        try (PreparedStatement statement = History.prepare(connection, BEGINNINGS)) {
-            statement.setArray(
-                    1,
-                    connection.createArrayOf(
-                            "bigint",
-                            steps.stream()
-                                    .map(OrderSteps.Step::orderId)
-                                    .distinct()
-                                    .toArray()));
-            for (int i = 0; i < SEQUENCES; i++) {
-                statement.setLong(2 + i, after);
-            }
-            try (ResultSet row = statement.executeQuery()) {
-                while (row.next()) {
-                    orders.put(row.getLong("order_id"), new OrderAsOf(rows.order(row, List.of()), row));
-                }
-            }
+        final Object[] ids =
+                steps.stream().map(OrderSteps.Step::orderId).distinct().toArray();
+        final Query query = new Query(connection, BEGINNINGS).with(connection.createArrayOf("bigint", ids));
+        for (int i = 0; i < SEQUENCES; i++) {
+            query.with(after);
         }
+        query.each(row -> orders.put(row.getLong("order_id"), new OrderAsOf(rows.order(row, List.of()), row)));
         steps.stream()
                 .sorted(Comparator.comparingLong(OrderSteps.Step::sequence).thenComparingInt(OrderSteps.Step::kind))
                 .forEach(step -> executions.add(orders.get(step.orderId()).apply(step)));

@@ -5,7 +5,6 @@ import io.unidatum.exchange.gateway.view.Span;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -74,28 +73,18 @@ record CandleQuery(int instrumentId, CandleInterval interval, long fromNs, long 
                     TradeRows.read(connection, instrumentId, Span.newest(1).fromTheOldest());
             return first.isEmpty() ? told : Math.min(first.get(0).timeNs(), told);
         }
-        try (PreparedStatement statement = History.prepare(connection, FIRST)) {
-            statement.setLong(1, Integer.toUnsignedLong(instrumentId));
-            try (ResultSet row = statement.executeQuery()) {
-                row.next();
-                final long written = OrderRows.epochNs(row, "min");
-                return written == 0 ? told : Math.min(written, told);
-            }
-        }
+        final long written = query(connection, FIRST).first(row -> OrderRows.epochNs(row, "min"), 0L);
+        return written == 0 ? told : Math.min(written, told);
     }
 
     private void addSeconds(final Connection connection, final CandleWindow window, final CandleSeries series)
             throws SQLException {
         final Span span =
                 TimedTable.TRADES.bounded(connection, Span.newest(0).during(window.firstNs(), window.endNs()));
-        try (PreparedStatement statement = History.prepare(connection, SECONDS)) {
-            statement.setLong(1, Integer.toUnsignedLong(instrumentId));
-            statement.setLong(2, span.fromId());
-            statement.setLong(3, span.beforeId());
-            statement.setObject(4, TimeBounds.time(window.firstNs()));
-            statement.setObject(5, TimeBounds.time(window.endNs()));
-            add(statement, TimeUnit.SECONDS.toNanos(1), series);
-        }
+        query(connection, SECONDS)
+                .with(span.fromId(), span.beforeId())
+                .with(TimeBounds.time(window.firstNs()), TimeBounds.time(window.endNs()))
+                .each(rows -> series.add(candle(rows, TimeUnit.SECONDS.toNanos(1))));
     }
 
     private void addCandles(final Connection connection, final CandleWindow window, final CandleSeries series)
@@ -104,21 +93,15 @@ record CandleQuery(int instrumentId, CandleInterval interval, long fromNs, long 
         final Period period = period(connection);
         final long summedUntilNs = Math.max(window.firstNs(), period.summedUntilNs());
         if (summedUntilNs > window.firstNs()) {
-            try (PreparedStatement statement = History.prepare(connection, LONG)) {
-                statement.setLong(1, Integer.toUnsignedLong(instrumentId));
-                statement.setInt(2, period.minutes());
-                statement.setObject(3, TimeBounds.time(window.firstNs()));
-                statement.setObject(4, TimeBounds.time(Math.min(summedUntilNs, window.endNs())));
-                add(statement, period.minutes() * MINUTE_NS, series);
-            }
+            query(connection, LONG)
+                    .with(period.minutes(), TimeBounds.time(window.firstNs()))
+                    .with(TimeBounds.time(Math.min(summedUntilNs, window.endNs())))
+                    .each(rows -> series.add(candle(rows, period.minutes() * MINUTE_NS)));
         }
         if (summedUntilNs < window.endNs()) {
-            try (PreparedStatement statement = History.prepare(connection, MINUTES)) {
-                statement.setLong(1, Integer.toUnsignedLong(instrumentId));
-                statement.setObject(2, TimeBounds.time(summedUntilNs));
-                statement.setObject(3, TimeBounds.time(window.endNs()));
-                add(statement, MINUTE_NS, series);
-            }
+            query(connection, MINUTES)
+                    .with(TimeBounds.time(summedUntilNs), TimeBounds.time(window.endNs()))
+                    .each(rows -> series.add(candle(rows, MINUTE_NS)));
         }
     }
 
@@ -130,37 +113,28 @@ record CandleQuery(int instrumentId, CandleInterval interval, long fromNs, long 
         if (longest == 1) {
             return new Period(1, 0);
         }
-        try (PreparedStatement statement = History.prepare(connection, PERIOD)) {
-            statement.setInt(1, longest);
-            statement.setInt(2, longest);
-            try (ResultSet row = statement.executeQuery()) {
-                return row.next()
-                        ? new Period(row.getInt("minutes"), Math.max(0, OrderRows.epochNs(row, "summed_until")))
-                        : new Period(1, 0);
-            }
-        }
+        return new Query(connection, PERIOD)
+                .with(longest, longest)
+                .first(
+                        row -> new Period(row.getInt("minutes"), Math.max(0, OrderRows.epochNs(row, "summed_until"))),
+                        new Period(1, 0));
     }
 
-    private static void add(final PreparedStatement statement, final long lengthNs, final CandleSeries series)
-            throws SQLException {
-        try (ResultSet rows = statement.executeQuery()) {
-            while (rows.next()) {
-                final long startNs = OrderRows.epochNs(rows, "start");
-                series.add(new Candle(
-                        startNs,
-                        startNs + lengthNs,
-                        rows.getLong("open"),
-                        rows.getLong("high"),
-                        rows.getLong("low"),
-                        rows.getLong("close"),
-                        units(rows, "volume"),
-                        units(rows, "notional"),
-                        rows.getLong("trades"),
-                        units(rows, "taker_buy_volume"),
-                        units(rows, "taker_buy_notional"),
-                        rows.getLong("last_trade_id")));
-            }
-        }
+    private static Candle candle(final ResultSet rows, final long lengthNs) throws SQLException {
+        final long startNs = OrderRows.epochNs(rows, "start");
+        return new Candle(
+                startNs,
+                startNs + lengthNs,
+                rows.getLong("open"),
+                rows.getLong("high"),
+                rows.getLong("low"),
+                rows.getLong("close"),
+                units(rows, "volume"),
+                units(rows, "notional"),
+                rows.getLong("trades"),
+                units(rows, "taker_buy_volume"),
+                units(rows, "taker_buy_notional"),
+                rows.getLong("last_trade_id"));
     }
 
     /** The last price before a time; 0 if there was no trade yet. */
@@ -179,13 +153,11 @@ record CandleQuery(int instrumentId, CandleInterval interval, long fromNs, long 
         if (price != 0) {
             return price;
         }
-        try (PreparedStatement statement = History.prepare(connection, LAST_BEFORE)) {
-            statement.setLong(1, Integer.toUnsignedLong(instrumentId));
-            statement.setObject(2, TimeBounds.time(minuteNs));
-            try (ResultSet row = statement.executeQuery()) {
-                return row.next() ? row.getLong(1) : 0;
-            }
-        }
+        return query(connection, LAST_BEFORE).with(TimeBounds.time(minuteNs)).first(row -> row.getLong(1), 0L);
+    }
+
+    private Query query(final Connection connection, final String sql) {
+        return new Query(connection, sql).with(Integer.toUnsignedLong(instrumentId));
     }
 
     private static BigInteger units(final ResultSet rows, final String column) throws SQLException {

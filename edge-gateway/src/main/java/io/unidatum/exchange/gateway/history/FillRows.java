@@ -6,10 +6,8 @@ import io.unidatum.exchange.gateway.view.Span;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TradeKind;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Reads one side of trades, as its account sees it. Stateless. */
@@ -34,18 +32,10 @@ public final class FillRows {
         final String direction = span.oldestFirst() ? "" : " DESC";
         final String sql = "(" + side(filter, true, direction) + ") UNION ALL (" + side(filter, false, direction)
                 + ") ORDER BY trade_id" + direction + ", maker LIMIT ?";
-        try (PreparedStatement statement = History.prepare(connection, sql)) {
-            int index = set(connection, statement, 1, filter);
-            index = set(connection, statement, index, filter);
-            statement.setInt(index, span.limit() + SPARE);
-            final List<Fill> fills = new ArrayList<>();
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    fills.add(Fill.of(fill(rows, rows.getBoolean("maker"))));
-                }
-            }
-            return fills;
-        }
+        final Query query = new Query(connection, sql);
+        addSide(connection, query, filter);
+        addSide(connection, query, filter);
+        return query.with(span.limit() + SPARE).list(rows -> Fill.of(fill(rows, rows.getBoolean("maker"))));
     }
 
     /** One side of a trade that the row has with {@link #COLUMNS}. */
@@ -78,21 +68,13 @@ public final class FillRows {
                 + " ORDER BY " + role + "_account" + direction + ", trade_id" + direction + " LIMIT ?";
     }
 
-    private static int set(
-            final Connection connection, final PreparedStatement statement, final int first, final FillFilter filter)
+    private static void addSide(final Connection connection, final Query query, final FillFilter filter)
             throws SQLException {
-        int index = first;
-        statement.setArray(index++, TradeRows.only(connection, filter.account()));
-        statement.setLong(index++, filter.span().fromId());
-        statement.setLong(index++, filter.span().beforeId());
-        index = TimeBounds.set(statement, index, filter.span());
-        if (filter.instrumentId() != 0) {
-            statement.setLong(index++, Integer.toUnsignedLong(filter.instrumentId()));
-        }
-        if (filter.orderId() != 0) {
-            statement.setLong(index++, filter.orderId());
-        }
-        statement.setInt(index++, filter.span().limit() + SPARE);
-        return index;
+        query.with(TradeRows.only(connection, filter.account()))
+                .with(filter.span().fromId(), filter.span().beforeId())
+                .withTimes(filter.span())
+                .withIf(filter.instrumentId() != 0, Integer.toUnsignedLong(filter.instrumentId()))
+                .withIf(filter.orderId() != 0, filter.orderId())
+                .with(filter.span().limit() + SPARE);
     }
 }

@@ -2,10 +2,7 @@ package io.unidatum.exchange.gateway.history;
 
 import io.unidatum.exchange.gateway.view.Span;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Reads what came to an account from outside and what left it, oldest first. Stateless. */
@@ -30,29 +27,21 @@ final class FundRows {
     static List<FundRow> read(
             final Connection connection, final String sql, final String timeColumn, final long account, final Span span)
             throws SQLException {
-        try (PreparedStatement statement =
-                History.prepare(connection, sql.replace("$time", TimeBounds.condition(timeColumn, span)))) {
-            statement.setLong(1, account);
-            statement.setLong(2, span.fromId());
-            statement.setInt(TimeBounds.set(statement, 3, span), span.limit() + 1);
-            final List<FundRow> found = new ArrayList<>();
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    found.add(new FundRow(
-                            rows.getLong("cursor"),
-                            rows.getString("id"),
-                            rows.getString("asset"),
-                            rows.getLong("amount"),
-                            rows.getLong("fee"),
-                            rows.getString("address"),
-                            rows.getString("status"),
-                            rows.getString("transaction_id"),
-                            rows.getString("reason"),
-                            OrderRows.epochNs(rows, "time"),
-                            OrderRows.epochNs(rows, "ended_at")));
-                }
-            }
-            return found;
-        }
+        return new Query(connection, sql.replace("$time", TimeBounds.condition(timeColumn, span)))
+                .with(account, span.fromId())
+                .withTimes(span)
+                .with(span.limit() + 1)
+                .list(rows -> new FundRow(
+                        rows.getLong("cursor"),
+                        rows.getString("id"),
+                        rows.getString("asset"),
+                        rows.getLong("amount"),
+                        rows.getLong("fee"),
+                        rows.getString("address"),
+                        rows.getString("status"),
+                        rows.getString("transaction_id"),
+                        rows.getString("reason"),
+                        OrderRows.epochNs(rows, "time"),
+                        OrderRows.epochNs(rows, "ended_at")));
     }
 }

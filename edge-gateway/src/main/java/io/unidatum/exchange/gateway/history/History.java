@@ -11,6 +11,7 @@ import io.unidatum.exchange.gateway.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.view.OrderFilter;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.gateway.view.Span;
+import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.postgres.LedgerProgress;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import java.sql.Connection;
@@ -58,11 +59,12 @@ public final class History implements AutoCloseable {
         config.setValidationTimeout(750);
         this.dataSource = new HikariDataSource(config);
         this.executor = new ThreadPoolExecutor(
-                THREADS, THREADS, 30, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING), task -> {
-                    final Thread thread = new Thread(task, "gateway-history");
-                    thread.setDaemon(true);
-                    return thread;
-                });
+                THREADS,
+                THREADS,
+                30,
+                TimeUnit.SECONDS,
+                new ArrayBlockingQueue<>(MAX_WAITING),
+                Daemons.named("gateway-history"));
         executor.allowCoreThreadTimeOut(true);
     }
 
@@ -82,13 +84,10 @@ public final class History implements AutoCloseable {
     /** An account's order; null if there is none. */
     public CompletableFuture<OrderRecord> order(final long account, final long orderId, final Need need) {
         return ask(need, connection -> {
-            try (PreparedStatement statement =
-                    prepare(connection, OrderRows.ORDERS + " WHERE order_id = ? AND account_id = ?")) {
-                statement.setLong(1, orderId);
-                statement.setLong(2, account);
-                final List<OrderRecord> found = orderRows.read(connection, statement);
-                return found.isEmpty() ? null : found.get(0);
-            }
+            final String sql = OrderRows.ORDERS + " WHERE order_id = ? AND account_id = ?";
+            final List<OrderRecord> found =
+                    orderRows.read(connection, new Query(connection, sql).with(orderId, account));
+            return found.isEmpty() ? null : found.get(0);
         });
     }
 
@@ -114,23 +113,14 @@ public final class History implements AutoCloseable {
                     .filter(OrderFilter.CLOSED::contains)
                     .map(OrderStatus::value)
                     .toArray();
-            try (PreparedStatement statement = prepare(connection, sql)) {
-                int index = 1;
-                statement.setLong(index++, filter.account());
-                statement.setLong(index++, span.fromId());
-                statement.setLong(index++, span.beforeId());
-                statement.setLong(index++, asOf);
-                statement.setArray(index++, connection.createArrayOf("smallint", statuses));
-                index = TimeBounds.set(statement, index, span);
-                if (filter.instrumentId() != 0) {
-                    statement.setLong(index++, Integer.toUnsignedLong(filter.instrumentId()));
-                }
-                if (filter.clientOrderId() != null) {
-                    statement.setString(index++, filter.clientOrderId());
-                }
-                statement.setInt(index, span.limit() + 1);
-                return orderRows.read(connection, statement);
-            }
+            final Query query = new Query(connection, sql)
+                    .with(filter.account(), span.fromId(), span.beforeId(), asOf)
+                    .with(connection.createArrayOf("smallint", statuses))
+                    .withTimes(span)
+                    .withIf(filter.instrumentId() != 0, Integer.toUnsignedLong(filter.instrumentId()))
+                    .withIf(filter.clientOrderId() != null, filter.clientOrderId())
+                    .with(span.limit() + 1);
+            return orderRows.read(connection, query);
         });
     }
 

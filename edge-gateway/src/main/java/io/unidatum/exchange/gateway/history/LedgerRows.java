@@ -3,10 +3,7 @@ package io.unidatum.exchange.gateway.history;
 import io.unidatum.exchange.gateway.view.Span;
 import java.sql.Array;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,31 +90,19 @@ final class LedgerRows {
             throws SQLException {
         final String sql = ENTRIES.replace("$order", span.oldestFirst() ? "" : "DESC")
                 .replace("$time", TimeBounds.condition("booked_at", span));
-        try (PreparedStatement statement = History.prepare(connection, sql)) {
-            int index = 1;
-            statement.setArray(index++, accounts);
-            statement.setLong(index++, span.fromId());
-            statement.setLong(index++, span.beforeId());
-            index = TimeBounds.set(statement, index, span);
-            statement.setInt(index++, span.limit() + MAX_OF_ONE_EVENT);
-            statement.setString(index++, asset);
-            statement.setString(index++, asset);
-            statement.setInt(index, span.limit() + MAX_OF_ONE_EVENT);
-            final List<Row> found = new ArrayList<>();
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    found.add(new Row(
-                            rows.getLong("account_id"),
-                            rows.getLong("sequence"),
-                            rows.getInt("entry"),
-                            rows.getString("name"),
-                            rows.getLong("amount"),
-                            rows.getInt("kind"),
-                            OrderRows.epochNs(rows, "booked_at")));
-                }
-            }
-            return found;
-        }
+        final int limit = span.limit() + MAX_OF_ONE_EVENT;
+        return new Query(connection, sql)
+                .with(accounts, span.fromId(), span.beforeId())
+                .withTimes(span)
+                .with(limit, asset, asset, limit)
+                .list(rows -> new Row(
+                        rows.getLong("account_id"),
+                        rows.getLong("sequence"),
+                        rows.getInt("entry"),
+                        rows.getString("name"),
+                        rows.getLong("amount"),
+                        rows.getInt("kind"),
+                        OrderRows.epochNs(rows, "booked_at")));
     }
 
     private static Map<Long, LedgerEntry.Cause> causes(
@@ -131,29 +116,18 @@ final class LedgerRows {
                                 Math.min(one.timeNs(), other.timeNs()),
                                 Math.max(one.timeNs(), other.timeNs()) + TimeBounds.NS_PER_US));
         final Map<Long, LedgerEntry.Cause> causes = new HashMap<>();
-        try (PreparedStatement statement = History.prepare(connection, CAUSES)) {
-            statement.setArray(1, accounts);
-            statement.setLong(2, Math.min(one.sequence(), other.sequence()));
-            statement.setLong(3, Math.max(one.sequence(), other.sequence()));
-            int index = 4;
-            for (int side = 0; side < 2; side++) {
-                statement.setArray(index++, accounts);
-                statement.setLong(index++, trades.fromId());
-                statement.setLong(index++, trades.beforeId());
-                index = TimeBounds.set(statement, index, trades);
-            }
-            try (ResultSet found = statement.executeQuery()) {
-                while (found.next()) {
-                    causes.put(
-                            found.getLong("sequence"),
-                            new LedgerEntry.Cause(
-                                    found.getString("id_field"),
-                                    found.getString("id"),
-                                    found.getString("symbol"),
-                                    found.getString("reason")));
-                }
-            }
+        final Query query = new Query(connection, CAUSES)
+                .with(accounts, Math.min(one.sequence(), other.sequence()), Math.max(one.sequence(), other.sequence()));
+        for (int side = 0; side < 2; side++) {
+            query.with(accounts, trades.fromId(), trades.beforeId()).withTimes(trades);
         }
+        query.each(found -> causes.put(
+                found.getLong("sequence"),
+                new LedgerEntry.Cause(
+                        found.getString("id_field"),
+                        found.getString("id"),
+                        found.getString("symbol"),
+                        found.getString("reason"))));
         return causes;
     }
 }

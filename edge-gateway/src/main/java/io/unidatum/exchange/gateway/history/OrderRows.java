@@ -19,7 +19,6 @@ import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 import java.sql.Array;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -54,17 +53,15 @@ public final class OrderRows {
     }
 
     /** Reads rows of {@link #ORDERS}, and the fills of the orders. */
-    List<OrderRecord> read(final Connection connection, final PreparedStatement statement) throws SQLException {
+    List<OrderRecord> read(final Connection connection, final Query query) throws SQLException {
         final List<Long> ids = new ArrayList<>();
         final List<OrderRecord> orders = new ArrayList<>();
         final Map<Long, List<Fill>> fills = new HashMap<>();
-        try (ResultSet rows = statement.executeQuery()) {
-            while (rows.next()) {
-                final long orderId = rows.getLong("order_id");
-                ids.add(orderId);
-                orders.add(order(rows, fills.computeIfAbsent(orderId, id -> new ArrayList<>())));
-            }
-        }
+        query.each(rows -> {
+            final long orderId = rows.getLong("order_id");
+            ids.add(orderId);
+            orders.add(order(rows, fills.computeIfAbsent(orderId, id -> new ArrayList<>())));
+        });
         if (!ids.isEmpty()) {
             readFills(connection, ids, fills);
         }
@@ -147,17 +144,11 @@ public final class OrderRows {
     /** Adds fills to the lists of their orders; orders without a list are passed over. */
     static void readFills(final Connection connection, final List<Long> ids, final Map<Long, List<Fill>> fills)
             throws SQLException {
-        try (PreparedStatement statement = History.prepare(connection, FILLS)) {
-            final Array array = connection.createArrayOf("bigint", ids.toArray());
-            statement.setArray(1, array);
-            statement.setArray(2, array);
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    addFill(fills.get(rows.getLong("maker_order_id")), rows, true);
-                    addFill(fills.get(rows.getLong("taker_order_id")), rows, false);
-                }
-            }
-        }
+        final Array array = connection.createArrayOf("bigint", ids.toArray());
+        new Query(connection, FILLS).with(array, array).each(rows -> {
+            addFill(fills.get(rows.getLong("maker_order_id")), rows, true);
+            addFill(fills.get(rows.getLong("taker_order_id")), rows, false);
+        });
     }
 
     private static void addFill(final List<Fill> fills, final ResultSet rows, final boolean maker) throws SQLException {

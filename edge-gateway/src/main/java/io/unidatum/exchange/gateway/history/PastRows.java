@@ -4,8 +4,6 @@ import io.unidatum.exchange.client.view.FillView;
 import io.unidatum.exchange.client.view.OrderPast;
 import java.sql.Array;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,29 +26,18 @@ final class PastRows {
     static List<OrderPast> read(final Connection connection, final List<Long> orderIds) throws SQLException {
         final Array ids = connection.createArrayOf("bigint", orderIds.toArray());
         final Map<Long, List<FillView>> fills = new HashMap<>();
-        try (PreparedStatement statement = History.prepare(connection, FILLS)) {
-            statement.setArray(1, ids);
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    fills.computeIfAbsent(rows.getLong("order_id"), id -> new ArrayList<>())
-                            .add(FillRows.fill(rows, rows.getLong("maker_order_id") == rows.getLong("order_id")));
-                }
-            }
-        }
-        final List<OrderPast> pasts = new ArrayList<>();
-        try (PreparedStatement statement = History.prepare(connection, ORDERS)) {
-            statement.setArray(1, ids);
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    pasts.add(new OrderPast(
-                            rows.getLong("order_id"),
-                            rows.getLong("last_sequence"),
-                            OrderRows.epochNs(rows, "updated_at"),
-                            OrderRows.epochNs(rows, "triggered_at"),
-                            fills.getOrDefault(rows.getLong("order_id"), List.of())));
-                }
-            }
-        }
-        return pasts;
+        new Query(connection, FILLS).with(ids).each(rows -> {
+            final long orderId = rows.getLong("order_id");
+            fills.computeIfAbsent(orderId, id -> new ArrayList<>())
+                    .add(FillRows.fill(rows, rows.getLong("maker_order_id") == orderId));
+        });
+        return new Query(connection, ORDERS)
+                .with(ids)
+                .list(rows -> new OrderPast(
+                        rows.getLong("order_id"),
+                        rows.getLong("last_sequence"),
+                        OrderRows.epochNs(rows, "updated_at"),
+                        OrderRows.epochNs(rows, "triggered_at"),
+                        fills.getOrDefault(rows.getLong("order_id"), List.of())));
     }
 }

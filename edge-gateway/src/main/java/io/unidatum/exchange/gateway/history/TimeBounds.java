@@ -1,8 +1,6 @@
 package io.unidatum.exchange.gateway.history;
 
 import io.unidatum.exchange.gateway.view.Span;
-import java.sql.PreparedStatement;
-import java.sql.SQLException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -22,18 +20,6 @@ final class TimeBounds {
     static String condition(final String column, final Span span) {
         return (span.fromNs() > 0 ? " AND " + column + " >= ?" : "")
                 + (span.beforeNs() < Long.MAX_VALUE ? " AND " + column + " < ?" : "");
-    }
-
-    /** Sets the parameters that {@link #condition} left open, and returns the index after them. */
-    static int set(final PreparedStatement statement, final int first, final Span span) throws SQLException {
-        int index = first;
-        if (span.fromNs() > 0) {
-            statement.setObject(index++, time(span.fromNs()));
-        }
-        if (span.beforeNs() < Long.MAX_VALUE) {
-            statement.setObject(index++, time(span.beforeNs()));
-        }
-        return index;
     }
 
     static OffsetDateTime time(final long epochNs) {

@@ -2,9 +2,8 @@ package io.unidatum.exchange.gateway.history;
 
 import io.unidatum.exchange.gateway.view.Span;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.OffsetDateTime;
 
 /**
  * A table whose ids grow with time. Its indexes are by id, so a time is turned into one first, by halving: without that
@@ -58,13 +57,7 @@ enum TimedTable {
     }
 
     private long firstSince(final Connection connection, final long timeNs, final long unknown) throws SQLException {
-        try (PreparedStatement statement = History.prepare(connection, firstSince)) {
-            for (int i = 1; i <= 4; i++) {
-                statement.setObject(i, TimeBounds.time(timeNs));
-            }
-            try (ResultSet row = statement.executeQuery()) {
-                return row.next() ? row.getLong(1) : unknown;
-            }
-        }
+        final OffsetDateTime time = TimeBounds.time(timeNs);
+        return new Query(connection, firstSince).with(time, time, time, time).first(row -> row.getLong(1), unknown);
     }
 }

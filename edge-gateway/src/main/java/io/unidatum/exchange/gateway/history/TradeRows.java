@@ -5,10 +5,8 @@ import io.unidatum.exchange.gateway.view.Span;
 import io.unidatum.exchange.sbe.common.Side;
 import java.sql.Array;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -29,12 +27,9 @@ final class TradeRows {
     static List<FeedMessage.Trade> read(
             final Connection connection, final int instrumentId, final long lastSequence, final int limit)
             throws SQLException {
-        try (PreparedStatement statement = History.prepare(connection, LAST)) {
-            statement.setArray(1, only(connection, Integer.toUnsignedLong(instrumentId)));
-            statement.setLong(2, lastSequence);
-            statement.setInt(3, limit);
-            return list(instrumentId, statement);
-        }
+        return new Query(connection, LAST)
+                .with(only(connection, Integer.toUnsignedLong(instrumentId)), lastSequence, limit)
+                .list(rows -> trade(instrumentId, rows));
     }
 
     /** Asks for the trades in a span, in its order; one more than its limit if there are more. */
@@ -48,15 +43,11 @@ final class TradeRows {
         final Span span = TimedTable.TRADES.bounded(connection, asked);
         final String sql = TRADES + " AND trade_id >= ? AND trade_id < ?" + TimeBounds.condition("traded_at", span)
                 + (span.oldestFirst() ? OLDEST_FIRST : NEWEST_FIRST);
-        try (PreparedStatement statement = History.prepare(connection, sql)) {
-            int index = 1;
-            statement.setArray(index++, only(connection, Integer.toUnsignedLong(instrumentId)));
-            statement.setLong(index++, span.fromId());
-            statement.setLong(index++, span.beforeId());
-            index = TimeBounds.set(statement, index, span);
-            statement.setInt(index, span.limit() + 1);
-            return list(instrumentId, statement);
-        }
+        return new Query(connection, sql)
+                .with(only(connection, Integer.toUnsignedLong(instrumentId)), span.fromId(), span.beforeId())
+                .withTimes(span)
+                .with(span.limit() + 1)
+                .list(rows -> trade(instrumentId, rows));
     }
 
     /** One id, for a condition that takes several. */
@@ -64,25 +55,14 @@ final class TradeRows {
         return connection.createArrayOf("bigint", new Long[] {id});
     }
 
-    private static List<FeedMessage.Trade> list(final int instrumentId, final PreparedStatement statement)
-            throws SQLException {
-        try (ResultSet rows = statement.executeQuery()) {
-            return list(instrumentId, rows);
-        }
-    }
-
-    private static List<FeedMessage.Trade> list(final int instrumentId, final ResultSet rows) throws SQLException {
-        final List<FeedMessage.Trade> trades = new ArrayList<>();
-        while (rows.next()) {
-            trades.add(new FeedMessage.Trade(
-                    instrumentId,
-                    rows.getLong("instrument_sequence"),
-                    rows.getLong("trade_id"),
-                    rows.getLong("price"),
-                    rows.getLong("quantity"),
-                    Side.get(rows.getShort("taker_side")),
-                    OrderRows.epochNs(rows, "traded_at")));
-        }
-        return trades;
+    private static FeedMessage.Trade trade(final int instrumentId, final ResultSet rows) throws SQLException {
+        return new FeedMessage.Trade(
+                instrumentId,
+                rows.getLong("instrument_sequence"),
+                rows.getLong("trade_id"),
+                rows.getLong("price"),
+                rows.getLong("quantity"),
+                Side.get(rows.getShort("taker_side")),
+                OrderRows.epochNs(rows, "traded_at"));
     }
 }

@@ -6,10 +6,7 @@ import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.Times;
 import io.unidatum.exchange.gateway.view.Span;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -30,25 +27,17 @@ public record TransferRow(long id, long from, long to, String asset, long amount
         final String sql = TRANSFERS
                 .replace("$order", span.oldestFirst() ? "" : "DESC")
                 .replace("$time", TimeBounds.condition("transferred_at", span));
-        try (PreparedStatement statement = History.prepare(connection, sql)) {
-            statement.setLong(1, master);
-            statement.setLong(2, span.fromId());
-            statement.setLong(3, span.beforeId());
-            statement.setInt(TimeBounds.set(statement, 4, span), span.limit() + 1);
-            final List<TransferRow> found = new ArrayList<>();
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    found.add(new TransferRow(
-                            rows.getLong("transfer_id"),
-                            rows.getLong("from_account"),
-                            rows.getLong("to_account"),
-                            rows.getString("name"),
-                            rows.getLong("amount"),
-                            OrderRows.epochNs(rows, "transferred_at")));
-                }
-            }
-            return found;
-        }
+        return new Query(connection, sql)
+                .with(master, span.fromId(), span.beforeId())
+                .withTimes(span)
+                .with(span.limit() + 1)
+                .list(rows -> new TransferRow(
+                        rows.getLong("transfer_id"),
+                        rows.getLong("from_account"),
+                        rows.getLong("to_account"),
+                        rows.getString("name"),
+                        rows.getLong("amount"),
+                        OrderRows.epochNs(rows, "transferred_at")));
     }
 
     /** The transfer as REST answers it. */

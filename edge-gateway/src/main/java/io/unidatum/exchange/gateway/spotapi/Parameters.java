@@ -93,11 +93,6 @@ public final class Parameters {
         return required(name).toUpperCase(Locale.ROOT);
     }
 
-    /** Looks at a parameter without taking it; null if it was not sent. */
-    String peek(final String name) {
-        return values.get(name);
-    }
-
     /** Takes an amount, in units of 10<sup>-8</sup>; 0 if it was not sent. */
     long amount(final String name) {
         final String value = text(name);

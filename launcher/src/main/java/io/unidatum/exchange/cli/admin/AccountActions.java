@@ -292,7 +292,7 @@ final class AccountActions {
 
         private String secretOf(final ApiKeyView key) {
             return HexFormat.of()
-                    .formatHex(new ApiSecrets(apiKeys.masterSecret(data())).secretOf(key.apiKeyId(), key.generation()));
+                    .formatHex(new ApiSecrets(apiKeys.masterSecret(data)).secretOf(key.apiKeyId(), key.generation()));
         }
 
         private static String permissions(final ApiKeyView key) {

@@ -1,9 +1,7 @@
 package io.unidatum.exchange.cli.admin;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.settings.ClusterSettings;
-import io.unidatum.exchange.cli.settings.DataSettings;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
+import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
 import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.client.view.AssetView;
@@ -12,30 +10,14 @@ import io.unidatum.exchange.client.view.InstrumentView;
 import io.unidatum.exchange.client.view.RetentionView;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.sbe.order.RejectReason;
-import java.io.PrintWriter;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** What the actions of {@code exchange admin} share: the settings, the session, and how an outcome is told. */
-abstract class AdminAction implements Callable<Integer> {
-    @Mixin
-    private DataSettings data;
-
-    @Mixin
-    private NetworkSettings network;
-
-    @Mixin
-    private ClusterSettings cluster;
-
+abstract class AdminAction extends ClusterCommand {
     @Mixin
     private OperatorSettings operator;
-
-    @Spec
-    private CommandSpec spec;
 
     /** Of a process that carries out many actions; null: the state is read anew. */
     private LiveView liveView;
@@ -95,22 +77,6 @@ abstract class AdminAction implements Callable<Integer> {
             out().println(effect);
             throw new Rehearsal.Ended();
         }
-    }
-
-    final PrintWriter out() {
-        return spec.commandLine().getOut();
-    }
-
-    final DataSettings data() {
-        return data;
-    }
-
-    final NetworkSettings network() {
-        return network;
-    }
-
-    final ClusterSettings cluster() {
-        return cluster;
     }
 
     /**

@@ -1,23 +1,16 @@
 package io.unidatum.exchange.cli.admin;
 
-import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.settings.ClusterSettings;
-import io.unidatum.exchange.cli.settings.DataSettings;
+import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
 import io.unidatum.exchange.cli.settings.LooksAtRunning;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settlement.PreviousLedger;
-import java.io.PrintWriter;
 import java.sql.SQLException;
-import java.util.concurrent.Callable;
 import javax.sql.DataSource;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange settlement adopt}: the way on after a restore. */
 @Command(
@@ -33,16 +26,7 @@ import picocli.CommandLine.Spec;
             "Exit code 0: settlement has resumed; 1: something is left for you to do, and the last lines say what.",
             "Afterwards 'exchange reconcile' proves that state machine, ledger and chain agree."
         })
-final class AdoptCommand implements Callable<Integer>, LooksAtRunning {
-    @Mixin
-    private DataSettings data;
-
-    @Mixin
-    private NetworkSettings network;
-
-    @Mixin
-    private ClusterSettings cluster;
-
+final class AdoptCommand extends ClusterCommand implements LooksAtRunning {
     @Mixin
     private OperatorSettings operator;
 
@@ -63,9 +47,6 @@ final class AdoptCommand implements Callable<Integer>, LooksAtRunning {
                     + "withdrawals the restored nodes do not know")
     private String before;
 
-    @Spec
-    private CommandSpec spec;
-
     /** Constructs the command, to be filled by picocli. */
     AdoptCommand() {}
 
@@ -76,13 +57,9 @@ final class AdoptCommand implements Callable<Integer>, LooksAtRunning {
             final DataSource database = postgres.connections(data, "exchange-adopt");
             return new AdoptionRun(client, database, old, decoin.isOn(), out()).run(dryRun) ? 0 : 1;
         } catch (final SQLException ex) {
-            throw new UserError("PostgreSQL at " + postgres.server.host + " cannot be used: " + ex.getMessage());
+            throw postgres.unusable(ex);
         } finally {
             out().flush();
         }
-    }
-
-    private PrintWriter out() {
-        return spec.commandLine().getOut();
     }
 }

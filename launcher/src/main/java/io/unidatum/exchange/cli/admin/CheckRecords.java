@@ -40,7 +40,7 @@ record CheckRecords(DataSource database) {
     List<Check> list() throws SQLException {
         try (Connection connection = database.getConnection()) {
             final List<Check> checks = new ArrayList<>();
-            if (Sql.find(connection, SERVES_PEOPLE, row -> row.getBoolean(1))) {
+            if (Sql.is(connection, SERVES_PEOPLE)) {
                 checks.addAll(Sql.list(connection, CUSTOMERS, CheckRecords::read));
             }
             checks.addAll(Sql.list(connection, WITHDRAWALS, CheckRecords::read));

@@ -86,7 +86,7 @@ final class ChecksAction extends AdminAction implements LooksAtRunning {
         try {
             return records().list();
         } catch (final SQLException ex) {
-            throw unusable(ex);
+            throw postgres.unusable(ex);
         }
     }
 
@@ -95,11 +95,7 @@ final class ChecksAction extends AdminAction implements LooksAtRunning {
     }
 
     DataSource database() {
-        return postgres.connections(data(), "exchange-checks");
-    }
-
-    private UserError unusable(final SQLException ex) {
-        return new UserError("PostgreSQL at " + postgres.server.host + " cannot be used: " + ex.getMessage());
+        return postgres.connections(data, "exchange-checks");
     }
 
     @Override
@@ -121,7 +117,7 @@ final class ChecksAction extends AdminAction implements LooksAtRunning {
                 out().println(done);
             }
         } catch (final SQLException ex) {
-            throw unusable(ex);
+            throw postgres.unusable(ex);
         }
     }
 }

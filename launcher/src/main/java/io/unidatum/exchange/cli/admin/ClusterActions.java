@@ -53,7 +53,7 @@ final class ClusterActions {
     static final class Snapshot extends AdminAction {
         @Override
         void run(final OperatorClient client) {
-            final SnapshotPauses pauses = SnapshotPauses.before(cluster().members());
+            final SnapshotPauses pauses = SnapshotPauses.before(cluster.members());
             try {
                 client.requestSnapshot().join();
             } catch (final CompletionException ex) {
@@ -75,8 +75,8 @@ final class ClusterActions {
             final CommandResult result = apply(client, CommandEncoder::recordStateHash);
             final AtomicReference<Long> hash = new AtomicReference<>();
             ViewLoader.stretch(
-                    cluster().members(),
-                    network().ownHost(),
+                    cluster.members(),
+                    network.ownHost(),
                     result.firstSequence() - 1,
                     result.lastSequence(),
                     new HashHandler(result.lastSequence(), hash));
@@ -99,7 +99,7 @@ final class ClusterActions {
 
         @Override
         void run(final OperatorClient client) {
-            KnownVersions.require(cluster().members(), version);
+            KnownVersions.require(cluster.members(), version);
             applyAndTell(
                     client, Requests.setEncodingVersion(version), "Encoding version " + version + " is switched on");
         }

@@ -1,19 +1,13 @@
 package io.unidatum.exchange.cli.admin;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.settings.ClusterSettings;
-import io.unidatum.exchange.cli.settings.DataSettings;
-import io.unidatum.exchange.cli.settings.KeyFile;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
+import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
 import java.util.HexFormat;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange admin init}: sets up a new exchange. */
 @Command(
@@ -23,17 +17,8 @@ import picocli.CommandLine.Spec;
                     + "instruments, and the roles of gateways, adapters and nodes.",
             "Can be repeated: it leaves what exists as it is."
         })
-final class InitAction implements Callable<Integer> {
+final class InitAction extends ClusterCommand {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
-
-    @Mixin
-    private DataSettings data;
-
-    @Mixin
-    private NetworkSettings network;
-
-    @Mixin
-    private ClusterSettings cluster;
 
     @Mixin
     private OperatorSettings operator;
@@ -53,16 +38,9 @@ final class InitAction implements Callable<Integer> {
     @Option(names = "--test-accounts", description = "Development only: also create and fund accounts 1001 to 1100")
     private boolean testAccounts;
 
-    @Spec
-    private CommandSpec spec;
-
     @Override
     public Integer call() {
-        new Bootstrap(
-                        KeyFile.load(data.resolve(operator.keyFile), "OPERATOR_KEY_FILE"),
-                        operator,
-                        cluster.members(),
-                        network.ownHost())
+        new Bootstrap(operator.key(data), operator, cluster.members(), network.ownHost())
                 .run(
                         publicKey(gatewayKey),
                         publicKey(adapterKey),
@@ -70,7 +48,7 @@ final class InitAction implements Callable<Integer> {
                         publicKey(accountsKey),
                         testAccounts,
                         TIMEOUT_NS);
-        spec.commandLine().getOut().println("The exchange " + operator.clusterName + " is set up");
+        out().println("The exchange " + operator.clusterName + " is set up");
         return 0;
     }
 

@@ -5,6 +5,7 @@ import io.unidatum.exchange.client.journal.JournalReader;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.IdleStrategies;
+import io.unidatum.exchange.runtime.Unchecked;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -136,10 +137,6 @@ final class LiveView implements AutoCloseable {
     public void close() {
         isClosed = true;
         LockSupport.unpark(thread);
-        try {
-            thread.join(TimeUnit.NANOSECONDS.toMillis(TIMEOUT_NS));
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
-        }
+        Unchecked.await(() -> thread.join(TimeUnit.NANOSECONDS.toMillis(TIMEOUT_NS)));
     }
 }

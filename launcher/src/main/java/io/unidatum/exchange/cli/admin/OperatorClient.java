@@ -3,7 +3,6 @@ package io.unidatum.exchange.cli.admin;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.ClusterSettings;
 import io.unidatum.exchange.cli.settings.DataSettings;
-import io.unidatum.exchange.cli.settings.KeyFile;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
 import io.unidatum.exchange.client.BalancesPage;
@@ -50,11 +49,7 @@ class OperatorClient implements AutoCloseable {
             final OperatorSettings operator,
             final ClusterSettings cluster,
             final NetworkSettings network) {
-        return connect(
-                KeyFile.load(data.resolve(operator.keyFile), "OPERATOR_KEY_FILE"),
-                cluster.members(),
-                network.ownHost(),
-                TIMEOUT_NS);
+        return connect(operator.key(data), cluster.members(), network.ownHost(), TIMEOUT_NS);
     }
 
     /**

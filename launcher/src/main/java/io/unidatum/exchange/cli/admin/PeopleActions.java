@@ -55,9 +55,9 @@ final class PeopleActions implements Runnable, LooksAtRunning {
         @Override
         final void run(final OperatorClient client) {
             try {
-                run(client, new SupportRequests(postgres.connections(data(), "exchange-support")));
+                run(client, new SupportRequests(postgres.connections(data, "exchange-support")));
             } catch (final SQLException ex) {
-                throw new UserError("PostgreSQL at " + postgres.server.host + " cannot be used: " + ex.getMessage());
+                throw postgres.unusable(ex);
             } catch (final Refusal ex) {
                 throw new UserError(ex.getMessage());
             }
@@ -220,11 +220,7 @@ final class PeopleActions implements Runnable, LooksAtRunning {
     /** What is done with a request. */
     abstract static class Decision extends PeopleAction {
         @Parameters(paramLabel = "REQUEST", description = "Number of the request: see 'people requests'")
-        private long request;
-
-        final long request() {
-            return request;
-        }
+        long request;
     }
 
     @Command(name = "approve", description = "Approves what somebody else has asked for with 'exchange admin people'.")
@@ -232,15 +228,15 @@ final class PeopleActions implements Runnable, LooksAtRunning {
         @Override
         void run(final OperatorClient client, final SupportRequests requests) throws SQLException {
             final SupportRequests.Request approved = requests.list("").stream()
-                    .filter(each -> each.id() == request())
+                    .filter(each -> each.id() == request)
                     .findFirst()
-                    .orElseThrow(() -> new UserError("request " + request() + " is not open"));
+                    .orElseThrow(() -> new UserError("request " + request + " is not open"));
             beforeChange(
                     client,
                     "Approves " + approved.kind().text() + (approved.email() == null ? "" : " " + approved.email())
                             + " for account " + approved.account() + ", as " + approved.askedBy() + " has asked");
-            requests.approve(request(), by());
-            out().println("Request " + request() + " is approved: it takes effect after the waiting time");
+            requests.approve(request, by());
+            out().println("Request " + request + " is approved: it takes effect after the waiting time");
         }
     }
 
@@ -248,9 +244,9 @@ final class PeopleActions implements Runnable, LooksAtRunning {
     static final class Reject extends Decision {
         @Override
         void run(final OperatorClient client, final SupportRequests requests) throws SQLException {
-            beforeChange(client, "Ends request " + request());
-            requests.reject(request(), by());
-            out().println("Request " + request() + " is rejected");
+            beforeChange(client, "Ends request " + request);
+            requests.reject(request, by());
+            out().println("Request " + request + " is rejected");
         }
     }
 }

@@ -4,13 +4,10 @@ import io.unidatum.exchange.cli.backup.LostRecords;
 import io.unidatum.exchange.cli.backup.Replica;
 import io.unidatum.exchange.cli.base.LogConfigurator;
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.settings.ClusterSettings;
+import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
-import io.unidatum.exchange.cli.settings.DataSettings;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
-import io.unidatum.exchange.cli.settings.KeyFile;
 import io.unidatum.exchange.cli.settings.LooksAtRunning;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.PromotionSecretSettings;
@@ -21,21 +18,17 @@ import io.unidatum.exchange.node.standby.StandbyOptions;
 import io.unidatum.exchange.runtime.JsonClient;
 import io.unidatum.exchange.sbe.common.Role;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange promote}: makes a second site the exchange. */
 @Command(
@@ -50,7 +43,7 @@ import picocli.CommandLine.Spec;
             "Exit code 0: done; 1: something is left for you to do, and the last lines say what.",
             "'exchange manual second-site' has the whole procedure."
         })
-public final class PromoteCommand implements Callable<Integer>, LooksAtRunning {
+public final class PromoteCommand extends ClusterCommand implements LooksAtRunning {
     /** More ids than the first site can have given unseen. */
     private static final long ID_GAP = 1_000_000_000;
 
@@ -58,15 +51,6 @@ public final class PromoteCommand implements Callable<Integer>, LooksAtRunning {
     private static final long COMPARISON_S = 15;
 
     private static final String APPLICATION = "exchange-promote";
-
-    @Mixin
-    private DataSettings data;
-
-    @Mixin
-    private NetworkSettings network;
-
-    @Mixin
-    private ClusterSettings cluster;
 
     @Mixin
     private OperatorSettings operator;
@@ -103,9 +87,6 @@ public final class PromoteCommand implements Callable<Integer>, LooksAtRunning {
     @Option(names = "--list-lost", description = "Afterwards: only list what the first site's database knows beyond")
     private boolean onlyLists;
 
-    @Spec
-    private CommandSpec spec;
-
     @Override
     public Integer call() throws InterruptedException {
         LogConfigurator.level(data.logLevel);
@@ -139,7 +120,7 @@ public final class PromoteCommand implements Callable<Integer>, LooksAtRunning {
         }
         final List<byte[]> keys =
                 gatewayKeys.stream().map(InitAction::publicKey).toList();
-        KeyFile.load(data.resolve(operator.keyFile), "OPERATOR_KEY_FILE");
+        operator.key(data);
         final DataSource database = postgres.connections(data, APPLICATION);
         database.getConnection().close();
         final Promotion promotion = new Promotion(cluster.members(), secret.secret(data), this::say);
@@ -229,9 +210,5 @@ public final class PromoteCommand implements Callable<Integer>, LooksAtRunning {
     private void say(final String line) {
         out().println(line);
         out().flush();
-    }
-
-    private PrintWriter out() {
-        return spec.commandLine().getOut();
     }
 }

@@ -1,11 +1,9 @@
 package io.unidatum.exchange.cli.admin;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.settings.ClusterSettings;
-import io.unidatum.exchange.cli.settings.DataSettings;
+import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
 import io.unidatum.exchange.cli.settings.LooksAtRunning;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.NetworksSettings;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
@@ -14,12 +12,9 @@ import io.unidatum.exchange.settlement.reconciliation.Reconciler;
 import io.unidatum.exchange.settlement.reconciliation.Report;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange reconcile}: state machine, books and chain, compared to the last base unit. */
 @Command(
@@ -30,18 +25,9 @@ import picocli.CommandLine.Spec;
             "Exit code 0: everything agrees; 1: there are differences; 2: it could not finish."
         },
         footer = {"", "'exchange manual reconciliation' explains each difference."})
-public final class ReconcileCommand implements Callable<Integer>, LooksAtRunning {
+public final class ReconcileCommand extends ClusterCommand implements LooksAtRunning {
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(10);
     private static final int UNFINISHED = 2;
-
-    @Mixin
-    private DataSettings data;
-
-    @Mixin
-    private NetworkSettings network;
-
-    @Mixin
-    private ClusterSettings cluster;
 
     @Mixin
     private OperatorSettings operator;
@@ -58,12 +44,9 @@ public final class ReconcileCommand implements Callable<Integer>, LooksAtRunning
     @Option(names = "--quick", description = "Only check what is new since the adapter's last clean run")
     private boolean quick;
 
-    @Spec
-    private CommandSpec spec;
-
     @Override
     public Integer call() {
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         try (OperatorClient client = OperatorClient.connect(data, operator, cluster, network);
                 DecoinNodeClient node = decoin.isOn() ? new DecoinNodeClient(decoin.nodeUrl, NODE_TIMEOUT) : null) {
             final Report report = new Reconciler(

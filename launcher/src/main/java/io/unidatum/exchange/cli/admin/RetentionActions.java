@@ -143,7 +143,7 @@ final class RetentionActions {
                     "NODE -6, USED MIB 10, LIMIT MIB 10, FREE MIB 10, STATE 8, LOG BEGINS 18, JOURNAL BEGINS 18,"
                             + " SNAPSHOTS 10");
             final List<Integer> silent = new ArrayList<>();
-            for (final MemberEndpoints member : cluster().members()) {
+            for (final MemberEndpoints member : cluster.members()) {
                 final JsonNode health = Health.of(member.status()).body();
                 if (health.has("diskUsedBytes")) {
                     row(table, member.memberId(), health, view.scarce().contains(member.memberId()));

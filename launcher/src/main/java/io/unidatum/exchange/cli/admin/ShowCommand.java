@@ -2,9 +2,7 @@ package io.unidatum.exchange.cli.admin;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.Health;
-import io.unidatum.exchange.cli.settings.ClusterSettings;
-import io.unidatum.exchange.cli.settings.DataSettings;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
+import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.client.view.BalanceView;
 import io.unidatum.exchange.client.view.ExchangeView;
@@ -16,14 +14,10 @@ import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange admin show}: the state of the exchange, read from snapshot and journal. */
 @Command(
@@ -32,16 +26,7 @@ import picocli.CommandLine.Spec;
             "Shows the current state of the exchange, read from a node's snapshot and journal.",
             "Needs access to the nodes' archive ports, but no key."
         })
-final class ShowCommand implements Callable<Integer> {
-    @Mixin
-    private DataSettings data;
-
-    @Mixin
-    private NetworkSettings network;
-
-    @Mixin
-    private ClusterSettings cluster;
-
+final class ShowCommand extends ClusterCommand {
     @Parameters(
             index = "0",
             paramLabel = "WHAT",
@@ -52,12 +37,9 @@ final class ShowCommand implements Callable<Integer> {
     @Parameters(index = "1", arity = "0..1", paramLabel = "ACCOUNT", description = "Only of this account")
     private Long account;
 
-    @Spec
-    private CommandSpec spec;
-
     @Override
     public Integer call() {
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         if (what.equals("members")) {
             members(out);
             return 0;

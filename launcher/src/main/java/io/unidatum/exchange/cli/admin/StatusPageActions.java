@@ -29,10 +29,10 @@ final class StatusPageActions {
         /** Runs a statement, and returns the number that it answers with; 0 if there is none. */
         final long change(final String sql, final Object... values) {
             try (Connection connection =
-                    postgres.connections(data(), "exchange-status").getConnection()) {
+                    postgres.connections(data, "exchange-status").getConnection()) {
                 return Sql.number(connection, sql, values);
             } catch (final SQLException ex) {
-                throw new UserError("PostgreSQL at " + postgres.server.host + " cannot be used: " + ex.getMessage());
+                throw postgres.unusable(ex);
             }
         }
     }

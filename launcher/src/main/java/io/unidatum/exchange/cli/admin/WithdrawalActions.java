@@ -1,9 +1,7 @@
 package io.unidatum.exchange.cli.admin;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.settings.ClusterSettings;
-import io.unidatum.exchange.cli.settings.DataSettings;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
+import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.client.view.AssetView;
 import io.unidatum.exchange.client.view.ExchangeView;
@@ -12,14 +10,10 @@ import io.unidatum.exchange.client.view.WithdrawalView;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.io.PrintWriter;
 import java.time.Instant;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 final class WithdrawalActions {
     private WithdrawalActions() {}
@@ -102,25 +96,13 @@ final class WithdrawalActions {
                 "Lists open withdrawals, which are held until they are paid.",
                 "Needs access to the nodes' archive ports, but no key."
             })
-    static final class Listing implements Callable<Integer> {
-        @Mixin
-        private DataSettings data;
-
-        @Mixin
-        private NetworkSettings network;
-
-        @Mixin
-        private ClusterSettings cluster;
-
+    static final class Listing extends ClusterCommand {
         @Parameters(arity = "0..1", paramLabel = "ACCOUNT", description = "Only of this account")
         private Long account;
 
-        @Spec
-        private CommandSpec spec;
-
         @Override
         public Integer call() {
-            final PrintWriter out = spec.commandLine().getOut();
+            final PrintWriter out = out();
             final ExchangeView view = ViewLoader.load(cluster.members(), network.ownHost());
             if (account != null && view.account(account) == null) {
                 throw new UserError("there is no account " + account);

@@ -2,26 +2,21 @@ package io.unidatum.exchange.cli.backup;
 
 import io.unidatum.exchange.cli.base.LogConfigurator;
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.settings.ClusterSettings;
-import io.unidatum.exchange.cli.settings.DataSettings;
+import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.LooksAtRunning;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.node.backup.BackupException;
 import io.unidatum.exchange.node.backup.BackupManifest;
 import io.unidatum.exchange.node.backup.BackupRestore;
 import io.unidatum.exchange.node.backup.NodeBackup;
+import io.unidatum.exchange.runtime.Unchecked;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange backup}: the cluster's data into a folder, once or again and again. */
 @Command(
@@ -32,17 +27,8 @@ import picocli.CommandLine.Spec;
             "'exchange restore' restores nodes from it."
         },
         footer = {"", "Example: exchange backup --to /backups --every 3600 --keep 48"})
-public final class BackupCommand implements Callable<Integer>, LooksAtRunning {
+public final class BackupCommand extends ClusterCommand implements LooksAtRunning {
     private static final long STOP_S = 30;
-
-    @Mixin
-    private DataSettings data;
-
-    @Mixin
-    private NetworkSettings network;
-
-    @Mixin
-    private ClusterSettings cluster;
 
     @Option(names = "--to", paramLabel = "FOLDER", description = "Folder for the backups; default: DATA_DIR/backups")
     private Path directory;
@@ -52,9 +38,6 @@ public final class BackupCommand implements Callable<Integer>, LooksAtRunning {
 
     @Option(names = "--keep", paramLabel = "COUNT", description = "Number of backups to keep, the newest; default: all")
     private Integer kept;
-
-    @Spec
-    private CommandSpec spec;
 
     private final CountDownLatch stop = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -130,20 +113,12 @@ public final class BackupCommand implements Callable<Integer>, LooksAtRunning {
         out.flush();
     }
 
-    private PrintWriter out() {
-        return spec.commandLine().getOut();
-    }
-
     private boolean isStopped() {
         return stop.getCount() == 0;
     }
 
     private void onShutdown() {
         stop.countDown();
-        try {
-            ended.await(STOP_S, TimeUnit.SECONDS);
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
-        }
+        Unchecked.await(() -> ended.await(STOP_S, TimeUnit.SECONDS));
     }
 }

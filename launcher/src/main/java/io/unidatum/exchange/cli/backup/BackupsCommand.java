@@ -2,9 +2,7 @@ package io.unidatum.exchange.cli.backup;
 
 import io.unidatum.exchange.cli.component.Serving;
 import io.unidatum.exchange.cli.settings.BackupSettings;
-import io.unidatum.exchange.cli.settings.ClusterSettings;
-import io.unidatum.exchange.cli.settings.DataSettings;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
+import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.node.backup.BackupRestore;
 import io.unidatum.exchange.node.backup.NodeBackup;
@@ -21,7 +19,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,22 +31,13 @@ import picocli.CommandLine.Mixin;
                     + "the newest backup.",
             "Needs pg_dump, and restic for BACKUP_REPOSITORY."
         })
-public final class BackupsCommand implements Callable<Integer> {
+public final class BackupsCommand extends ClusterCommand {
     /** PostgreSQL's part stands beside a backup's folder, under its name. */
     private static final String POSTGRES = ".postgres";
 
     /** The dump holds people's names and the hashes of their passwords. */
     private static final FileAttribute<?> OWNER_ONLY =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
-
-    @Mixin
-    private DataSettings data;
-
-    @Mixin
-    private NetworkSettings network;
-
-    @Mixin
-    private ClusterSettings cluster;
 
     @Mixin
     private PostgresSettings postgres;

@@ -18,11 +18,11 @@ public record Replica(DataSource database) {
     /** Makes it the primary, unless it is, beside nodes that took over at a sequence. */
     public void promote(final long sequence) throws SQLException {
         try (Connection connection = database.getConnection()) {
-            if (is(connection, IS_REPLICA) && Sql.number(connection, LostRecords.POSITION) > sequence) {
+            if (Sql.is(connection, IS_REPLICA) && Sql.number(connection, LostRecords.POSITION) > sequence) {
                 throw new UserError("this site's PostgreSQL knows more than the nodes: its standby was left out, or it"
                         + " did not follow through one. Restore a backup of it, then promote again");
             }
-            if (is(connection, IS_REPLICA) && !is(connection, "SELECT pg_promote()")) {
+            if (Sql.is(connection, IS_REPLICA) && !Sql.is(connection, "SELECT pg_promote()")) {
                 throw new UserError("PostgreSQL has not finished its promotion in a minute: promote again");
             }
         } catch (final SQLException ex) {
@@ -35,9 +35,5 @@ public record Replica(DataSource database) {
         try (Connection connection = database.getConnection()) {
             Sql.execute(connection, SKIP_ACCOUNTS);
         }
-    }
-
-    private static boolean is(final Connection connection, final String question) throws SQLException {
-        return Sql.find(connection, question, row -> row.getBoolean(1));
     }
 }

@@ -3,21 +3,17 @@ package io.unidatum.exchange.cli.backup;
 import io.unidatum.exchange.cli.base.LogConfigurator;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.ClusterSettings;
-import io.unidatum.exchange.cli.settings.DataSettings;
+import io.unidatum.exchange.cli.settings.DataCommand;
 import io.unidatum.exchange.cli.settings.LooksAtRunning;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.node.backup.BackupException;
 import io.unidatum.exchange.node.backup.BackupRestore;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange restore}: nodes made of a backup, and what PostgreSQL knows beyond it. */
 @Command(
@@ -28,10 +24,7 @@ import picocli.CommandLine.Spec;
             "Exit code of the comparison: 0 if nothing is lost, 1 if something is."
         },
         footer = {"", "'exchange manual backup#restore' has the whole procedure."})
-public final class RestoreCommand implements Callable<Integer>, LooksAtRunning {
-    @Mixin
-    private DataSettings data;
-
+public final class RestoreCommand extends DataCommand implements LooksAtRunning {
     @Mixin
     private ClusterSettings cluster;
 
@@ -65,9 +58,6 @@ public final class RestoreCommand implements Callable<Integer>, LooksAtRunning {
             description = "Compare from this sequence on: the last one of the restored exchange, which may be a "
                     + "little beyond the backup")
     private Long afterSequence;
-
-    @Spec
-    private CommandSpec spec;
 
     @Override
     public Integer call() {
@@ -116,9 +106,5 @@ public final class RestoreCommand implements Callable<Integer>, LooksAtRunning {
             throw new UserError("PostgreSQL at " + postgres.server.host + ":" + postgres.server.port
                     + " cannot be read: " + ex.getMessage());
         }
-    }
-
-    private PrintWriter out() {
-        return spec.commandLine().getOut();
     }
 }

@@ -3,32 +3,15 @@ package io.unidatum.exchange.cli.component;
 import io.unidatum.exchange.accounts.AccountsContext;
 import io.unidatum.exchange.accounts.AccountsService;
 import io.unidatum.exchange.cli.settings.CheckSettings;
-import io.unidatum.exchange.cli.settings.ClusterSettings;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
-import io.unidatum.exchange.cli.settings.DataSettings;
-import io.unidatum.exchange.cli.settings.InstanceSettings;
 import io.unidatum.exchange.cli.settings.KeyFile;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code exchange accounts}: people who sign up and log in. */
 @Command(name = "accounts", description = "Lets people open accounts, log in and create API keys on the trading page.")
-public final class AccountsCommand implements Callable<Integer> {
-    @Mixin
-    private DataSettings data;
-
-    @Mixin
-    private NetworkSettings network;
-
-    @Mixin
-    private InstanceSettings instance;
-
-    @Mixin
-    private ClusterSettings cluster;
-
+public final class AccountsCommand extends CopyCommand {
     @Mixin
     private PostgresSettings postgres;
 

@@ -1,13 +1,12 @@
 package io.unidatum.exchange.cli.component;
 
 import io.unidatum.exchange.cli.settings.ComponentSettings;
-import io.unidatum.exchange.cli.settings.DataSettings;
+import io.unidatum.exchange.cli.settings.DataCommand;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
 import io.unidatum.exchange.cli.settings.GateSecretSettings;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.settlement.gate.DecoinGate;
 import io.unidatum.exchange.settlement.gate.GateContext;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -16,10 +15,7 @@ import picocli.CommandLine.Mixin;
         name = "decoin-gate",
         description = "Runs the gate between several ledger adapters and the DeCoin node. It passes transfers "
                 + "of the active adapter only, and each once.")
-public final class DecoinGateCommand implements Callable<Integer> {
-    @Mixin
-    private DataSettings data;
-
+public final class DecoinGateCommand extends DataCommand {
     @Mixin
     private NetworkSettings network;
 

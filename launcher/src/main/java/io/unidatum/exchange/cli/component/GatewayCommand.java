@@ -2,13 +2,9 @@ package io.unidatum.exchange.cli.component;
 
 import io.unidatum.exchange.cli.base.Version;
 import io.unidatum.exchange.cli.settings.ApiKeySettings;
-import io.unidatum.exchange.cli.settings.ClusterSettings;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
-import io.unidatum.exchange.cli.settings.DataSettings;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
-import io.unidatum.exchange.cli.settings.InstanceSettings;
 import io.unidatum.exchange.cli.settings.KeyFile;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.PublicTlsSettings;
 import io.unidatum.exchange.cli.settings.RedisSettings;
@@ -21,25 +17,12 @@ import io.unidatum.exchange.gateway.fix.session.FixContext;
 import io.unidatum.exchange.gateway.settings.GatewayLimits;
 import io.unidatum.exchange.gateway.settings.Neighbours;
 import io.unidatum.exchange.gateway.web.Brand;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code exchange gateway}: everything that clients connect to. */
 @Command(name = "gateway", description = "Runs a gateway: the REST, WebSocket, binary and FIX APIs.")
-public final class GatewayCommand implements Callable<Integer> {
-    @Mixin
-    private DataSettings data;
-
-    @Mixin
-    private NetworkSettings network;
-
-    @Mixin
-    private InstanceSettings instance;
-
-    @Mixin
-    private ClusterSettings cluster;
-
+public final class GatewayCommand extends CopyCommand {
     @Mixin
     private GatewaySettings gateway;
 

@@ -1,15 +1,11 @@
 package io.unidatum.exchange.cli.component;
 
 import io.unidatum.exchange.cli.settings.CheckSettings;
-import io.unidatum.exchange.cli.settings.ClusterSettings;
-import io.unidatum.exchange.cli.settings.DataSettings;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
 import io.unidatum.exchange.cli.settings.GateSecretSettings;
-import io.unidatum.exchange.cli.settings.InstanceSettings;
 import io.unidatum.exchange.cli.settings.KeyFile;
 import io.unidatum.exchange.cli.settings.LeaseSettings;
 import io.unidatum.exchange.cli.settings.LedgerSettings;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.NetworksSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.SecretFile;
@@ -26,7 +22,6 @@ import io.unidatum.exchange.settlement.funds.FundsContext;
 import io.unidatum.exchange.settlement.proof.Proofs;
 import io.unidatum.exchange.settlement.reconciliation.Reconciliation;
 import io.unidatum.exchange.settlement.recovery.Adoption;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -35,19 +30,7 @@ import picocli.CommandLine.Mixin;
         name = "ledger",
         description =
                 "Runs a ledger adapter, which writes events to PostgreSQL and settles trades on the DeCoin chain.")
-public final class LedgerCommand implements Callable<Integer> {
-    @Mixin
-    private DataSettings data;
-
-    @Mixin
-    private NetworkSettings network;
-
-    @Mixin
-    private InstanceSettings instance;
-
-    @Mixin
-    private ClusterSettings cluster;
-
+public final class LedgerCommand extends CopyCommand {
     @Mixin
     private PostgresSettings postgres;
 

@@ -1,14 +1,9 @@
 package io.unidatum.exchange.cli.component;
 
-import io.unidatum.exchange.cli.settings.ClusterSettings;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
-import io.unidatum.exchange.cli.settings.DataSettings;
-import io.unidatum.exchange.cli.settings.InstanceSettings;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.RedisSettings;
 import io.unidatum.exchange.marketdata.MarketDataContext;
 import io.unidatum.exchange.marketdata.MarketDataPublisher;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -17,19 +12,7 @@ import picocli.CommandLine.Mixin;
         name = "market-data",
         description = "Runs a market data publisher, which sends order books, trades and tickers to Redis and "
                 + "the gateways.")
-public final class MarketDataCommand implements Callable<Integer> {
-    @Mixin
-    private DataSettings data;
-
-    @Mixin
-    private NetworkSettings network;
-
-    @Mixin
-    private InstanceSettings instance;
-
-    @Mixin
-    private ClusterSettings cluster;
-
+public final class MarketDataCommand extends CopyCommand {
     @Mixin
     private final ComponentSettings<MarketDataContext> marketData = new ComponentSettings<>(new MarketDataContext());
 

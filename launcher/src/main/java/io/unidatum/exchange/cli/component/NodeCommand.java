@@ -2,12 +2,10 @@ package io.unidatum.exchange.cli.component;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.base.Version;
-import io.unidatum.exchange.cli.settings.ClusterSettings;
+import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
-import io.unidatum.exchange.cli.settings.DataSettings;
 import io.unidatum.exchange.cli.settings.KeyFile;
 import io.unidatum.exchange.cli.settings.LeaseSettings;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.NodeKeySettings;
 import io.unidatum.exchange.node.ElectionOptions;
 import io.unidatum.exchange.node.ExchangeNode;
@@ -16,10 +14,10 @@ import io.unidatum.exchange.node.NodeStartException;
 import io.unidatum.exchange.node.disk.HousekeepingContext;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.Ed25519Key;
+import io.unidatum.exchange.runtime.Unchecked;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
@@ -34,17 +32,8 @@ import picocli.CommandLine.Mixin;
             "Example: CLUSTER_HOSTS=host0,host1,host2 CLUSTER_MEMBER_ID=1 BIND_HOST=host1 exchange node",
             "Let only gateways, adapters, operators and the other nodes reach its ports."
         })
-public class NodeCommand implements Callable<Integer> {
+public class NodeCommand extends ClusterCommand {
     private static final Logger LOG = LoggerFactory.getLogger(NodeCommand.class);
-
-    @Mixin
-    private DataSettings data;
-
-    @Mixin
-    private NetworkSettings network;
-
-    @Mixin
-    private ClusterSettings cluster;
 
     @Mixin
     private final ComponentSettings<ExchangeNodeContext> node = new ComponentSettings<>(new ExchangeNodeContext());
@@ -71,15 +60,14 @@ public class NodeCommand implements Callable<Integer> {
         }
         return Serving.until("node-" + node.get().memberId, data, site, serving -> {
             try {
-                return launch(serving, context(), data);
+                return launch(serving, context());
             } catch (final NodeStartException ex) {
                 throw new UserError("node " + node.get().memberId + " cannot start: " + ex.getMessage());
             }
         });
     }
 
-    AutoCloseable launch(final Serving serving, final ExchangeNodeContext ctx, final DataSettings settings)
-            throws IOException {
+    AutoCloseable launch(final Serving serving, final ExchangeNodeContext ctx) throws IOException {
         final ExchangeNode running = ExchangeNode.launch(ctx);
         Daemons.start("node-watch", () -> watch(running, serving));
         return running;
@@ -113,10 +101,6 @@ public class NodeCommand implements Callable<Integer> {
     }
 
     private static void watch(final ExchangeNode running, final Serving serving) {
-        try {
-            running.awaitTermination().ifPresent(cause -> serving.failed(String.valueOf(cause)));
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
-        }
+        Unchecked.await(() -> running.awaitTermination().ifPresent(cause -> serving.failed(String.valueOf(cause))));
     }
 }

@@ -5,6 +5,7 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.DataSettings;
 import io.unidatum.exchange.cli.settings.LeaseSettings;
 import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.Unchecked;
 import io.unidatum.exchange.runtime.site.SiteLease;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.concurrent.ShutdownSignalBarrier;
@@ -91,11 +92,7 @@ public final class Serving {
             final Thread log = Daemons.start(
                     "last-words",
                     () -> LOG.error("state=failed reason=\"neither WITNESS nor STANDBYS renew the lease\""));
-            try {
-                log.join(LAST_WORDS_MS);
-            } catch (final InterruptedException ex) {
-                Thread.currentThread().interrupt();
-            }
+            Unchecked.await(() -> log.join(LAST_WORDS_MS));
             Runtime.getRuntime().halt(1);
         });
     }

@@ -2,7 +2,6 @@ package io.unidatum.exchange.cli.component;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
-import io.unidatum.exchange.cli.settings.DataSettings;
 import io.unidatum.exchange.cli.settings.FirstSiteSettings;
 import io.unidatum.exchange.cli.settings.PromotionSecretSettings;
 import io.unidatum.exchange.node.ExchangeNodeContext;
@@ -37,10 +36,9 @@ public final class StandbyCommand extends NodeCommand {
     }
 
     @Override
-    AutoCloseable launch(final Serving serving, final ExchangeNodeContext ctx, final DataSettings data)
-            throws IOException {
+    AutoCloseable launch(final Serving serving, final ExchangeNodeContext ctx) throws IOException {
         if (Standby.isOver(ctx.dataDir)) {
-            return super.launch(serving, ctx, data);
+            return super.launch(serving, ctx);
         }
         final StandbyOptions options = standby.get();
         options.firstSite = firstSite.members();
@@ -49,6 +47,6 @@ public final class StandbyCommand extends NodeCommand {
             throw new UserError("STANDBY_OF and CLUSTER_HOSTS are the same: the latter names this site's own hosts");
         }
         final Standby running = Standby.launch(ctx, options);
-        return new Succession(serving, running, running.released(), next -> super.launch(next, ctx, data));
+        return new Succession(serving, running, running.released(), next -> super.launch(next, ctx));
     }
 }

@@ -1,12 +1,10 @@
 package io.unidatum.exchange.cli.component;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.settings.ClusterSettings;
+import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
-import io.unidatum.exchange.cli.settings.DataSettings;
 import io.unidatum.exchange.cli.settings.FirstSiteSettings;
 import io.unidatum.exchange.cli.settings.LeaseSettings;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.NetworksSettings;
 import io.unidatum.exchange.cli.settings.VaultSecretSettings;
 import io.unidatum.exchange.network.keys.MasterSeed;
@@ -22,28 +20,16 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange vault}: the keys of the networks' wallets. */
 @Command(
         name = "vault",
         description = "Holds the keys of the wallets on the networks of NETWORKS_FILE, and signs the payments of "
                 + "withdrawals that are open in the journal, and the proof of reserves.")
-public final class VaultCommand implements Callable<Integer> {
-    @Mixin
-    private DataSettings data;
-
-    @Mixin
-    private NetworkSettings network;
-
-    @Mixin
-    private ClusterSettings cluster;
-
+public final class VaultCommand extends ClusterCommand {
     @Mixin
     private final ComponentSettings<VaultContext> vault = new ComponentSettings<>(new VaultContext());
 
@@ -65,9 +51,6 @@ public final class VaultCommand implements Callable<Integer> {
                     + "VAULT_SEED_FILE if there is none.")
     private boolean publicKeys;
 
-    @Spec
-    private CommandSpec spec;
-
     @Override
     public Integer call() {
         final VaultContext ctx = vault.get();
@@ -75,7 +58,7 @@ public final class VaultCommand implements Callable<Integer> {
         if (publicKeys) {
             print("Ethereum and networks like it", NetworkKeys.ofEthereum(ctx.seed));
             print("Bitcoin", NetworkKeys.ofBitcoin(ctx.seed));
-            spec.commandLine().getOut().println("Proof of reserves:\n  " + new StatementKey(ctx.seed).publicKey());
+            out().println("Proof of reserves:\n  " + new StatementKey(ctx.seed).publicKey());
             return 0;
         }
         ctx.networks = networks.load(data);
@@ -96,7 +79,7 @@ public final class VaultCommand implements Callable<Integer> {
     }
 
     private void print(final String networks, final NetworkKeys keys) {
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         out.println(networks + ":");
         out.println("  \"deposit_key\": \"" + keys.deposits().publicKey() + "\",");
         out.println("  \"payout_key\": \"" + keys.payouts().publicKey() + "\",");

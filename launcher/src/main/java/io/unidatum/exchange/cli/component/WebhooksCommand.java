@@ -2,22 +2,18 @@ package io.unidatum.exchange.cli.component;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
-import io.unidatum.exchange.cli.settings.DataSettings;
+import io.unidatum.exchange.cli.settings.DataCommand;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.WebhookSecretSettings;
 import io.unidatum.exchange.webhooks.SenderContext;
 import io.unidatum.exchange.webhooks.WebhookSender;
 import java.nio.file.Files;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code exchange webhooks}: the one process that connects to customers' servers. */
 @Command(name = "webhooks", description = "Sends webhooks to customers' servers. Run it outside the internal network.")
-public final class WebhooksCommand implements Callable<Integer> {
-    @Mixin
-    private DataSettings data;
-
+public final class WebhooksCommand extends DataCommand {
     @Mixin
     private NetworkSettings network;
 

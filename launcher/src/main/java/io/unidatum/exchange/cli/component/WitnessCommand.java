@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.component;
 
-import io.unidatum.exchange.cli.settings.DataSettings;
+import io.unidatum.exchange.cli.settings.DataCommand;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.PromotionSecretSettings;
 import io.unidatum.exchange.cli.settings.SettingGroup;
@@ -10,7 +10,6 @@ import io.unidatum.exchange.runtime.settings.Setting;
 import io.unidatum.exchange.runtime.site.LeaseGrantor;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.agrona.CloseHelper;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,11 +19,8 @@ import picocli.CommandLine.Mixin;
         name = "witness",
         description = "Renews the leases by which a first site runs, until 'exchange promote' on the second site "
                 + "revokes them. Run it at a third place.")
-public final class WitnessCommand implements Callable<Integer> {
+public final class WitnessCommand extends DataCommand {
     private static final String NAME = "witness";
-
-    @Mixin
-    private DataSettings data;
 
     @Mixin
     private NetworkSettings network;

@@ -15,18 +15,12 @@ import java.util.stream.Stream;
  * The part of Prometheus' language that needs no history: comparisons of metrics with numbers, joined by {@code and},
  * {@code or} and {@code unless}.
  */
-final class Condition {
+record Condition(List<List<Term>> alternatives) {
     private static final String EVERYWHERE = "";
     private static final Pattern OR_ZERO = Pattern.compile("\\((max\\(.*?\\)) or vector\\(0\\)\\)");
     private static final Pattern UNLESS = Pattern.compile(" unless (\\w+) ==");
     private static final Pattern TERM = Pattern.compile(
             "(?:(max|min)\\()?(\\w+)(?:\\{(\\w+)=~?\"([^\"]+)\"})?\\)?" + " (==|!=|>|<) (-?[0-9.]+(?: \\* [0-9.]+)*)");
-
-    private final List<List<Term>> alternatives;
-
-    private Condition(final List<List<Term>> alternatives) {
-        this.alternatives = alternatives;
-    }
 
     /** A comparison; an aggregate is about all processes together. */
     private record Term(String aggregate, String metric, String label, Pattern value, String sign, double bound) {

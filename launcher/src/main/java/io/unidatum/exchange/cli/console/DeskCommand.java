@@ -4,14 +4,12 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.component.Serving;
 import io.unidatum.exchange.cli.monitor.MonitoredProcess;
 import io.unidatum.exchange.cli.running.PortCheck;
-import io.unidatum.exchange.cli.settings.ClusterSettings;
+import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.CopySettings;
-import io.unidatum.exchange.cli.settings.DataSettings;
 import io.unidatum.exchange.cli.settings.DeskSettings;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
 import io.unidatum.exchange.cli.settings.GatewayStatusSettings;
-import io.unidatum.exchange.cli.settings.KeyFile;
 import io.unidatum.exchange.cli.settings.LooksAtRunning;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
@@ -24,13 +22,10 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange desk}: the operators' page. */
 @Command(
@@ -44,17 +39,8 @@ import picocli.CommandLine.Spec;
             "Example: exchange desk --invite ana --roles owner,treasury",
             "prints a link, valid for an hour, with which Ana chooses her password. It also replaces a lost one."
         })
-public final class DeskCommand implements Callable<Integer>, LooksAtRunning {
+public final class DeskCommand extends ClusterCommand implements LooksAtRunning {
     private static final String ALL_ROLES = "support,markets,treasury,owner";
-
-    @Mixin
-    private DataSettings data;
-
-    @Mixin
-    private NetworkSettings network;
-
-    @Mixin
-    private ClusterSettings cluster;
 
     @Mixin
     private OperatorSettings operator;
@@ -87,9 +73,6 @@ public final class DeskCommand implements Callable<Integer>, LooksAtRunning {
             description = "With --invite: viewer, support, markets, treasury, owner; separate several with commas")
     private String roles;
 
-    @Spec
-    private CommandSpec spec;
-
     private final SettingSource source;
 
     public DeskCommand(final SettingSource source) {
@@ -98,7 +81,7 @@ public final class DeskCommand implements Callable<Integer>, LooksAtRunning {
 
     @Override
     public Integer call() {
-        final Ed25519Key key = KeyFile.load(data.resolve(operator.keyFile), "OPERATOR_KEY_FILE");
+        final Ed25519Key key = operator.key(data);
         if (invited != null) {
             tell(link(key, Person.checkName(invited), Role.parse(roles)));
             return 0;
@@ -131,8 +114,8 @@ public final class DeskCommand implements Callable<Integer>, LooksAtRunning {
     }
 
     private void tell(final String line) {
-        spec.commandLine().getOut().println(line);
-        spec.commandLine().getOut().flush();
+        out().println(line);
+        out().flush();
     }
 
     private String link(final Ed25519Key key, final String name, final Set<Role> given) {

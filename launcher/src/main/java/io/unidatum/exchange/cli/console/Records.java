@@ -48,7 +48,7 @@ final class Records {
         try (Connection connection = database.get().getConnection()) {
             connection.setNetworkTimeout(Runnable::run, 2 * TIMEOUT_MS);
             Sql.execute(connection, "SET statement_timeout = " + TIMEOUT_MS);
-            final boolean servesPeople = Sql.find(connection, SERVES_PEOPLE, row -> row.getBoolean(1));
+            final boolean servesPeople = Sql.is(connection, SERVES_PEOPLE);
             final Map<String, List<Map<String, Object>>> answer = new LinkedHashMap<>();
             for (final String name : names) {
                 final Statement statement = statements.get(name);

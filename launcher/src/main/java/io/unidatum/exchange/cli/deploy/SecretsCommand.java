@@ -1,15 +1,13 @@
 package io.unidatum.exchange.cli.deploy;
 
+import io.unidatum.exchange.cli.base.BaseCommand;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange secrets}: the keys and passwords of a deployment. */
 @Command(
@@ -25,15 +23,12 @@ import picocli.CommandLine.Spec;
             "Back up ledger/custody.seed, which is the exchange's DEC, and operator/operator.key, which "
                     + "controls the exchange."
         })
-public final class SecretsCommand implements Callable<Integer> {
+public final class SecretsCommand extends BaseCommand {
     @Parameters(paramLabel = "FOLDER", description = "The folder for the processes' folders.")
     private Path folder;
 
     @Option(names = "--check", description = "Create nothing; exit with 1 if a secret is missing or a default.")
     private boolean check;
-
-    @Spec
-    private CommandSpec spec;
 
     private final SettingSource source;
 
@@ -46,16 +41,14 @@ public final class SecretsCommand implements Callable<Integer> {
         final DeploymentSecrets secrets = new DeploymentSecrets(folder.toAbsolutePath(), source);
         if (!check) {
             final List<String> made = secrets.make();
-            spec.commandLine()
-                    .getOut()
-                    .println(made.isEmpty() ? "All secrets are there" : "Made " + String.join(", ", made));
+            out().println(made.isEmpty() ? "All secrets are there" : "Made " + String.join(", ", made));
             return 0;
         }
         final List<String> problems = secrets.problems();
         if (!problems.isEmpty()) {
             throw new UserError(String.join("\nexchange: ", problems));
         }
-        spec.commandLine().getOut().println("All secrets are there, and none is a default");
+        out().println("All secrets are there, and none is a default");
         return 0;
     }
 }

@@ -13,6 +13,7 @@ import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.client.journal.JournalReader;
 import io.unidatum.exchange.client.journal.JournalReaderStatus;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.Unchecked;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -87,11 +88,7 @@ final class FollowCommand implements Callable<Integer>, LooksAtRunning {
 
     private static void stop(final AtomicBoolean stopped, final Thread main) {
         stopped.set(true);
-        try {
-            main.join(1_000);
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
-        }
+        Unchecked.await(() -> main.join(1_000));
     }
 
     private long lastSequence() {

@@ -1,16 +1,14 @@
 package io.unidatum.exchange.cli.journal;
 
+import io.unidatum.exchange.cli.base.BaseCommand;
 import io.unidatum.exchange.cli.settings.LooksAtRunning;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.sbe.event.StateHashRecordedDecoder;
 import java.io.PrintWriter;
 import java.util.HexFormat;
-import java.util.concurrent.Callable;
 import org.agrona.DirectBuffer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange journal verify}: reads it all, checks it, and prints where it ends. */
 @Command(
@@ -20,16 +18,13 @@ import picocli.CommandLine.Spec;
                     + "hash in it.",
             "Two nodes have the same journal up to a sequence if --until prints the same hash for both."
         })
-final class VerifyCommand implements Callable<Integer>, LooksAtRunning {
+final class VerifyCommand extends BaseCommand implements LooksAtRunning {
     @Mixin
     private MemberJournal journal;
 
-    @Spec
-    private CommandSpec spec;
-
     @Override
     public Integer call() {
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         final MemberJournal.Stretch stretch = journal.read(new StateHashes(out));
         out.printf(
                 "member %d sequence %d to %d position %d chainHash %s%n",

@@ -1,26 +1,21 @@
 package io.unidatum.exchange.cli.monitor;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.settings.ClusterSettings;
+import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.CopySettings;
-import io.unidatum.exchange.cli.settings.DataSettings;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
 import io.unidatum.exchange.cli.settings.GatewayStatusSettings;
 import io.unidatum.exchange.cli.settings.LooksAtRunning;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
 import java.io.PrintWriter;
 import java.time.LocalTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange monitor}: the running exchange at a glance, refreshed. */
 @Command(
@@ -31,18 +26,9 @@ import picocli.CommandLine.Spec;
             "Refreshes until Ctrl-C. Works wherever the processes' status ports can be reached."
         },
         footer = {"", "Exit code 1 if at the end a process did not answer, or there was no leader."})
-public final class MonitorCommand implements Callable<Integer>, LooksAtRunning {
+public final class MonitorCommand extends ClusterCommand implements LooksAtRunning {
     private static final String CLEAR = "\033[H\033[2J";
     private static final String LINE = "%-16s %-9s %-9s %12s %8s %10s %6s%n";
-
-    @Mixin
-    private DataSettings data;
-
-    @Mixin
-    private NetworkSettings network;
-
-    @Mixin
-    private ClusterSettings cluster;
 
     @Mixin
     private GatewaySettings gateway;
@@ -73,15 +59,12 @@ public final class MonitorCommand implements Callable<Integer>, LooksAtRunning {
     @Option(names = "--once", description = "Show the state once, without rates.")
     private boolean once;
 
-    @Spec
-    private CommandSpec spec;
-
     @Override
     public Integer call() throws InterruptedException {
         if (seconds < 1 || times < 0) {
             throw new UserError("--every must be at least 1, and --times at least 0");
         }
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         final List<MonitoredProcess> processes = processes();
         StatusSample look = StatusSample.at(processes);
         if (once) {

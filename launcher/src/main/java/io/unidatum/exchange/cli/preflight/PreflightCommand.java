@@ -7,9 +7,8 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.PortCheck;
 import io.unidatum.exchange.cli.settings.ApiKeySettings;
 import io.unidatum.exchange.cli.settings.BackupSettings;
-import io.unidatum.exchange.cli.settings.ClusterSettings;
+import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
-import io.unidatum.exchange.cli.settings.DataSettings;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
 import io.unidatum.exchange.cli.settings.DeskSettings;
 import io.unidatum.exchange.cli.settings.GateSecretSettings;
@@ -40,12 +39,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange preflight}: whether a host is ready. */
 @Command(
@@ -57,16 +53,7 @@ import picocli.CommandLine.Spec;
             "Example: exchange preflight node gateway",
             "Run it as the user that runs the exchange. Exit code 1 if something is wrong; BEWARE is advice."
         })
-public final class PreflightCommand implements Callable<Integer>, LooksAtRunning {
-    @Mixin
-    private DataSettings data;
-
-    @Mixin
-    private NetworkSettings network;
-
-    @Mixin
-    private ClusterSettings cluster;
-
+public final class PreflightCommand extends ClusterCommand implements LooksAtRunning {
     @Mixin
     private final ComponentSettings<ExchangeNodeContext> node = new ComponentSettings<>(new ExchangeNodeContext());
 
@@ -138,9 +125,6 @@ public final class PreflightCommand implements Callable<Integer>, LooksAtRunning
                             + "backups")
     private List<String> processes;
 
-    @Spec
-    private CommandSpec spec;
-
     private final Map<String, String> environment;
 
     /** Constructs the command, to be filled by picocli. */
@@ -156,16 +140,14 @@ public final class PreflightCommand implements Callable<Integer>, LooksAtRunning
     public Integer call() {
         final Set<Part> parts = Part.of(processes);
         LogConfigurator.level("error");
-        final Findings findings = new Findings(spec.commandLine().getOut());
+        final Findings findings = new Findings(out());
         machine(parts, findings);
         ports(parts, findings);
         secrets(parts, findings);
         servers(parts, findings);
         rules(parts, findings);
-        spec.commandLine().getOut().println();
-        spec.commandLine()
-                .getOut()
-                .println(
+        out().println();
+        out().println(
                         findings.wrong() == 0
                                 ? "This host is ready" + (findings.advised() == 0 ? "." : "; read what says BEWARE.")
                                 : "This host is not ready: " + findings.wrong() + " FAILED.");

@@ -13,21 +13,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The one folder that holds everything of a local exchange, and where in it things are. */
-public final class DataFolder {
+/**
+ * The one folder that holds everything of a local exchange, and where in it things are.
+ *
+ * @param root the absolute path of the folder itself.
+ */
+public record DataFolder(Path root) {
     private static final String MARKER = ".exchange-data";
-
-    private final Path root;
-
-    /** Names a folder, without touching it. */
-    public DataFolder(final Path root) {
-        this.root = root;
-    }
-
-    /** The absolute path of the folder itself. */
-    public Path root() {
-        return root;
-    }
 
     /** The folder of the processes' logs. */
     public Path logs() {

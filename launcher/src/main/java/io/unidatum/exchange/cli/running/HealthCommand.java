@@ -4,7 +4,7 @@ import io.unidatum.exchange.accounts.AccountsContext;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.ClusterSettings;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
-import io.unidatum.exchange.cli.settings.DataSettings;
+import io.unidatum.exchange.cli.settings.DataCommand;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
 import io.unidatum.exchange.cli.settings.LedgerSettings;
 import io.unidatum.exchange.cli.settings.LooksAtRunning;
@@ -12,25 +12,19 @@ import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.PublicTlsSettings;
 import io.unidatum.exchange.marketdata.MarketDataContext;
 import io.unidatum.exchange.node.ExchangeNodeContext;
-import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange health}: one process's health, for people and for probes. */
 @Command(
         name = "health",
         description = "Prints the /health of a process on this machine.",
         footer = {"", "Exit code 0 if it is healthy (HTTP 200), else 1."})
-public final class HealthCommand implements Callable<Integer>, LooksAtRunning {
+public final class HealthCommand extends DataCommand implements LooksAtRunning {
     private static final Pattern COPY = Pattern.compile("(.*[^-0-9])-([0-9])");
-
-    @Mixin
-    private DataSettings data;
 
     @Mixin
     private NetworkSettings network;
@@ -65,9 +59,6 @@ public final class HealthCommand implements Callable<Integer>, LooksAtRunning {
                             + "gateway-1 and so on")
     private String process;
 
-    @Spec
-    private CommandSpec spec;
-
     /** Constructs the command, to be filled by picocli. */
     public HealthCommand() {}
 
@@ -94,7 +85,7 @@ public final class HealthCommand implements Callable<Integer>, LooksAtRunning {
         if (answer.code() == 0) {
             throw new UserError("http://" + endpoint + "/health does not answer");
         }
-        spec.commandLine().getOut().println(answer.body().toPrettyString());
+        out().println(answer.body().toPrettyString());
         return answer.ok() ? 0 : 1;
     }
 }

@@ -1,32 +1,25 @@
 package io.unidatum.exchange.cli.running;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.settings.DataSettings;
+import io.unidatum.exchange.cli.settings.DataCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange logs}: the logs of the local exchange. */
 @Command(
         name = "logs",
         description = "Shows the logs of the processes that 'run' started.",
         footer = {"", "Example: exchange logs gateway node -f"})
-public final class LogsCommand implements Callable<Integer> {
+public final class LogsCommand extends DataCommand {
     private static final long POLL_MS = 300;
-
-    @Mixin
-    private DataSettings data;
 
     @Parameters(paramLabel = "PROCESS", arity = "0..*", description = "Processes; default: all. node means all nodes.")
     private List<String> names = List.of();
@@ -43,12 +36,9 @@ public final class LogsCommand implements Callable<Integer> {
             description = "Number of earlier lines of each log.")
     private int lines;
 
-    @Spec
-    private CommandSpec spec;
-
     @Override
     public Integer call() throws IOException, InterruptedException {
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         final List<LogTail> tails = new ArrayList<>();
         final List<Path> files = files(new DataFolder(data.dataDir()));
         for (final Path file : files) {

@@ -2,14 +2,12 @@ package io.unidatum.exchange.cli.running;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.accounts.AccountsContext;
-import io.unidatum.exchange.cli.settings.ClusterSettings;
+import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
-import io.unidatum.exchange.cli.settings.DataSettings;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
 import io.unidatum.exchange.cli.settings.GatewayStatusSettings;
 import io.unidatum.exchange.cli.settings.LedgerSettings;
 import io.unidatum.exchange.cli.settings.LooksAtRunning;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.PublicTlsSettings;
 import io.unidatum.exchange.marketdata.MarketDataContext;
 import io.unidatum.exchange.protocol.MemberEndpoints;
@@ -19,11 +17,8 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange status}: what runs, and how it is. */
 @Command(
@@ -34,17 +29,8 @@ import picocli.CommandLine.Spec;
                     + "ACCOUNTS_STATUS, on any hosts."
         },
         footer = {"", "Exit code 0 if the exchange is healthy, else 1."})
-public final class StatusCommand implements Callable<Integer>, LooksAtRunning {
+public final class StatusCommand extends ClusterCommand implements LooksAtRunning {
     private static final String LINE = "%-14s %8s  %-9s %s%n";
-
-    @Mixin
-    private DataSettings data;
-
-    @Mixin
-    private NetworkSettings network;
-
-    @Mixin
-    private ClusterSettings cluster;
 
     @Mixin
     private GatewaySettings gateway;
@@ -70,15 +56,12 @@ public final class StatusCommand implements Callable<Integer>, LooksAtRunning {
     @Mixin
     private final ComponentSettings<VaultContext> vault = new ComponentSettings<>(new VaultContext());
 
-    @Spec
-    private CommandSpec spec;
-
     /** Constructs the command, to be filled by picocli. */
     public StatusCommand() {}
 
     @Override
     public Integer call() {
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         final DataFolder folder = new DataFolder(data.dataDir());
         final Map<String, ProcessIdentity> living =
                 PidFile.read(folder.pidFile()).living();

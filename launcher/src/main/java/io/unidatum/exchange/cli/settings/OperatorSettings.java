@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.settings;
 
+import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.settings.Setting;
 import java.nio.file.Path;
 
@@ -28,4 +29,8 @@ public final class OperatorSettings extends SettingGroup {
             allowed = "parts per million",
             text = "Taker fee of fee tier 0 of a new exchange")
     public int takerRate = 2_000;
+
+    public Ed25519Key key(final DataSettings data) {
+        return KeyFile.load(data.resolve(keyFile), "OPERATOR_KEY_FILE");
+    }
 }

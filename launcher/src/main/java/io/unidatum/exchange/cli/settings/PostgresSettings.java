@@ -1,11 +1,13 @@
 package io.unidatum.exchange.cli.settings;
 
+import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.runtime.postgres.PostgresOptions;
 import io.unidatum.exchange.runtime.postgres.PostgresServers;
 import io.unidatum.exchange.runtime.settings.Endpoints;
 import io.unidatum.exchange.runtime.settings.Secret;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +70,11 @@ public final class PostgresSettings extends SettingGroup {
         } finally {
             server.host = own;
         }
+    }
+
+    /** What to tell the user when one of these connections fails. */
+    public UserError unusable(final SQLException failure) {
+        return new UserError("PostgreSQL at " + server.host + " cannot be used: " + failure.getMessage());
     }
 
     /** The whole command by which one of PostgreSQL's own programs reaches the database. */

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.settlement;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.settings.DataSettings;
+import io.unidatum.exchange.cli.settings.DataCommand;
 import io.unidatum.exchange.cli.settings.LooksAtRunning;
 import io.unidatum.exchange.cli.settings.NetworksSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
@@ -17,13 +17,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange cold-return}: money comes back from cold storage. */
 @Command(
@@ -35,10 +32,7 @@ import picocli.CommandLine.Spec;
             "Example: exchange cold-return bitcoin BTC 2.5 > unsigned.psbt",
             "Example: exchange cold-return bitcoin --send signed.txt"
         })
-public final class ColdReturnCommand implements Callable<Integer>, LooksAtRunning {
-    @Mixin
-    private DataSettings data;
-
+public final class ColdReturnCommand extends DataCommand implements LooksAtRunning {
     @Mixin
     private NetworksSettings networks;
 
@@ -57,9 +51,6 @@ public final class ColdReturnCommand implements Callable<Integer>, LooksAtRunnin
     @Option(names = "--send", paramLabel = "FILE", description = "File with the signed transaction, in hex")
     private Path signed;
 
-    @Spec
-    private CommandSpec spec;
-
     @Override
     public Integer call() {
         if ((signed == null) == (amount == null)) {
@@ -70,7 +61,7 @@ public final class ColdReturnCommand implements Callable<Integer>, LooksAtRunnin
                     "the amount must be a number with a point and at most 8 decimals, such as 2.5, not " + amount);
         }
         final NetworkSettings network = networks.named(data, name);
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         try {
             final ColdReturn cold = new ColdReturn(network);
             if (signed != null) {

@@ -63,8 +63,7 @@ public final class PreviousLedger {
                         row -> row.getLong(1))
                 .orElse(0L);
         try (Connection connection = restored.getConnection()) {
-            if (Sql.find(
-                    connection, "SELECT to_regclass('people.account_number') IS NOT NULL", row -> row.getBoolean(1))) {
+            if (Sql.is(connection, "SELECT to_regclass('people.account_number') IS NOT NULL")) {
                 Sql.number(connection, SKIP, last, last);
             }
         }

@@ -2,6 +2,7 @@ package io.unidatum.exchange.cli.settlement;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.unidatum.exchange.cli.base.BaseCommand;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
@@ -9,13 +10,10 @@ import io.unidatum.exchange.cli.settings.LedgerSettings;
 import io.unidatum.exchange.cli.settings.LooksAtRunning;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.settlement.TradeProof;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange prove-settlement}: how a trade is settled on DeCoin, and whether that is so. */
 @Command(
@@ -29,7 +27,7 @@ import picocli.CommandLine.Spec;
             "Exit code 0: proven (without --verify: printed); 1: something does not match; 2: wrong use;",
             "3: not all of it is on the chain yet; 4: the ledger adapter or the node does not answer."
         })
-public final class ProveSettlementCommand implements Callable<Integer>, LooksAtRunning {
+public final class ProveSettlementCommand extends BaseCommand implements LooksAtRunning {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final String PATH = "/internal/settlement/trades/";
 
@@ -48,9 +46,6 @@ public final class ProveSettlementCommand implements Callable<Integer>, LooksAtR
     @Option(names = "--verify", description = "Recompute the proof and look the transfers up on the DeCoin node")
     private boolean verify;
 
-    @Spec
-    private CommandSpec spec;
-
     /** Constructs the command, to be filled by picocli. */
     public ProveSettlementCommand() {}
 
@@ -66,17 +61,15 @@ public final class ProveSettlementCommand implements Callable<Integer>, LooksAtR
         if (!answer.ok()) {
             throw new UserError(answer.body().path("error").path("message").asText("HTTP " + answer.code()));
         }
-        spec.commandLine().getOut().println(answer.body().toPrettyString());
+        out().println(answer.body().toPrettyString());
         if (!verify) {
             return SettlementVerdict.PROVEN;
         }
         final String node = decoin.nodeUrl.toString().replaceAll("/$", "");
         final SettlementVerdict verdict = SettlementVerdict.of(
                 MAPPER.treeToValue(answer.body(), TradeProof.class), path -> Health.get(node + path));
-        verdict.lines().forEach(spec.commandLine().getOut()::println);
-        spec.commandLine()
-                .getOut()
-                .println(
+        verdict.lines().forEach(out()::println);
+        out().println(
                         switch (verdict.code()) {
                             case SettlementVerdict.PROVEN -> "PROVEN: trade " + tradeId + " is settled";
                             case SettlementVerdict.NOT_YET -> "NOT YET: trade " + tradeId + " is not settled in full";

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.settlement;
 
+import io.unidatum.exchange.cli.base.BaseCommand;
 import io.unidatum.exchange.runtime.Finding;
 import io.unidatum.exchange.settlement.decoin.DecoinNodeClient;
 import io.unidatum.exchange.settlement.trial.JamTrial;
@@ -8,13 +9,10 @@ import io.unidatum.exchange.settlement.trial.TransferTrial;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange test-decoin}: whether a DeCoin node does what the exchange relies on. */
 @Command(
@@ -25,7 +23,7 @@ import picocli.CommandLine.Spec;
             "Exit code 0: the exchange can use the node; 1: it cannot; 2: wrong use; 4: the node does not answer.",
             "Lines that say BEWARE are for the node's operator: see 'exchange manual settlement#running-a-decoin-node'."
         })
-public final class TestDecoinCommand implements Callable<Integer> {
+public final class TestDecoinCommand extends BaseCommand {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration JAMMED_AFTER = Duration.ofSeconds(20);
     private static final int FAILED = 1;
@@ -46,14 +44,11 @@ public final class TestDecoinCommand implements Callable<Integer> {
                     + "nothing until it is restarted. For test nodes only")
     private boolean jam;
 
-    @Spec
-    private CommandSpec spec;
-
     private boolean hasFailed;
 
     @Override
     public Integer call() {
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         try (DecoinNodeClient node = new DecoinNodeClient(url, TIMEOUT)) {
             out.println("Asking " + url + ", sending nothing:");
             new NodeTrial(node, this::print).run();
@@ -77,7 +72,7 @@ public final class TestDecoinCommand implements Callable<Integer> {
 
     private void print(final Finding finding) {
         hasFailed |= finding.verdict() == Finding.Verdict.FAILED;
-        spec.commandLine().getOut().println("  " + finding);
-        spec.commandLine().getOut().flush();
+        out().println("  " + finding);
+        out().flush();
     }
 }

@@ -1,28 +1,22 @@
 package io.unidatum.exchange.cli.settlement;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.settings.DataSettings;
+import io.unidatum.exchange.cli.settings.DataCommand;
 import io.unidatum.exchange.cli.settings.LooksAtRunning;
 import io.unidatum.exchange.cli.settings.NetworksSettings;
 import io.unidatum.exchange.custody.NetworkTrial;
 import io.unidatum.exchange.runtime.Finding;
 import java.net.URI;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange test-network}: whether a network's nodes do what the exchange relies on. */
 @Command(
         name = "test-network",
         description = "Tests whether the nodes of NETWORKS_FILE do what the exchange relies on. Only reads.",
         footer = {"", "Exit code 0: the exchange can use them; 1: it cannot. Lines that say BEWARE are advice."})
-public final class TestNetworkCommand implements Callable<Integer>, LooksAtRunning {
-    @Mixin
-    private DataSettings data;
-
+public final class TestNetworkCommand extends DataCommand implements LooksAtRunning {
     @Mixin
     private NetworksSettings networks;
 
@@ -31,9 +25,6 @@ public final class TestNetworkCommand implements Callable<Integer>, LooksAtRunni
             arity = "0..1",
             description = "Its name in NETWORKS_FILE, or the URL of any node; not given: all of NETWORKS_FILE")
     private String name;
-
-    @Spec
-    private CommandSpec spec;
 
     private boolean hasFailed;
 
@@ -53,7 +44,7 @@ public final class TestNetworkCommand implements Callable<Integer>, LooksAtRunni
 
     private void print(final Finding finding) {
         hasFailed |= finding.verdict() == Finding.Verdict.FAILED;
-        spec.commandLine().getOut().println(finding);
-        spec.commandLine().getOut().flush();
+        out().println(finding);
+        out().flush();
     }
 }

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.shell;
 
-import io.unidatum.exchange.cli.settings.DataSettings;
+import io.unidatum.exchange.cli.settings.DataCommand;
 import io.unidatum.exchange.cli.settings.LooksAtRunning;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import java.io.IOException;
@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import sqlline.SqlLine;
@@ -19,10 +18,7 @@ import sqlline.SqlLine;
         name = "shell-db",
         description = "Opens an SQL shell on the exchange's database: psql if it is installed, else sqlline.",
         footer = {"", "Statements can be piped in: echo 'SELECT count(*) FROM trades;' | exchange shell-db"})
-public final class DatabaseShellCommand implements Callable<Integer>, LooksAtRunning {
-    @Mixin
-    private DataSettings data;
-
+public final class DatabaseShellCommand extends DataCommand implements LooksAtRunning {
     @Mixin
     private PostgresSettings postgres;
 

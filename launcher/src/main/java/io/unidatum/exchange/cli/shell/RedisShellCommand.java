@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.shell;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.settings.DataSettings;
+import io.unidatum.exchange.cli.settings.DataCommand;
 import io.unidatum.exchange.cli.settings.LooksAtRunning;
 import io.unidatum.exchange.cli.settings.RedisSettings;
 import io.unidatum.exchange.runtime.RedisAddress;
@@ -12,26 +12,17 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange shell-redis}: Redis commands. */
 @Command(
         name = "shell-redis",
         description = "Opens a Redis shell: redis-cli if it is installed, else a simple one with one command a line.",
         footer = {"", "Commands can be piped in: echo 'KEYS md:*' | exchange shell-redis"})
-public final class RedisShellCommand implements Callable<Integer>, LooksAtRunning {
-    @Mixin
-    private DataSettings data;
-
+public final class RedisShellCommand extends DataCommand implements LooksAtRunning {
     @Mixin
     private RedisSettings redis;
-
-    @Spec
-    private CommandSpec spec;
 
     @Override
     public Integer call() throws InterruptedException, IOException {
@@ -42,7 +33,7 @@ public final class RedisShellCommand implements Callable<Integer>, LooksAtRunnin
                     password.isEmpty() ? Map.of() : Map.of("REDISCLI_AUTH", password),
                     List.of("redis-cli", "-h", redis.host, "-p", Integer.toString(redis.port)));
         }
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         final BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         try (RedisShell shell = RedisShell.connect(address)) {
             return shell.run(in, out, System.console() != null) ? 0 : 1;

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.ledger.cluster;
 
+import io.unidatum.exchange.runtime.Daemons;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -15,11 +16,12 @@ public final class CommandThreads {
     /** Makes some, named after their owner. */
     public static ExecutorService create(final String whose) {
         final ThreadPoolExecutor threads = new ThreadPoolExecutor(
-                THREADS, THREADS, IDLE_S, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-                    final Thread thread = new Thread(task, whose + "-command");
-                    thread.setDaemon(true);
-                    return thread;
-                });
+                THREADS,
+                THREADS,
+                IDLE_S,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                Daemons.named(whose + "-command"));
         threads.allowCoreThreadTimeOut(true);
         return threads;
     }

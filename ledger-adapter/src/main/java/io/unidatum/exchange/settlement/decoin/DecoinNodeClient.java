@@ -1,6 +1,7 @@
 package io.unidatum.exchange.settlement.decoin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.runtime.Daemons;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -65,11 +66,7 @@ public final class DecoinNodeClient implements AutoCloseable {
         final String text = url.toString();
         this.url = text.endsWith("/") ? text.substring(0, text.length() - 1) : text;
         this.timeout = timeout;
-        executor = Executors.newFixedThreadPool(THREADS, task -> {
-            final Thread thread = new Thread(task, "decoin-client");
-            thread.setDaemon(true);
-            return thread;
-        });
+        executor = Executors.newFixedThreadPool(THREADS, Daemons.named("decoin-client"));
         http = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .followRedirects(HttpClient.Redirect.NEVER)

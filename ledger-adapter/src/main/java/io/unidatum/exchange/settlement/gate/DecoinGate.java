@@ -2,6 +2,7 @@ package io.unidatum.exchange.settlement.gate;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.FactMetrics;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
@@ -52,11 +53,7 @@ public final class DecoinGate implements AutoCloseable {
                 IDLE_S,
                 TimeUnit.SECONDS,
                 new SynchronousQueue<>(),
-                task -> {
-                    final Thread thread = new Thread(task, COMPONENT);
-                    thread.setDaemon(true);
-                    return thread;
-                },
+                Daemons.named(COMPONENT),
                 new ThreadPoolExecutor.CallerRunsPolicy());
         server.setExecutor(executor);
         server.createContext("/", this::serve);

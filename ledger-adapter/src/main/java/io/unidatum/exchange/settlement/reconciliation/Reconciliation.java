@@ -4,8 +4,10 @@ import io.unidatum.exchange.ledger.LedgerCompanion;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.FactMetrics;
 import io.unidatum.exchange.runtime.Metrics;
+import io.unidatum.exchange.runtime.Unchecked;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.settlement.decoin.DecoinNodeClient;
 import java.net.URI;
@@ -134,11 +136,7 @@ public final class Reconciliation implements LedgerCompanion {
         node = nodeUrl == null ? null : new DecoinNodeClient(nodeUrl, NODE_TIMEOUT);
         final Reconciler reconciler =
                 new Reconciler(cursor -> session.balances(cursor, PAGE_TIMEOUT_NS), dataSource, node, networks);
-        executor = Executors.newSingleThreadScheduledExecutor(task -> {
-            final Thread thread = new Thread(task, "reconciliation");
-            thread.setDaemon(true);
-            return thread;
-        });
+        executor = Executors.newSingleThreadScheduledExecutor(Daemons.named("reconciliation"));
         executor.scheduleWithFixedDelay(
                 () -> run(reconciler, dataSource),
                 Math.min(FIRST_DELAY_MS, interval.toMillis()),
@@ -150,11 +148,7 @@ public final class Reconciliation implements LedgerCompanion {
     public synchronized void close() {
         if (executor != null) {
             executor.shutdownNow();
-            try {
-                executor.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
-            } catch (final InterruptedException ex) {
-                Thread.currentThread().interrupt();
-            }
+            Unchecked.await(() -> executor.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS));
             executor = null;
         }
         if (node != null) {

@@ -22,21 +22,16 @@ import java.util.stream.Stream;
 /**
  * All addresses that the exchange has the keys of: those in the records, and those that it may have used or handed out
  * since, which follow from the accounts. Immutable.
+ *
+ * @param wallets wallet ids of custody and clearing wallets by address.
+ * @param deposits accounts by deposit address.
  */
-final class OwnAddresses {
+record OwnAddresses(Map<String, Integer> wallets, Map<String, Long> deposits) {
     /** Accounts that an older state of the exchange does not know may have had addresses, too. */
     private static final int BEYOND_THE_LAST = 1_000;
 
     private static final String ACCOUNTS = "SELECT account_id FROM accounts WHERE account_id BETWEEN "
             + ReservedAccounts.FIRST_CUSTOMER + " AND " + Integer.MAX_VALUE + " ORDER BY account_id";
-
-    private final Map<String, Integer> wallets;
-    private final Map<String, Long> deposits;
-
-    private OwnAddresses(final Map<String, Integer> wallets, final Map<String, Long> deposits) {
-        this.wallets = wallets;
-        this.deposits = deposits;
-    }
 
     static OwnAddresses load(final RecoveryContext context) throws SQLException {
         final Map<String, Integer> wallets = new HashMap<>();
@@ -61,16 +56,6 @@ final class OwnAddresses {
                     .forEach((address, account) -> wallets.put(address, context.custodianOf(account)));
         }
         return new OwnAddresses(wallets, deposits);
-    }
-
-    /** Wallet ids of custody and clearing wallets by address. */
-    Map<String, Integer> wallets() {
-        return wallets;
-    }
-
-    /** Accounts by deposit address. */
-    Map<String, Long> deposits() {
-        return deposits;
     }
 
     boolean contains(final String address) {

@@ -97,6 +97,12 @@ public final class Sql {
         return number == null ? 0 : number;
     }
 
+    /** The truth value in the first row, which must be there. */
+    public static boolean is(final Connection connection, final String sql, final Object... values)
+            throws SQLException {
+        return find(connection, sql, row -> row.getBoolean(1), values);
+    }
+
     private static PreparedStatement prepare(final Connection connection, final String sql, final Object... values)
             throws SQLException {
         final PreparedStatement statement = connection.prepareStatement(sql);

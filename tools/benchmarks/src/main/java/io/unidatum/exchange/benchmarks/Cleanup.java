@@ -74,7 +74,7 @@ public final class Cleanup implements AutoCloseable {
         }
     }
 
-    private static void delete(final Path folder) {
+    static void delete(final Path folder) {
         try (Stream<Path> files = Files.walk(folder)) {
             files.sorted(Comparator.reverseOrder())
                     .forEach(file -> file.toFile().delete());

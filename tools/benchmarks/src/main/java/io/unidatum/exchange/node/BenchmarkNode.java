@@ -2,7 +2,9 @@ package io.unidatum.exchange.node;
 
 import io.unidatum.exchange.benchmarks.Settings;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.IdleStrategies;
+import io.unidatum.exchange.runtime.Unchecked;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -42,9 +44,7 @@ public final class BenchmarkNode {
         final Settings settings = Settings.ofEnvironment();
         final ExchangeNode node = ExchangeNode.launch(context(settings));
         Runtime.getRuntime().addShutdownHook(new Thread(node::close));
-        final Thread watch = new Thread(() -> watch(node), "node-watch");
-        watch.setDaemon(true);
-        watch.start();
+        Daemons.start("node-watch", () -> watch(node));
         while (System.in.read() >= 0) {
             continue;
         }
@@ -71,13 +71,9 @@ public final class BenchmarkNode {
     }
 
     private static void watch(final ExchangeNode node) {
-        try {
-            node.awaitTermination().ifPresent(cause -> {
-                cause.printStackTrace();
-                System.exit(1);
-            });
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
-        }
+        Unchecked.await(() -> node.awaitTermination().ifPresent(cause -> {
+            cause.printStackTrace();
+            System.exit(1);
+        }));
     }
 }

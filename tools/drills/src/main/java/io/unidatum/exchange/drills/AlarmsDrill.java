@@ -141,7 +141,7 @@ final class AlarmsDrill {
         watch.finish();
         for (final Sighting sighting : watch.sightings().values()) {
             final String line = sighting.alarm() + " " + sighting;
-            verdict.check(line, sighting.isComplete() ? List.of() : List.of(line));
+            verdict.check(line, sighting.isComplete(), line);
         }
         verdict.check("each step could be taken, and left a healthy exchange", watch.problems());
         console.figure("alarms", watch.sightings().size(), "alarms");

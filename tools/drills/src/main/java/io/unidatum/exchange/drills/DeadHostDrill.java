@@ -56,8 +56,7 @@ final class DeadHostDrill {
         session.verdict()
                 .check(
                         "clients of the binary port find the gateway behind one that does not answer",
-                        session.load().counts().rejects().keySet().stream().anyMatch(code -> code.startsWith(BINARY))
-                                ? List.of()
-                                : List.of("none of them was answered"));
+                        session.load().counts().rejects().keySet().stream().anyMatch(code -> code.startsWith(BINARY)),
+                        "none of them was answered");
     }
 }

@@ -12,16 +12,8 @@ import java.util.stream.Stream;
  * Where a drill's exchange keeps its state: a new folder a run in {@code FOLDER}, which stays, or elsewhere, which is
  * erased.
  */
-final class DrillFolder implements AutoCloseable {
+record DrillFolder(Path path, boolean temporary) implements AutoCloseable {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
-
-    private final Path path;
-    private final boolean temporary;
-
-    private DrillFolder(final Path path, final boolean temporary) {
-        this.path = path;
-        this.temporary = temporary;
-    }
 
     static DrillFolder create(final String name) throws IOException {
         final String given = System.getenv("FOLDER");
@@ -32,10 +24,6 @@ final class DrillFolder implements AutoCloseable {
         Files.createDirectories(path);
         return new DrillFolder(
                 Files.createTempDirectory(path, name + "-" + LocalDateTime.now().format(TIME) + "-"), false);
-    }
-
-    Path path() {
-        return path;
     }
 
     @Override

@@ -203,10 +203,9 @@ public final class DrillSession implements AutoCloseable {
         step("orders of logical connections can be judged", () -> guarded.judge(verdict));
         step("the history can be judged", () -> {
             final List<Operation> operations = HistoryFile.read(history());
-            final List<Integer> gateways = new ArrayList<>();
-            for (int copy = 0; copy < exchange.copies("GATEWAYS"); copy++) {
-                gateways.add(exchange.ports().rest(copy));
-            }
+            final List<Integer> gateways = IntStream.range(0, exchange.copies("GATEWAYS"))
+                    .mapToObj(exchange.ports()::rest)
+                    .toList();
             new HistoryJudge(exchange, TIMEOUT).judge(operations, gateways, verdict);
         });
         // The ledger has come to its end now; before, it could seem to be at rest.

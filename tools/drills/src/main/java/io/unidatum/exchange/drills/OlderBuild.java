@@ -8,18 +8,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.agrona.IoUtil;
 
-/** Another build of the exchange: a distribution that is there, or a commit that is built beside the checkout. */
-final class OlderBuild implements AutoCloseable {
-    private final Path launcher;
-    private final Path repository;
-    private final Path checkout;
-
-    private OlderBuild(final Path launcher, final Path repository, final Path checkout) {
-        this.launcher = launcher;
-        this.repository = repository;
-        this.checkout = checkout;
-    }
-
+/**
+ * Another build of the exchange: a distribution that is there, or a commit that is built beside the checkout.
+ *
+ * @param launcher its {@code bin/exchange}.
+ */
+record OlderBuild(Path launcher, Path repository, Path checkout) implements AutoCloseable {
     /**
      * Finds or makes it.
      *
@@ -64,11 +58,6 @@ final class OlderBuild implements AutoCloseable {
             build.close();
             throw ex;
         }
-    }
-
-    /** Its {@code bin/exchange}. */
-    Path launcher() {
-        return launcher;
     }
 
     @Override

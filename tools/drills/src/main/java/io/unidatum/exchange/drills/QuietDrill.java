@@ -1,7 +1,6 @@
 package io.unidatum.exchange.drills;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 
 /** A loaded exchange to which nothing happens: counts elections that nobody needed. */
@@ -29,9 +28,8 @@ final class QuietDrill {
             session.verdict()
                     .check(
                             "no election in " + minutes + " minutes without a fault",
-                            elections == before
-                                    ? List.of()
-                                    : List.of((elections - before) + " times a node took part in one"));
+                            elections == before,
+                            (elections - before) + " times a node took part in one");
         });
     }
 }

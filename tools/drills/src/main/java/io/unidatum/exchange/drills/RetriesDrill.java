@@ -107,8 +107,7 @@ final class RetriesDrill {
         verdict.check("no order is there twice", doubled);
         verdict.check("every order was answered, and is there as it was answered", lost);
         verdict.check(
-                "most orders were sent more than once",
-                requests > told.size() * 3L / 2 ? List.of() : List.of(requests + " requests only"));
+                "most orders were sent more than once", requests > told.size() * 3L / 2, requests + " requests only");
         console.figure("orders", told.size(), "orders");
         console.figure("requests", requests, "requests");
         console.figure("trades", trades, "trades");

@@ -16,9 +16,9 @@ import io.unidatum.exchange.drills.load.ChainLoad;
 import io.unidatum.exchange.drills.load.FundsLoad;
 import io.unidatum.exchange.drills.load.LoadSettings;
 import io.unidatum.exchange.drills.load.RacingLoad;
+import io.unidatum.exchange.runtime.Unchecked;
 import io.unidatum.exchange.runtime.site.SiteLease;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -82,11 +82,7 @@ final class SiteDrill implements AutoCloseable {
 
     private void prepare(final RunningExchange exchange) {
         first = exchange;
-        try {
-            site = new SecondSite(exchange, DrillSettings.launcher());
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        site = Unchecked.get(() -> new SecondSite(exchange, DrillSettings.launcher()));
     }
 
     private boolean play(final String name, final long seed, final Path folder) throws Exception {
@@ -257,11 +253,9 @@ final class SiteDrill implements AutoCloseable {
         final long reused = new Database(site.exchange())
                 .number("SELECT count(*) FROM orders WHERE order_id <= " + lastId + " AND accepted_sequence > "
                         + sequence);
-        verdict.check("no new order has the id of an earlier one", reused == 0 ? List.of() : List.of(reused + " have"));
+        verdict.check("no new order has the id of an earlier one", reused == 0, reused + " have");
         final long tookMs = figures.get("trading_after");
-        verdict.check(
-                "the second site trades within 60 s of the command",
-                tookMs <= TRADING_WITHIN_MS ? List.of() : List.of(tookMs + " ms"));
+        verdict.check("the second site trades within 60 s of the command", tookMs <= TRADING_WITHIN_MS, tookMs + " ms");
     }
 
     private static List<String> before(final List<Operation> operations, final long momentMs) {

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.fix.session;
 
+import io.unidatum.exchange.runtime.Daemons;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -53,9 +54,7 @@ final class SessionWriter implements AutoCloseable {
     SessionWriter(final SessionDatabase database, final Runnable cleaning) {
         this.database = database;
         this.cleaning = cleaning;
-        thread = new Thread(this::run, "fix-sessions");
-        thread.setDaemon(true);
-        thread.start();
+        thread = Daemons.start("fix-sessions", this::run);
     }
 
     /** Waits until the tables are there and have what was added before; false if that takes too long. */

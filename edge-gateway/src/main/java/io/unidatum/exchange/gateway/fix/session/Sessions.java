@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.fix.session;
 
+import io.unidatum.exchange.runtime.Daemons;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -41,11 +42,12 @@ public final class Sessions implements AutoCloseable {
         this.database = new SessionDatabase(source);
         this.present = present;
         this.executor = new ThreadPoolExecutor(
-                THREADS, THREADS, 30, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING), task -> {
-                    final Thread thread = new Thread(task, "fix-log-ons");
-                    thread.setDaemon(true);
-                    return thread;
-                });
+                THREADS,
+                THREADS,
+                30,
+                TimeUnit.SECONDS,
+                new ArrayBlockingQueue<>(MAX_WAITING),
+                Daemons.named("fix-log-ons"));
         executor.allowCoreThreadTimeOut(true);
         this.writer = new SessionWriter(database, () -> run(() -> database.forget(MAX_MESSAGES, MAX_DAYS)));
     }

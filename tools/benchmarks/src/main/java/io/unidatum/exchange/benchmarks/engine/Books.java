@@ -62,10 +62,6 @@ final class Books {
         return books[index];
     }
 
-    int price(final int index) {
-        return prices[index];
-    }
-
     int lots(final int index) {
         return lots[index];
     }

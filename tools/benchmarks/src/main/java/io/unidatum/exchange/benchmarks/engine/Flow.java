@@ -49,10 +49,6 @@ final class Flow {
         return books.count();
     }
 
-    long now() {
-        return now;
-    }
-
     /** From now on the flow keeps this many orders in the books, and new ones lie so many times as wide apart. */
     void target(final int restingOrders, final int timesAsWide) {
         target = restingOrders;

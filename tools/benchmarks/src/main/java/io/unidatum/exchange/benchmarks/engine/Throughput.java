@@ -42,10 +42,6 @@ final class Throughput {
         lookahead = new LogLookahead(twin.measured);
     }
 
-    Twin twin() {
-        return twin;
-    }
-
     void free() {
         log.free();
     }

@@ -112,8 +112,7 @@ public final class HistoryProgram {
     private static int get(final RunningExchange exchange, final String path, final String mark) throws Exception {
         final HttpResponse<String> answer = exchange.http()
                 .send(
-                        HttpRequest.newBuilder(URI.create("http://" + exchange.host() + ":"
-                                        + exchange.ports().rest(0) + path))
+                        HttpRequest.newBuilder(URI.create(exchange.restUrl(0) + path))
                                 .build(),
                         HttpResponse.BodyHandlers.ofString());
         if (answer.statusCode() != 200) {

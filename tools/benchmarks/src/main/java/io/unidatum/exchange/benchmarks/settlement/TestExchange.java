@@ -10,6 +10,7 @@ import io.unidatum.exchange.ledger.LedgerContext;
 import io.unidatum.exchange.ledger.StepTimes;
 import io.unidatum.exchange.network.keys.MasterSeed;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.settlement.CustodyMode;
 import io.unidatum.exchange.settlement.Settlement;
 import io.unidatum.exchange.settlement.SettlementContext;
@@ -126,11 +127,8 @@ final class TestExchange implements AutoCloseable {
     }
 
     long number(final String sql) throws SQLException {
-        try (Connection connection = connect();
-                Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(sql)) {
-            row.next();
-            return row.getLong(1);
+        try (Connection connection = connect()) {
+            return Sql.number(connection, sql);
         }
     }
 

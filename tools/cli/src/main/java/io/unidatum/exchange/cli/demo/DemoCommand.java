@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.cli.base.BaseCommand;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.rest.MarketStream;
 import io.unidatum.exchange.cli.rest.RestAnswer;
@@ -18,16 +19,13 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.LongStream;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange demo}: a market played on a running exchange, and the proof that nothing of it was lost. */
 @Command(
@@ -39,7 +37,7 @@ import picocli.CommandLine.Spec;
                     + "equal the ledger. Cancels what is left open."
         },
         footer = {"", "The exchange must run with ENABLE_TEST_ACCOUNTS=true. Exit code 1 if a check fails."})
-public final class DemoCommand implements Callable<Integer>, LooksAtRunning {
+public final class DemoCommand extends BaseCommand implements LooksAtRunning {
     private static final long FIRST_ACCOUNT = 1061;
     private static final int ACCOUNTS = 20;
     private static final int CONNECTIONS = 64;
@@ -76,15 +74,12 @@ public final class DemoCommand implements Callable<Integer>, LooksAtRunning {
     @Mixin
     private DecoinSettings decoin;
 
-    @Spec
-    private CommandSpec spec;
-
     @Override
     public Integer call() throws SQLException {
         if (seconds < 1 || orders < 1) {
             throw new UserError("--seconds and --orders must be at least 1");
         }
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         final String host = network.connectHost();
         final long[] accounts =
                 LongStream.range(FIRST_ACCOUNT, FIRST_ACCOUNT + ACCOUNTS).toArray();

@@ -3,14 +3,13 @@ package io.unidatum.exchange.cli.devnet;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.component.Serving;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
-import io.unidatum.exchange.cli.settings.DataSettings;
+import io.unidatum.exchange.cli.settings.DataCommand;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.devnet.DecoinDevnet;
 import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -18,10 +17,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "decoin-devnet",
         description = "Runs a development DeCoin node. For development and tests only: anybody can create DEC on it.")
-public final class DecoinDevnetCommand implements Callable<Integer> {
-    @Mixin
-    private DataSettings data;
-
+public final class DecoinDevnetCommand extends DataCommand {
     @Mixin
     private NetworkSettings network;
 

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.prepare;
 
+import io.unidatum.exchange.cli.base.BaseCommand;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.deploy.ClassArchiveCommand;
 import io.unidatum.exchange.cli.embedded.Distribution;
@@ -8,24 +9,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange prepare}: part of the build. Does nothing when what it makes is up to date. */
 @Command(
         name = "prepare",
         hidden = true,
         description = "Part of the build: prepares PostgreSQL and the classes so that the exchange starts quickly.")
-public final class PrepareCommand implements Callable<Integer> {
+public final class PrepareCommand extends BaseCommand {
     private static final long TIMEOUT_S = 150;
-
-    @Spec
-    private CommandSpec spec;
 
     @Override
     public Integer call() throws IOException, InterruptedException {

@@ -1,24 +1,19 @@
 package io.unidatum.exchange.cli.prepare;
 
+import io.unidatum.exchange.cli.base.BaseCommand;
 import io.unidatum.exchange.cli.deploy.ClassArchiveCommand;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.cli.settings.NeedsAllCommands;
 import io.unidatum.exchange.devnet.DecoinDevnet;
 import io.unidatum.exchange.devnet.DecoinDevnetContext;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange train-all}: what {@code train} does, and the development DeCoin node with it. */
 @Command(
         name = "train-all",
         hidden = true,
         description = "Part of the build: as train, for the laboratory's processes.")
-public final class TrainAllCommand implements Callable<Integer>, NeedsAllCommands {
-    @Spec
-    private CommandSpec spec;
-
+public final class TrainAllCommand extends BaseCommand implements NeedsAllCommands {
     @Override
     public Integer call() throws Exception {
         final DecoinDevnetContext ctx = new DecoinDevnetContext();

@@ -1,18 +1,16 @@
 package io.unidatum.exchange.cli.registry;
 
+import io.unidatum.exchange.cli.base.BaseCommand;
 import io.unidatum.exchange.runtime.task.Task;
 import io.unidatum.exchange.runtime.task.TaskCatalogue;
 import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.ServiceLoader;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** A command that lists and runs tasks of one kind. */
-abstract class Registry implements Callable<Integer> {
+abstract class Registry extends BaseCommand {
     private static final int UNKNOWN = 2;
 
     private final String kind;
@@ -28,9 +26,6 @@ abstract class Registry implements Callable<Integer> {
     @Parameters(index = "1..*", paramLabel = "ARGUMENT", description = "Arguments for it.")
     private List<String> arguments = List.of();
 
-    @Spec
-    private CommandSpec spec;
-
     Registry(final String kind) {
         this.kind = kind;
     }
@@ -42,7 +37,7 @@ abstract class Registry implements Callable<Integer> {
                 .filter(catalogue -> catalogue.kind().equals(kind))
                 .flatMap(catalogue -> catalogue.tasks().stream())
                 .toList();
-        return run(kind, tasks, name, arguments, spec.commandLine().getOut());
+        return run(kind, tasks, name, arguments, out());
     }
 
     static int run(

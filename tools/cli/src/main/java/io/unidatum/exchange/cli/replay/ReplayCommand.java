@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.replay;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.cli.base.BaseCommand;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.rest.MarketStream;
 import io.unidatum.exchange.cli.rest.OrderedRestClient;
@@ -20,16 +21,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange replay}: a recorded order flow through the running exchange. */
 @Command(
@@ -44,7 +42,7 @@ import picocli.CommandLine.Spec;
             "The exchange must run with ENABLE_TEST_ACCOUNTS=true, and the order book must be empty; orders "
                     + "of test accounts are cancelled first. Exit code 1 if a row differs or a request was refused."
         })
-public final class ReplayCommand implements Callable<Integer>, LooksAtRunning {
+public final class ReplayCommand extends BaseCommand implements LooksAtRunning {
     private static final int FULL_DEPTH = 1_000;
     private static final long SETTLE_NS = TimeUnit.SECONDS.toNanos(30);
 
@@ -93,13 +91,10 @@ public final class ReplayCommand implements Callable<Integer>, LooksAtRunning {
     @Mixin
     private GatewaySettings gateway;
 
-    @Spec
-    private CommandSpec spec;
-
     @Override
     public Integer call() throws IOException {
         final ReplayOptions options = options();
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         final String host = network.connectHost();
         final TopStream tops = new TopStream();
         try (RestClient rest = new RestClient(host, gateway.ctx.restPort, 16);

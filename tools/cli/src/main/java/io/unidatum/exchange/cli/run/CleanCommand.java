@@ -3,14 +3,10 @@ package io.unidatum.exchange.cli.run;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.DataFolder;
 import io.unidatum.exchange.cli.running.PidFile;
-import io.unidatum.exchange.cli.settings.DataSettings;
+import io.unidatum.exchange.cli.settings.DataCommand;
 import java.nio.file.Files;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange clean}: erases the state of the local exchange. */
 @Command(
@@ -19,23 +15,17 @@ import picocli.CommandLine.Spec;
             "Erases DATA_DIR, with all orders, balances, keys and logs of the exchange.",
             "Refuses while the exchange runs, and if the folder does not belong to one."
         })
-public final class CleanCommand implements Callable<Integer> {
-    @Mixin
-    private DataSettings data;
-
+public final class CleanCommand extends DataCommand {
     @Option(
             names = "--production",
             description = "Also erase an exchange without test accounts. Its DEC is lost with the custody seed.")
     private boolean production;
 
-    @Spec
-    private CommandSpec spec;
-
     @Override
     public Integer call() {
         final DataFolder folder = new DataFolder(data.dataDir());
         if (!Files.exists(folder.root())) {
-            spec.commandLine().getOut().println("There is nothing to erase in " + folder.root());
+            out().println("There is nothing to erase in " + folder.root());
             return 0;
         }
         final var living = PidFile.read(folder.pidFile()).living();
@@ -51,7 +41,7 @@ public final class CleanCommand implements Callable<Integer> {
                     + "Makefile.exchange clean ERASE=production");
         }
         folder.erase();
-        spec.commandLine().getOut().println("Erased " + folder.root());
+        out().println("Erased " + folder.root());
         return 0;
     }
 }

@@ -5,35 +5,26 @@ import io.unidatum.exchange.cli.running.DataFolder;
 import io.unidatum.exchange.cli.running.PidFile;
 import io.unidatum.exchange.cli.running.ProcessIdentity;
 import io.unidatum.exchange.cli.running.RunningSettings;
-import io.unidatum.exchange.cli.settings.DataSettings;
+import io.unidatum.exchange.cli.settings.DataCommand;
 import io.unidatum.exchange.cli.settings.LooksAtRunning;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange down}: stops what {@code run} started. */
 @Command(name = "down", description = "Stops the exchange that 'run' started, or what is left of it. State is kept.")
-public final class DownCommand implements Callable<Integer>, LooksAtRunning {
+public final class DownCommand extends DataCommand implements LooksAtRunning {
     private static final int STOP_STEPS = 5;
     private static final long POLL_MS = 50;
 
     @Mixin
-    private DataSettings data;
-
-    @Mixin
     private RunSettings run;
-
-    @Spec
-    private CommandSpec spec;
 
     @Override
     public Integer call() throws InterruptedException {
-        final PrintWriter out = spec.commandLine().getOut();
+        final PrintWriter out = out();
         final DataFolder folder = new DataFolder(data.dataDir());
         final PidFile pids = PidFile.read(folder.pidFile());
         if (pids.living().isEmpty()) {

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.run;
 
+import io.unidatum.exchange.runtime.Daemons;
 import java.nio.file.Path;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -16,11 +17,8 @@ final class LogWatch implements AutoCloseable {
     }
 
     static LogWatch begin(final Path folder, final long maxBytes) {
-        final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(task -> {
-            final Thread thread = new Thread(task, "log-rotation");
-            thread.setDaemon(true);
-            return thread;
-        });
+        final ScheduledExecutorService executor =
+                Executors.newSingleThreadScheduledExecutor(Daemons.named("log-rotation"));
         executor.scheduleWithFixedDelay(new LogRotation(folder, maxBytes)::run, 0, INTERVAL_S, TimeUnit.SECONDS);
         return new LogWatch(executor);
     }

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.run;
 
 import io.unidatum.exchange.cli.ExchangeCommand;
+import io.unidatum.exchange.cli.base.BaseCommand;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.DataFolder;
 import io.unidatum.exchange.cli.running.PidFile;
@@ -9,12 +10,9 @@ import io.unidatum.exchange.cli.running.RunningSettings;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import java.nio.channels.FileLock;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange run}: everything on this machine. */
 @Command(
@@ -24,12 +22,9 @@ import picocli.CommandLine.Spec;
                     + "data, ledger, PostgreSQL, Redis and a development DeCoin node, each as a process.",
             "State is kept in DATA_DIR. For development; see 'exchange manual install' for more than one machine."
         })
-public final class RunCommand implements Callable<Integer> {
+public final class RunCommand extends BaseCommand {
     @Mixin
     private RunOptions options;
-
-    @Spec
-    private CommandSpec spec;
 
     private final SettingSource source;
 
@@ -39,7 +34,7 @@ public final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        final Console console = new Console(spec.commandLine().getOut());
+        final Console console = new Console(out());
         final DataFolder folder = new DataFolder(options.data.dataDir());
         folder.create();
         final FileLock lock = folder.lock().orElseThrow(() -> alreadyRunning(folder));

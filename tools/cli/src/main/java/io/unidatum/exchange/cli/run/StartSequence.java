@@ -9,6 +9,7 @@ import io.unidatum.exchange.cli.running.DataFolder;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.cli.running.ProcessNames;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.Daemons;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -60,11 +61,7 @@ final class StartSequence {
      */
     void run(final RunSecrets secrets) throws InterruptedException {
         console.line("Starting the exchange in " + folder.root());
-        final ExecutorService executor = Executors.newCachedThreadPool(task -> {
-            final Thread thread = new Thread(task, "start");
-            thread.setDaemon(true);
-            return thread;
-        });
+        final ExecutorService executor = Executors.newCachedThreadPool(Daemons.named("start"));
         try {
             final List<Future<?>> tasks = new ArrayList<>();
             for (final MemberEndpoints member : exchange.members()) {

@@ -3,6 +3,7 @@ package io.unidatum.exchange.cli.run;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.PidFile;
 import io.unidatum.exchange.cli.running.ProcessIdentity;
+import io.unidatum.exchange.runtime.Daemons;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -49,11 +50,7 @@ public final class Supervisor implements AutoCloseable {
         this.restart = restart;
         this.backoff = backoff;
         this.maxBackoff = maxBackoff;
-        this.executor = Executors.newSingleThreadScheduledExecutor(task -> {
-            final Thread thread = new Thread(task, "supervisor");
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.executor = Executors.newSingleThreadScheduledExecutor(Daemons.named("supervisor"));
     }
 
     /**

@@ -5,6 +5,7 @@ import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.Processes;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.Fault;
+import io.unidatum.exchange.drills.fault.Kill;
 import io.unidatum.exchange.drills.fault.SlowDisks;
 import io.unidatum.exchange.drills.fault.SteppedClocks;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -104,6 +106,11 @@ public final class AlarmTestExchange implements AutoCloseable {
     void begin(final Fault fault) {
         faults.push(fault);
         fault.begin();
+    }
+
+    /** Kills a process of which there is no other copy, until it is healed. */
+    void killOnly(final String process) {
+        begin(new Kill(exchange, "the only one", List.of(process)));
     }
 
     /** Ends what goes wrong, the last fault first. */

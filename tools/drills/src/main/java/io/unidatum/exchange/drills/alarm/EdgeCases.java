@@ -34,10 +34,7 @@ final class EdgeCases {
     }
 
     static AlarmCase deadRedis() {
-        return AlarmCase.when(
-                        "kill -9 of Redis",
-                        target -> target.begin(new Kill(target.exchange(), "the only one", List.of("redis"))),
-                        "RedisDown")
+        return AlarmCase.when("kill -9 of Redis", target -> target.killOnly("redis"), "RedisDown")
                 .follow("start Redis", AlarmTestExchange::heal);
     }
 

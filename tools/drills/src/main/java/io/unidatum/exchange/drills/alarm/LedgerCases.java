@@ -2,13 +2,11 @@ package io.unidatum.exchange.drills.alarm;
 
 import io.unidatum.exchange.drills.exchange.Database;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.drills.fault.Kill;
 import io.unidatum.exchange.drills.fault.LockedTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,17 +30,14 @@ final class LedgerCases {
     static AlarmCase deadAdapter() {
         return AlarmCase.when(
                         "kill -9 of the ledger adapter",
-                        target -> target.begin(new Kill(target.exchange(), "the only one", List.of(LEDGER))),
+                        target -> target.killOnly(LEDGER),
                         "NoActiveLedger",
                         "AdapterDown")
                 .follow("start an adapter", AlarmTestExchange::heal);
     }
 
     static AlarmCase deadPostgres() {
-        return AlarmCase.when(
-                        "kill -9 of PostgreSQL",
-                        target -> target.begin(new Kill(target.exchange(), "the only one", List.of(POSTGRES))),
-                        "PostgresDown")
+        return AlarmCase.when("kill -9 of PostgreSQL", target -> target.killOnly(POSTGRES), "PostgresDown")
                 .follow(
                         "`postgresProblem` in the adapter's `/health`",
                         target -> target.awaitSaid(target.exchange()::ledgerHealth, "/postgresProblem", "onnect"))
@@ -84,7 +79,7 @@ final class LedgerCases {
                             target.begin(backups);
                             target.awaitSaid(backups::health, "/newest", "Z");
                             backups.watch();
-                            target.begin(new Kill(target.exchange(), "the only one", List.of(POSTGRES)));
+                            target.killOnly(POSTGRES);
                         },
                         "BackupTooOld")
                 .follow(

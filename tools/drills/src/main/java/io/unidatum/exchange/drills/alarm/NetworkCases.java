@@ -4,7 +4,6 @@ import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.Database;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.drills.fault.Kill;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -18,9 +17,7 @@ final class NetworkCases {
 
     static AlarmCase deadNode() {
         return AlarmCase.when(
-                        "kill -9 of the Ethereum node",
-                        target -> target.begin(new Kill(target.exchange(), "the only one", List.of("ethereum-devnet"))),
-                        "NetworkDegraded")
+                        "kill -9 of the Ethereum node", target -> target.killOnly("ethereum-devnet"), "NetworkDegraded")
                 .follow("start the node, or connect it to others", AlarmTestExchange::heal)
                 .needs(AlarmTestExchange.Need.ETHEREUM);
     }
@@ -37,8 +34,7 @@ final class NetworkCases {
     private static void drop(final AlarmTestExchange target) throws IOException {
         final RunningExchange exchange = target.exchange();
         final EthereumDevnet node = exchange.ethereum().orElseThrow();
-        final String account =
-                "http://" + exchange.host() + ":" + exchange.ports().rest(0) + "/api/v1/account/";
+        final String account = exchange.restUrl(0) + "/api/v1/account/";
         final String address = exchange.getJson(account + "deposit-address?asset=ETH")
                 .path("address")
                 .asText();

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.exchange.Trader;
 import io.unidatum.exchange.drills.fault.Fault;
+import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.Unchecked;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -49,10 +51,7 @@ final class OrderFlood implements Fault {
     public void begin() {
         for (int i = 0; i < clients; i++) {
             final Trader trader = exchange.trader(FIRST_ACCOUNT + i);
-            final Thread thread = new Thread(() -> send(trader), "flood-" + i);
-            thread.setDaemon(true);
-            thread.start();
-            threads.add(thread);
+            threads.add(Daemons.start("flood-" + i, () -> send(trader)));
         }
     }
 
@@ -72,12 +71,6 @@ final class OrderFlood implements Fault {
     @Override
     public void heal() {
         isOver = true;
-        for (final Thread thread : threads) {
-            try {
-                thread.join();
-            } catch (final InterruptedException ex) {
-                Thread.currentThread().interrupt();
-            }
-        }
+        threads.forEach(thread -> Unchecked.await(thread::join));
     }
 }

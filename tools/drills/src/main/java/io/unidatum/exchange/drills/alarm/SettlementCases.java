@@ -2,8 +2,6 @@ package io.unidatum.exchange.drills.alarm;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.drills.exchange.Database;
-import io.unidatum.exchange.drills.fault.Kill;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,7 +15,7 @@ final class SettlementCases {
     static AlarmCase deadNode() {
         return AlarmCase.when(
                         "kill -9 of the DeCoin node",
-                        target -> target.begin(new Kill(target.exchange(), "the only one", List.of("decoin-devnet"))),
+                        target -> target.killOnly("decoin-devnet"),
                         "SettlementWaits",
                         "ReconciliationUnfinished")
                 .follow(

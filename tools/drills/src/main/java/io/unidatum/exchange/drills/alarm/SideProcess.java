@@ -28,8 +28,7 @@ final class SideProcess implements Fault {
     }
 
     static SideProcess webhooks(final RunningExchange exchange) {
-        final String gateway =
-                "http://" + exchange.host() + ":" + exchange.ports().rest(0);
+        final String gateway = exchange.restUrl(0);
         return new SideProcess(exchange, "WEBHOOKS_PORT", "webhooks", "--webhooks-gateway-url", gateway);
     }
 

@@ -1,12 +1,10 @@
 package io.unidatum.exchange.drills.exchange;
 
+import io.unidatum.exchange.runtime.Hmac;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * An API key as its owner was given it.
@@ -14,7 +12,6 @@ import javax.crypto.spec.SecretKeySpec;
  * @param secret as hex digits.
  */
 public record ApiKey(String id, String secret) {
-    private static final String HMAC = "HmacSHA256";
     private static final Pattern ID = Pattern.compile("X-API-Key: *(\\S+)");
     private static final Pattern SECRET = Pattern.compile("secret: *(\\S+)");
 
@@ -30,7 +27,8 @@ public record ApiKey(String id, String secret) {
      * @return the signature as hex digits.
      */
     public String sign(final String text) {
-        return hmac(HexFormat.of().parseHex(secret), text);
+        return HexFormat.of()
+                .formatHex(Hmac.of(HexFormat.of().parseHex(secret), text.getBytes(StandardCharsets.UTF_8)));
     }
 
     /**
@@ -39,17 +37,7 @@ public record ApiKey(String id, String secret) {
      * @return the signature as hex digits.
      */
     public String signSpot(final String text) {
-        return hmac(secret.getBytes(StandardCharsets.US_ASCII), text);
-    }
-
-    private static String hmac(final byte[] key, final String text) {
-        try {
-            final Mac mac = Mac.getInstance(HMAC);
-            mac.init(new SecretKeySpec(key, HMAC));
-            return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (final GeneralSecurityException ex) {
-            throw new IllegalStateException(ex);
-        }
+        return Hmac.sign(secret, text);
     }
 
     private static String find(final Pattern pattern, final String text) {

@@ -15,7 +15,6 @@ public final class Await {
     /**
      * Waits.
      *
-     * @param condition to become true.
      * @throws IllegalStateException if it does not in time, or if the condition throws: at once.
      */
     public static void until(final String what, final Duration atMost, final Callable<Boolean> condition) {

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.drills.exchange;
 
+import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -23,14 +24,7 @@ public final class Database {
      * @param sql that gives it in the first column of the first row.
      */
     public long number(final String sql) throws SQLException {
-        try (Connection connection = exchange.database();
-                Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(sql)) {
-            if (!rows.next()) {
-                throw new SQLException("no row: " + sql);
-            }
-            return rows.getLong(1);
-        }
+        return first(sql, row -> row.getLong(1));
     }
 
     /**
@@ -51,14 +45,7 @@ public final class Database {
      * @param sql that gives it in the first column of the first row.
      */
     public String text(final String sql) throws SQLException {
-        try (Connection connection = exchange.database();
-                Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(sql)) {
-            if (!rows.next()) {
-                throw new SQLException("no row: " + sql);
-            }
-            return rows.getString(1);
-        }
+        return first(sql, row -> row.getString(1));
     }
 
     /** First column to second column. */
@@ -88,5 +75,16 @@ public final class Database {
     /** Waits until the ledger reaches a sequence. */
     public void awaitSequence(final long sequence, final Duration atMost) {
         Await.until("the ledger reaches " + sequence, atMost, () -> sequence() >= sequence);
+    }
+
+    private <T> T first(final String sql, final Sql.Row<T> value) throws SQLException {
+        try (Connection connection = exchange.database();
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(sql)) {
+            if (!rows.next()) {
+                throw new SQLException("no row: " + sql);
+            }
+            return value.read(rows);
+        }
     }
 }

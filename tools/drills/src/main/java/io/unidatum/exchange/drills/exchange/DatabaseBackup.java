@@ -1,5 +1,6 @@
 package io.unidatum.exchange.drills.exchange;
 
+import io.unidatum.exchange.runtime.postgres.Sql;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -9,9 +10,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
@@ -32,15 +31,11 @@ public final class DatabaseBackup {
     public static DatabaseBackup take(final RunningExchange exchange, final Path folder)
             throws IOException, SQLException {
         final Path data = exchange.dataFolder().resolve("postgres");
-        try (Connection connection = exchange.database();
-                Statement statement = connection.createStatement()) {
-            statement.execute("SELECT pg_backup_start('drill', true)");
+        try (Connection connection = exchange.database()) {
+            Sql.execute(connection, "SELECT pg_backup_start('drill', true)");
             copy(data, folder);
-            final String label;
-            try (ResultSet stop = statement.executeQuery("SELECT labelfile FROM pg_backup_stop(false)")) {
-                stop.next();
-                label = stop.getString(1);
-            }
+            final String label =
+                    Sql.find(connection, "SELECT labelfile FROM pg_backup_stop(false)", row -> row.getString(1));
             // Up to its end the server needs the log to make the files agree with each other.
             copy(data.resolve(LOG), folder.resolve(LOG));
             Files.writeString(folder.resolve("backup_label"), label);

@@ -3,8 +3,7 @@ package io.unidatum.exchange.drills.exchange;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.unidatum.exchange.runtime.Unchecked;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -68,15 +67,8 @@ public final class DecoinNode {
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(json))
                 .build();
-        try {
-            return MAPPER.readTree(exchange.http()
-                    .send(request, HttpResponse.BodyHandlers.ofString())
-                    .body());
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(ex);
-        }
+        return Unchecked.get(() -> MAPPER.readTree(exchange.http()
+                .send(request, HttpResponse.BodyHandlers.ofString())
+                .body()));
     }
 }

@@ -1,11 +1,8 @@
 package io.unidatum.exchange.drills.exchange;
 
+import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -20,38 +17,27 @@ public final class PreviousLedger {
 
     private final long lastOrder;
     private final long lastTrade;
-    private final List<Object[]> withdrawals = new ArrayList<>();
+    private final List<Object[]> withdrawals;
 
     public PreviousLedger(final RunningExchange exchange) throws SQLException {
         final Database database = new Database(exchange);
         lastOrder = database.number("SELECT coalesce(max(order_id), 0) FROM orders");
         lastTrade = database.number("SELECT coalesce(max(trade_id), 0) FROM trades");
-        try (Connection connection = exchange.database();
-                Statement statement = connection.createStatement();
-                ResultSet row =
-                        statement.executeQuery("SELECT withdrawal_id, account_id, address, amount FROM withdrawals")) {
-            while (row.next()) {
-                withdrawals.add(new Object[] {row.getLong(1), row.getLong(2), row.getString(3), row.getLong(4)});
-            }
+        try (Connection connection = exchange.database()) {
+            withdrawals =
+                    Sql.list(connection, "SELECT withdrawal_id, account_id, address, amount FROM withdrawals", row ->
+                            new Object[] {row.getLong(1), row.getLong(2), row.getString(3), row.getLong(4)});
         }
     }
 
     /** Puts them beside the restored ones. */
     public void keep(final RunningExchange exchange) throws SQLException {
         new Database(exchange).execute("CREATE DATABASE " + NAME);
-        try (Connection connection = exchange.database(NAME);
-                Statement statement = connection.createStatement();
-                PreparedStatement insert = connection.prepareStatement("INSERT INTO withdrawals VALUES (?, ?, ?, ?)")) {
-            statement.execute(TABLES);
-            statement.execute("INSERT INTO orders VALUES (" + lastOrder + ")");
-            statement.execute("INSERT INTO trades VALUES (" + lastTrade + ")");
-            for (final Object[] withdrawal : withdrawals) {
-                for (int i = 0; i < withdrawal.length; i++) {
-                    insert.setObject(i + 1, withdrawal[i]);
-                }
-                insert.addBatch();
-            }
-            insert.executeBatch();
+        try (Connection connection = exchange.database(NAME)) {
+            Sql.execute(connection, TABLES);
+            Sql.execute(connection, "INSERT INTO orders VALUES (?)", lastOrder);
+            Sql.execute(connection, "INSERT INTO trades VALUES (?)", lastTrade);
+            Sql.batch(connection, "INSERT INTO withdrawals VALUES (?, ?, ?, ?)", withdrawals, row -> row);
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.unidatum.exchange.drills.exchange;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.unidatum.exchange.runtime.Unchecked;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -17,7 +16,7 @@ public final class ProcessList {
      * @return names to pids.
      */
     public static Map<String, Long> read(final Path dataFolder) {
-        try {
+        return Unchecked.get(() -> {
             final Map<String, Long> pids = new HashMap<>();
             for (final String line :
                     Files.readAllLines(dataFolder.resolve("run").resolve("pids"))) {
@@ -27,8 +26,6 @@ public final class ProcessList {
                 }
             }
             return pids;
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        });
     }
 }

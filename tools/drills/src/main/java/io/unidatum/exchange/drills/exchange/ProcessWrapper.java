@@ -1,5 +1,6 @@
 package io.unidatum.exchange.drills.exchange;
 
+import io.unidatum.exchange.runtime.Unchecked;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -45,20 +46,12 @@ final class ProcessWrapper {
 
     /** From now on a process of that name does not come up when the launcher starts it. */
     void hold(final String name) {
-        try {
-            Files.writeString(holdFile(name), "");
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        Unchecked.run(() -> Files.writeString(holdFile(name), ""));
     }
 
     /** It comes up now, or when it is started next. */
     void release(final String name) {
-        try {
-            Files.deleteIfExists(holdFile(name));
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        Unchecked.run(() -> Files.deleteIfExists(holdFile(name)));
     }
 
     boolean isHeld(final String name) {
@@ -100,11 +93,7 @@ final class ProcessWrapper {
                 .append(value)
                 .append("'\n"));
         script.append("exec ").append(prefixes.getOrDefault(name, "")).append(" \"$@\"\n");
-        try {
-            writeScript(folder.resolve("by-" + name), script.toString());
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        Unchecked.run(() -> writeScript(folder.resolve("by-" + name), script.toString()));
     }
 
     private Path holdFile(final String name) {

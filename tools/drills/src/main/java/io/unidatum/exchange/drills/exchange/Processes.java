@@ -1,7 +1,6 @@
 package io.unidatum.exchange.drills.exchange;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.unidatum.exchange.runtime.Unchecked;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -121,17 +120,12 @@ public final class Processes {
 
     /** Stops a process where it is, as if its machine had frozen, or lets it go on: SIGSTOP, SIGCONT. */
     public void freeze(final long pid, final boolean frozen) {
-        try {
+        Unchecked.run(() -> {
             final Process signal = new ProcessBuilder("kill", frozen ? "-STOP" : "-CONT", Long.toString(pid)).start();
             if (signal.waitFor() != 0) {
                 throw new IllegalStateException("process " + pid + " could not be signalled");
             }
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(ex);
-        }
+        });
     }
 
     /** Waits until a process that was killed runs again. */

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.Unchecked;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -108,6 +108,10 @@ public final class RunningExchange implements AutoCloseable {
         return environment.get("BIND_HOST");
     }
 
+    public String restUrl(final int copy) {
+        return "http://" + host() + ":" + ports.rest(copy);
+    }
+
     /** The value of a setting; null if it was not given. */
     public String setting(final String name) {
         return environment.get(name);
@@ -159,16 +163,12 @@ public final class RunningExchange implements AutoCloseable {
 
     /** The development Ethereum node. */
     public Optional<EthereumDevnet> ethereum() {
-        try {
-            return Files.exists(networksFile())
-                    ? Optional.of(EthereumDevnet.at(URI.create(new ObjectMapper()
-                            .readTree(networksFile().toFile())
-                            .at("/0/nodes/0")
-                            .asText())))
-                    : Optional.empty();
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        return Unchecked.get(() -> Files.exists(networksFile())
+                ? Optional.of(EthereumDevnet.at(URI.create(new ObjectMapper()
+                        .readTree(networksFile().toFile())
+                        .at("/0/nodes/0")
+                        .asText())))
+                : Optional.empty());
     }
 
     /** Where the development Ethereum node is described, if its program is installed. */
@@ -199,14 +199,12 @@ public final class RunningExchange implements AutoCloseable {
     /** Starts it and returns once the launcher says that all is ready. */
     public void start() {
         final Path console = console();
-        try {
+        Unchecked.run(() -> {
             Files.createDirectories(dataFolder);
             launcher = command("run").redirectOutput(console.toFile()).start();
             // A drill that is ended on its way takes its exchange with it.
             Runtime.getRuntime().addShutdownHook(new Thread(launcher::destroy));
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        });
         final long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_TIMEOUT_S);
         Await.until("the exchange is ready", Duration.ofSeconds(START_TIMEOUT_S), () -> {
             if (!launcher.isAlive()) {
@@ -255,7 +253,7 @@ public final class RunningExchange implements AutoCloseable {
 
     /** Runs a command of the distribution with this exchange's settings, and returns what it printed. */
     public String run(final int expectedExit, final String... arguments) {
-        try {
+        return Unchecked.get(() -> {
             final Path output = Files.createTempFile("exchange-command", ".txt");
             final Process process =
                     command(arguments).redirectOutput(output.toFile()).start();
@@ -272,12 +270,7 @@ public final class RunningExchange implements AutoCloseable {
                         String.join(" ", arguments) + " ended with " + process.exitValue() + ": " + text);
             }
             return text;
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(ex);
-        }
+        });
     }
 
     /**
@@ -286,14 +279,12 @@ public final class RunningExchange implements AutoCloseable {
      * @return its process, to be ended.
      */
     public Process launch(final Path output, final String... arguments) {
-        try {
+        return Unchecked.get(() -> {
             final Process process =
                     command(arguments).redirectOutput(output.toFile()).start();
             Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
             return process;
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        });
     }
 
     /** The first gateway's public health; a missing node if it does not answer. */
@@ -308,7 +299,7 @@ public final class RunningExchange implements AutoCloseable {
 
     /** What one of several gateways says of the exchange; a missing node if it does not answer. */
     public JsonNode health(final int copy) {
-        return getJson("http://" + host() + ":" + ports.rest(copy) + "/health");
+        return getJson(restUrl(copy) + "/health");
     }
 
     /** A cluster member's own status; a missing node if it does not answer. */
@@ -372,11 +363,8 @@ public final class RunningExchange implements AutoCloseable {
 
     /** A secret that the launcher made. */
     public String secret(final String name) {
-        try {
-            return Files.readString(dataFolder.resolve("secrets").resolve(name)).strip();
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        return Unchecked.get(() ->
+                Files.readString(dataFolder.resolve("secrets").resolve(name)).strip());
     }
 
     /** What the launcher has printed so far. */
@@ -390,11 +378,7 @@ public final class RunningExchange implements AutoCloseable {
     }
 
     private static String text(final Path file) {
-        try {
-            return Files.exists(file) ? Files.readString(file) : "";
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        return Unchecked.get(() -> Files.exists(file) ? Files.readString(file) : "");
     }
 
     @Override

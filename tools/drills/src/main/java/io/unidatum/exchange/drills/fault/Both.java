@@ -2,21 +2,12 @@ package io.unidatum.exchange.drills.fault;
 
 import io.unidatum.exchange.drills.judge.Verdict;
 
-/** Two faults at once. */
-public final class Both implements Fault {
-    private final Fault first;
-    private final Fault second;
-
-    /**
-     * Creates it.
-     *
-     * @param first begins first, and is healed first.
-     */
-    public Both(final Fault first, final Fault second) {
-        this.first = first;
-        this.second = second;
-    }
-
+/**
+ * Two faults at once.
+ *
+ * @param first begins first, and is healed first.
+ */
+public record Both(Fault first, Fault second) implements Fault {
     @Override
     public String description() {
         return first.description() + "; " + second.description();

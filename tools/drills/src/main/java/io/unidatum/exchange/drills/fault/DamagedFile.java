@@ -5,6 +5,7 @@ import io.aeron.protocol.DataHeaderFlyweight;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.judge.Verdict;
+import io.unidatum.exchange.runtime.Unchecked;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -92,7 +93,7 @@ public final class DamagedFile extends Kill {
     /** An old snapshot may be trimmed before anybody reads it, and a last frame may pass for torn. */
     @Override
     public void checkHealed(final Verdict verdict) {
-        try {
+        Unchecked.run(() -> {
             final String all = Files.readString(log);
             final String said = all.substring(all.length() < loggedBefore ? 0 : loggedBefore);
             final String name = "the node names the file: " + description();
@@ -103,9 +104,7 @@ public final class DamagedFile extends Kill {
             } else {
                 verdict.check(name, List.of("its log does not"));
             }
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        });
     }
 
     /** In the content of any frame, if the file has one. */

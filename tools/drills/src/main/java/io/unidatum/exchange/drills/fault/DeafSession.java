@@ -3,6 +3,8 @@ package io.unidatum.exchange.drills.fault;
 import io.aeron.cluster.client.AeronCluster;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.protocol.CommandEncoder;
+import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.Unchecked;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -30,33 +32,25 @@ public final class DeafSession implements Fault {
     public void begin() {
         source = new ClusterSessions(exchange);
         session = source.open();
-        asker = new Thread(this::ask, "deaf-session");
-        asker.setDaemon(true);
-        asker.start();
+        asker = Daemons.start("deaf-session", this::ask);
     }
 
     private void ask() {
         final CommandEncoder question = new CommandEncoder();
         question.clusterTimeQuery();
-        try {
+        Unchecked.await(() -> {
             while (!end.await(PAUSE_MS, TimeUnit.MILLISECONDS)) {
                 for (int i = 0; i < QUESTIONS; i++) {
                     session.offer(question.buffer(), question.offset(), question.length());
                 }
             }
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
-        }
+        });
     }
 
     @Override
     public void heal() {
         end.countDown();
-        try {
-            asker.join();
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
-        }
+        Unchecked.await(asker::join);
         session.close();
         source.close();
     }

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.drills.fault;
 
+import io.unidatum.exchange.runtime.Unchecked;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -43,14 +43,12 @@ public final class DiskImage implements AutoCloseable {
 
     /** Makes a folder, and an empty file system in its image. */
     static void format(final Path folder, final int megabytes) {
-        try {
+        Unchecked.run(() -> {
             Files.createDirectories(folder);
             try (RandomAccessFile file = new RandomAccessFile(imageOf(folder).toFile(), "rw")) {
                 file.setLength(megabytes * MEGABYTE);
             }
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        });
         Commands.run("mkfs.ext4 -q -F -m 0 " + imageOf(folder));
     }
 
@@ -83,14 +81,12 @@ public final class DiskImage implements AutoCloseable {
     /** Takes all room but a little. */
     static Path fill(final Path folder, final int megabytes) {
         final Path filler = folder.resolve("filler");
-        try {
+        Unchecked.run(() -> {
             final long bytes = Files.getFileStore(folder).getUsableSpace() - megabytes * MEGABYTE;
             if (bytes > 0) {
                 Commands.run("fallocate -l " + bytes + " " + filler);
             }
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        });
         return filler;
     }
 
@@ -99,10 +95,6 @@ public final class DiskImage implements AutoCloseable {
         // Who waits for a disk that stands still cannot even be killed.
         Commands.tryToRun("fsfreeze -u " + folder);
         Commands.tryToRun("umount -l " + folder);
-        try {
-            Files.deleteIfExists(image);
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        Unchecked.run(() -> Files.deleteIfExists(image));
     }
 }

@@ -22,8 +22,6 @@ public interface Fault {
     /**
      * Whether no order can be taken while it lasts: then the service is back a while after it was healed, else a while
      * after it began.
-     *
-     * @return true if so.
      */
     default boolean stopsService() {
         return false;
@@ -32,8 +30,6 @@ public interface Fault {
     /**
      * Whether all nodes begin anew, or so many that the cluster may end the sessions of its gateways: then orders may
      * be cancelled whose logical connection has no grace period.
-     *
-     * @return true if so.
      */
     default boolean endsSessions() {
         return false;

@@ -1,6 +1,8 @@
 package io.unidatum.exchange.drills.fault;
 
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.Unchecked;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -37,19 +39,13 @@ public final class FlappingLink implements Fault {
     @Override
     public void begin() {
         running = true;
-        thread = new Thread(this::flap, "flapping");
-        thread.setDaemon(true);
-        thread.start();
+        thread = Daemons.start("flapping", this::flap);
     }
 
     @Override
     public void heal() {
         running = false;
-        try {
-            thread.join();
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
-        }
+        Unchecked.await(thread::join);
         network.plug(RunningExchange.NODES.indexOf(node), true);
     }
 

@@ -3,9 +3,9 @@ package io.unidatum.exchange.drills.fault;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.judge.Verdict;
+import io.unidatum.exchange.runtime.Unchecked;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,11 +58,7 @@ public final class FullDisk implements Fault {
 
     @Override
     public void heal() {
-        try {
-            Files.deleteIfExists(filler);
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        Unchecked.run(() -> Files.deleteIfExists(filler));
     }
 
     private boolean isServing() {
@@ -92,10 +88,6 @@ public final class FullDisk implements Fault {
     }
 
     private static long room(final Path folder) {
-        try {
-            return Files.getFileStore(folder).getUsableSpace();
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        return Unchecked.get(() -> Files.getFileStore(folder).getUsableSpace());
     }
 }

@@ -5,7 +5,6 @@ import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.exchange.Trader;
 import io.unidatum.exchange.drills.judge.Verdict;
 import java.time.Duration;
-import java.util.List;
 
 /**
  * SIGSTOP of a gateway, as if its machine had frozen; SIGCONT when it is healed. The same process must serve everything
@@ -61,9 +60,7 @@ public final class GatewayPause implements Fault {
         if (wrong == null && exchange.processes().pid(name) != pid) {
             wrong = description() + ": it was started again";
         }
-        verdict.check(
-                "a paused gateway recovers by itself and serves everything",
-                wrong == null ? List.of() : List.of(wrong));
+        verdict.check("a paused gateway recovers by itself and serves everything", wrong == null, wrong);
     }
 
     private boolean serves() {

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.drills.fault;
 
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 
 /** Somebody's forgotten transaction holds a lock on a table of the ledger. */
 public final class LockedTable implements Fault {
@@ -26,9 +26,7 @@ public final class LockedTable implements Fault {
         try {
             connection = exchange.database();
             connection.setAutoCommit(false);
-            try (Statement statement = connection.createStatement()) {
-                statement.execute("LOCK TABLE " + table + " IN ACCESS EXCLUSIVE MODE");
-            }
+            Sql.execute(connection, "LOCK TABLE " + table + " IN ACCESS EXCLUSIVE MODE");
         } catch (final SQLException ex) {
             throw new IllegalStateException(ex);
         }

@@ -4,8 +4,7 @@ import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.exchange.Trader;
 import io.unidatum.exchange.drills.judge.Verdict;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.unidatum.exchange.runtime.Unchecked;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -110,13 +109,7 @@ public final class LowDisk implements Fault {
 
     @Override
     public void heal() {
-        for (final Path filler : fillers) {
-            try {
-                Files.deleteIfExists(filler);
-            } catch (final IOException ex) {
-                throw new UncheckedIOException(ex);
-            }
-        }
+        fillers.forEach(filler -> Unchecked.run(() -> Files.deleteIfExists(filler)));
     }
 
     @Override

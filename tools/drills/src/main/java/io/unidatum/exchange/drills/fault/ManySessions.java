@@ -2,6 +2,8 @@ package io.unidatum.exchange.drills.fault;
 
 import io.aeron.cluster.client.AeronCluster;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.Unchecked;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -31,16 +33,14 @@ public final class ManySessions implements Fault {
     public void begin() {
         source = new ClusterSessions(exchange);
         // The first would time out before the last is open.
-        keeper = new Thread(this::keepAlive, "sessions");
-        keeper.setDaemon(true);
-        keeper.start();
+        keeper = Daemons.start("sessions", this::keepAlive);
         for (int i = 0; i < count; i++) {
             sessions.add(source.open());
         }
     }
 
     private void keepAlive() {
-        try {
+        Unchecked.await(() -> {
             while (!end.await(1, TimeUnit.SECONDS)) {
                 for (final AeronCluster session : sessions) {
                     session.pollEgress();
@@ -49,19 +49,13 @@ public final class ManySessions implements Fault {
                     }
                 }
             }
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
-        }
+        });
     }
 
     @Override
     public void heal() {
         end.countDown();
-        try {
-            keeper.join();
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
-        }
+        Unchecked.await(keeper::join);
         CloseHelper.quietCloseAll(sessions);
         source.close();
     }

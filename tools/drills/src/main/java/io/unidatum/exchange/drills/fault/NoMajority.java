@@ -41,7 +41,6 @@ public final class NoMajority extends Kill {
             wrong = "the last answer was " + last[0];
         }
         verdict.check(
-                "without a majority an order is refused with 503 and a reason (" + last[0] + ")",
-                wrong == null ? List.of() : List.of(wrong));
+                "without a majority an order is refused with 503 and a reason (" + last[0] + ")", wrong == null, wrong);
     }
 }

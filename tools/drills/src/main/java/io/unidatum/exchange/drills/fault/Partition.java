@@ -3,9 +3,9 @@ package io.unidatum.exchange.drills.fault;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.judge.Verdict;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
 
 /**
  * One node is cut off from the others: both ways, or one way only. Gateways and adapters reach it all the same. A
@@ -56,14 +56,7 @@ public final class Partition implements Fault {
 
     @Override
     public void begin() {
-        for (int other = 0; other < RunningExchange.NODES.size(); other++) {
-            if (other != member && lost != Lost.WHAT_IT_IS_SENT) {
-                network.cut(member, other);
-            }
-            if (other != member && lost != Lost.WHAT_IT_SENDS) {
-                network.cut(other, member);
-            }
-        }
+        eachLostLink(network::cut);
         // What was confirmed before arrives and is committed yet.
         LockSupport.parkNanos(ARRIVED_NS);
         committed = commitPosition();
@@ -77,19 +70,22 @@ public final class Partition implements Fault {
         final long now = commitPosition();
         verdict.check(
                 "a leader that is cut off commits nothing",
-                committed >= 0 && now == committed
-                        ? List.of()
-                        : List.of(description() + ": it advanced from " + committed + " to " + now));
+                committed >= 0 && now == committed,
+                description() + ": it advanced from " + committed + " to " + now);
     }
 
     @Override
     public void heal() {
+        eachLostLink(network::join);
+    }
+
+    private void eachLostLink(final BiConsumer<Integer, Integer> fromTo) {
         for (int other = 0; other < RunningExchange.NODES.size(); other++) {
             if (other != member && lost != Lost.WHAT_IT_IS_SENT) {
-                network.join(member, other);
+                fromTo.accept(member, other);
             }
             if (other != member && lost != Lost.WHAT_IT_SENDS) {
-                network.join(other, member);
+                fromTo.accept(other, member);
             }
         }
     }

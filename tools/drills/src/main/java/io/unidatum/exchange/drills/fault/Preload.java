@@ -14,17 +14,7 @@ import java.util.Optional;
  * A small library that answers for the operating system in some processes, and the numbers by which it does: each
  * process has a file of its own, which it looks at all the time. Needs Linux and a C compiler.
  */
-final class Preload {
-    private final Path folder;
-    private final String name;
-    private final String variable;
-
-    private Preload(final Path folder, final String name, final String variable) {
-        this.folder = folder;
-        this.name = name;
-        this.variable = variable;
-    }
-
+record Preload(Path folder, String name, String variable) {
     /**
      * Builds it.
      *

@@ -3,19 +3,9 @@ package io.unidatum.exchange.drills.fault;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 
 /** The cable of one node carries little: what it is sent waits, and is lost once it would wait for too long. */
-public final class SlowLink implements Fault {
+public record SlowLink(NodeNetwork network, String node, String who) implements Fault {
     private static final int KILOBITS = 4_000;
     private static final int MOST_MS = 300;
-
-    private final NodeNetwork network;
-    private final String node;
-    private final String who;
-
-    public SlowLink(final NodeNetwork network, final String node, final String who) {
-        this.network = network;
-        this.node = node;
-        this.who = who;
-    }
 
     @Override
     public String description() {

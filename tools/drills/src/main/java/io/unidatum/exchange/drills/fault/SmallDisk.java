@@ -1,7 +1,7 @@
 package io.unidatum.exchange.drills.fault;
 
+import io.unidatum.exchange.runtime.Unchecked;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -22,11 +22,7 @@ public final class SmallDisk implements AutoCloseable {
      * @throws IllegalStateException if the machine does not let it; the message says why.
      */
     public static SmallDisk mount(final Path folder, final int megabytes) {
-        try {
-            Files.createDirectories(folder);
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        Unchecked.run(() -> Files.createDirectories(folder));
         Commands.run("mount -t tmpfs -o size=" + megabytes + "m tmpfs " + folder);
         return new SmallDisk(folder);
     }

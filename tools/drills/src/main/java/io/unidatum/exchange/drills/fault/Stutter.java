@@ -2,6 +2,8 @@ package io.unidatum.exchange.drills.fault;
 
 import io.unidatum.exchange.drills.exchange.Processes;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.Unchecked;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -44,9 +46,7 @@ public final class Stutter implements Fault {
     @Override
     public void begin() {
         final long pid = processes.pid(victim);
-        thief = new Thread(() -> steal(pid), "stutter");
-        thief.setDaemon(true);
-        thief.start();
+        thief = Daemons.start("stutter", () -> steal(pid));
     }
 
     private void steal(final long pid) {
@@ -67,10 +67,6 @@ public final class Stutter implements Fault {
     @Override
     public void heal() {
         end.countDown();
-        try {
-            thief.join();
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
-        }
+        Unchecked.await(thief::join);
     }
 }

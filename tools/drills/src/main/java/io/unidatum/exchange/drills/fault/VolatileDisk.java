@@ -1,9 +1,9 @@
 package io.unidatum.exchange.drills.fault;
 
 import io.unidatum.exchange.drills.exchange.Await;
+import io.unidatum.exchange.runtime.Unchecked;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,13 +91,11 @@ public final class VolatileDisk implements AutoCloseable {
     /** Waits until the disk answers no more. Whoever uses it waits for it until {@link #switchOff}. */
     Loss awaitFailure() {
         final BufferedReader said = cache.inputReader(StandardCharsets.US_ASCII);
-        try {
+        return Unchecked.get(() -> {
             Await.until("the disk of " + folder + " has lost its power", TIMEOUT, said::ready);
             final String[] counts = said.readLine().split(" ");
             return new Loss(Long.parseLong(counts[0]), Long.parseLong(counts[1]));
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        });
     }
 
     /** From now on all that is asked of the disk fails. */

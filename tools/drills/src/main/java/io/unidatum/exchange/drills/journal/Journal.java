@@ -53,4 +53,13 @@ public record Journal(List<JournalCommand> commands, String chainHash) {
     public long lastSequence() {
         return commands.isEmpty() ? 0 : commands.get(commands.size() - 1).lastSequence();
     }
+
+    /** The events of one type, in the journal's order. */
+    public <T extends JournalEvent> List<T> events(final Class<T> type) {
+        return commands.stream()
+                .flatMap(command -> command.events().stream())
+                .filter(type::isInstance)
+                .map(type::cast)
+                .toList();
+    }
 }

@@ -7,7 +7,6 @@ import io.unidatum.exchange.drills.history.Request;
 import io.unidatum.exchange.drills.history.SeenTrade;
 import io.unidatum.exchange.drills.journal.Effect;
 import io.unidatum.exchange.drills.journal.Journal;
-import io.unidatum.exchange.drills.journal.JournalCommand;
 import io.unidatum.exchange.drills.journal.JournalEvent;
 import io.unidatum.exchange.drills.journal.OrderState;
 import io.unidatum.exchange.drills.journal.Replay;
@@ -29,13 +28,7 @@ final class AnswerCheck {
         this.replay = replay;
         this.bounds = bounds;
         this.violations = violations;
-        for (final JournalCommand command : journal.commands()) {
-            for (final JournalEvent event : command.events()) {
-                if (event instanceof JournalEvent.Traded trade) {
-                    trades.putIfAbsent(trade.tradeId(), trade);
-                }
-            }
-        }
+        journal.events(JournalEvent.Traded.class).forEach(trade -> trades.putIfAbsent(trade.tradeId(), trade));
         for (final OrderState order : replay.orders().values()) {
             if (!order.accepted().clientOrderId().isEmpty()) {
                 byClientId

@@ -51,9 +51,9 @@ public final class CandleWitness implements AutoCloseable {
     private synchronized void look() {
         final long minute = System.currentTimeMillis() / MINUTE_MS - 1;
         for (int gateway = 0; gateway < exchange.copies("GATEWAYS"); gateway++) {
-            final JsonNode candle = exchange.getJson("http://" + exchange.host() + ":"
-                            + exchange.ports().rest(gateway) + "/api/v1/candles?symbol=DEC-USD&interval=1m&from="
-                            + minute * MINUTE_MS + "&to=" + (minute + 1) * MINUTE_MS)
+            final JsonNode candle = exchange.getJson(
+                            exchange.restUrl(gateway) + "/api/v1/candles?symbol=DEC-USD&interval=1m&from="
+                                    + minute * MINUTE_MS + "&to=" + (minute + 1) * MINUTE_MS)
                     .path("candles")
                     .path(0);
             if (candle.has("open")) {

@@ -29,9 +29,7 @@ public final class FundsJudge {
     }
 
     public void judge(final FundsLoad load, final Verdict verdict) throws SQLException {
-        final List<FundsLoad.Deposit> onChain = load.deposits().values().stream()
-                .filter(deposit -> "confirmed".equals(transaction(deposit.transactionId())))
-                .toList();
+        final List<FundsLoad.Deposit> onChain = confirmed(load);
         verdict.check("every deposit on chain is credited once (" + onChain.size() + ")", deposits(onChain, verdict));
         verdict.check(
                 "every acknowledged withdrawal is paid once ("
@@ -59,9 +57,7 @@ public final class FundsJudge {
 
     private void judgeAcrossRestore(final FundsLoad before, final FundsLoad after, final Verdict verdict)
             throws SQLException {
-        final List<FundsLoad.Deposit> onChain = before.deposits().values().stream()
-                .filter(deposit -> "confirmed".equals(transaction(deposit.transactionId())))
-                .toList();
+        final List<FundsLoad.Deposit> onChain = confirmed(before);
         verdict.check(
                 "every deposit of before the restore is credited once (" + onChain.size() + ")",
                 deposits(onChain, verdict));
@@ -133,8 +129,17 @@ public final class FundsJudge {
         return database.pairs("SELECT encode(deposit_id, 'hex'), account_id || ' ' || amount FROM deposits");
     }
 
-    private String transaction(final String id) {
-        return exchange.decoin().get("/transaction/" + id).path("status").asText();
+    private List<FundsLoad.Deposit> confirmed(final FundsLoad load) {
+        return load.deposits().values().stream()
+                .filter(deposit -> "confirmed".equals(status(deposit.transactionId())))
+                .toList();
+    }
+
+    private String status(final String transaction) {
+        return exchange.decoin()
+                .get("/transaction/" + transaction)
+                .path("status")
+                .asText();
     }
 
     private long balance(final String address) {

@@ -44,10 +44,7 @@ record GatewayJudge(RunningExchange exchange, Duration timeout) {
     private void compareBalances(
             final Trader trader, final long sequence, final Replay replay, final List<String> wrong) {
         final Answer answer = ask(trader, Kind.READ_BALANCE, "/api/v1/account/balance?min_sequence=" + sequence);
-        final Map<String, Balance> seen = new TreeMap<>();
-        answer.balances().stream()
-                .filter(balance -> balance.available() != 0 || balance.held() != 0)
-                .forEach(balance -> seen.put(balance.asset(), new Balance(balance.available(), balance.held())));
+        final Map<String, Balance> seen = ReadCheck.balances(answer);
         final Map<String, Balance> journal = replay.balances(trader.account());
         if (!seen.equals(journal)) {
             wrong.add("account " + trader.account() + ": REST " + seen + ", journal " + journal);

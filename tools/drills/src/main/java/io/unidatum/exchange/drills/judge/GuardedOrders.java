@@ -2,6 +2,7 @@ package io.unidatum.exchange.drills.judge;
 
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.runtime.Daemons;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,11 +23,8 @@ public final class GuardedOrders implements AutoCloseable {
     private static final Duration BACK = Duration.ofSeconds(30);
 
     private final List<GuardedOrder> orders = new ArrayList<>();
-    private final ScheduledExecutorService tending = Executors.newScheduledThreadPool(2, task -> {
-        final Thread thread = new Thread(task, "guarded-orders");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService tending =
+            Executors.newScheduledThreadPool(2, Daemons.named("guarded-orders"));
     private final List<String> wrong = new ArrayList<>();
 
     /** Connects, and places the orders as soon as it can. */

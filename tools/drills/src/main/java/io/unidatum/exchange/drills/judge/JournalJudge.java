@@ -3,7 +3,6 @@ package io.unidatum.exchange.drills.judge;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.journal.Journal;
-import io.unidatum.exchange.drills.journal.JournalCommand;
 import io.unidatum.exchange.drills.journal.JournalEvent;
 import java.io.IOException;
 import java.time.Duration;
@@ -12,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * Reads every node's journal from its own archive, and holds them against each other: the same events up to the same
@@ -24,36 +25,27 @@ record JournalJudge(RunningExchange exchange, Duration timeout) {
         final long until = awaitEverywhere();
         final Journal journal = JournalDump.read(exchange, until);
         compare(verdict, until);
-        final long hashes = stateHashes(journal);
+        final long hashes = journal.events(JournalEvent.StateHash.class).size();
         verdict.check(
                 "the journal of member 0 was read from its first event to " + until,
-                journal.firstSequence() == 1 && journal.lastSequence() >= until
-                        ? List.of()
-                        : List.of("it goes from " + journal.firstSequence() + " to " + journal.lastSequence()));
-        verdict.check("a state hash stands in the journal", hashes > 0 ? List.of() : List.of("there is none in it"));
+                journal.firstSequence() == 1 && journal.lastSequence() >= until,
+                "it goes from " + journal.firstSequence() + " to " + journal.lastSequence());
+        verdict.check("a state hash stands in the journal", hashes > 0, "there is none in it");
         return journal;
     }
 
     /** Other events than the drill's go on: the furthest that every member has. */
     private long awaitEverywhere() {
-        long goal = 0;
-        for (int member = 0; member < RunningExchange.NODES.size(); member++) {
-            goal = Math.max(goal, lastSequence(member));
-        }
-        final long sequence = goal;
-        Await.until("all nodes have event " + sequence, timeout, () -> {
-            for (int member = 0; member < RunningExchange.NODES.size(); member++) {
-                if (lastSequence(member) < sequence) {
-                    return false;
-                }
-            }
-            return true;
-        });
+        final long sequence = lastSequences().reduce(0, Math::max);
+        Await.until("all nodes have event " + sequence, timeout, () -> lastSequences()
+                .allMatch(last -> last >= sequence));
         return sequence;
     }
 
-    private long lastSequence(final int member) {
-        return exchange.nodeHealth(member).path("lastSequence").asLong();
+    private LongStream lastSequences() {
+        return IntStream.range(0, RunningExchange.NODES.size())
+                .mapToLong(member ->
+                        exchange.nodeHealth(member).path("lastSequence").asLong());
     }
 
     private void compare(final Verdict verdict, final long until) {
@@ -73,15 +65,5 @@ record JournalJudge(RunningExchange exchange, Duration timeout) {
         }
         verdict.check(
                 "the three journals, each read from its node's archive, are the same, with their state hashes", wrong);
-    }
-
-    private static long stateHashes(final Journal journal) {
-        long count = 0;
-        for (final JournalCommand command : journal.commands()) {
-            for (final JournalEvent event : command.events()) {
-                count += event instanceof JournalEvent.StateHash ? 1 : 0;
-            }
-        }
-        return count;
     }
 }

@@ -3,7 +3,6 @@ package io.unidatum.exchange.drills.judge;
 import io.unidatum.exchange.drills.exchange.Database;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.journal.Journal;
-import io.unidatum.exchange.drills.journal.JournalCommand;
 import io.unidatum.exchange.drills.journal.JournalEvent;
 import io.unidatum.exchange.drills.journal.OrderState;
 import io.unidatum.exchange.drills.journal.Replay;
@@ -60,15 +59,11 @@ final class LedgerJudge {
 
     private static Map<String, String> trades(final Journal journal) {
         final Map<String, String> trades = new TreeMap<>();
-        for (final JournalCommand command : journal.commands()) {
-            for (final JournalEvent event : command.events()) {
-                if (event instanceof JournalEvent.Traded trade) {
-                    trades.put(
-                            Long.toString(trade.tradeId()),
-                            trade.maker().orderId() + " " + trade.taker().orderId() + " " + trade.price() + " "
-                                    + trade.quantity());
-                }
-            }
+        for (final JournalEvent.Traded trade : journal.events(JournalEvent.Traded.class)) {
+            trades.put(
+                    Long.toString(trade.tradeId()),
+                    trade.maker().orderId() + " " + trade.taker().orderId() + " " + trade.price() + " "
+                            + trade.quantity());
         }
         return trades;
     }

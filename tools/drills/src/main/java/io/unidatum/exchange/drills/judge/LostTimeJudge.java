@@ -3,7 +3,6 @@ package io.unidatum.exchange.drills.judge;
 import io.unidatum.exchange.drills.history.Operation;
 import io.unidatum.exchange.drills.history.SeenTrade;
 import io.unidatum.exchange.drills.journal.Journal;
-import io.unidatum.exchange.drills.journal.JournalCommand;
 import io.unidatum.exchange.drills.journal.JournalEvent;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,14 +47,8 @@ public final class LostTimeJudge {
             final Verdict verdict) {
         final Map<String, Integer> effects = new HashMap<>();
         final Set<Long> trades = new HashSet<>();
-        for (final JournalCommand command : restored.commands()) {
-            effects.merge(command.requestId(), 1, Integer::sum);
-            for (final JournalEvent event : command.events()) {
-                if (event instanceof JournalEvent.Traded trade) {
-                    trades.add(trade.tradeId());
-                }
-            }
-        }
+        restored.commands().forEach(command -> effects.merge(command.requestId(), 1, Integer::sum));
+        restored.events(JournalEvent.Traded.class).forEach(trade -> trades.add(trade.tradeId()));
         final List<String> missing = new ArrayList<>();
         final List<String> unnamed = new ArrayList<>();
         long kept = 0;

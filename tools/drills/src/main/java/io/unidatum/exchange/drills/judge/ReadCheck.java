@@ -1,5 +1,6 @@
 package io.unidatum.exchange.drills.judge;
 
+import io.unidatum.exchange.drills.history.Answer;
 import io.unidatum.exchange.drills.history.Kind;
 import io.unidatum.exchange.drills.history.Operation;
 import io.unidatum.exchange.drills.history.SeenBalance;
@@ -99,16 +100,22 @@ final class ReadCheck {
     }
 
     private void compareBalances(final Operation read) {
-        final Map<String, Balance> seen = new TreeMap<>();
-        for (final SeenBalance balance : read.answer().balances()) {
-            if (balance.available() != 0 || balance.held() != 0) {
-                seen.put(balance.asset(), new Balance(balance.available(), balance.held()));
-            }
-        }
+        final Map<String, Balance> seen = balances(read.answer());
         final Map<String, Balance> journal = replay.balances(read.account());
         if (!seen.equals(journal)) {
             add(Violation.Kind.WRONG_READ, read, "it shows " + seen + ", in the journal they are " + journal);
         }
+    }
+
+    /** Those that are not 0, by asset. */
+    static Map<String, Balance> balances(final Answer answer) {
+        final Map<String, Balance> seen = new TreeMap<>();
+        for (final SeenBalance balance : answer.balances()) {
+            if (balance.available() != 0 || balance.held() != 0) {
+                seen.put(balance.asset(), new Balance(balance.available(), balance.held()));
+            }
+        }
+        return seen;
     }
 
     static SeenOrder seen(final OrderState order) {

@@ -30,6 +30,11 @@ public final class Verdict {
         violations.addAll(wrong);
     }
 
+    /** A check of one fact, with what to say if it does not hold. */
+    public void check(final String name, final boolean holds, final String otherwise) {
+        check(name, holds ? List.of() : List.of(otherwise));
+    }
+
     /**
      * Adds what should be known beside the checks.
      *

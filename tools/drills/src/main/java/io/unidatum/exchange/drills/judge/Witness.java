@@ -117,7 +117,7 @@ public final class Witness {
                 continue;
             }
             final OrderState order = replay.order(orderId);
-            return order == null ? null : new SeenOrder(orderId, order.status(), order.filled(), order.leaves());
+            return order == null ? null : ReadCheck.seen(order);
         }
         return null;
     }

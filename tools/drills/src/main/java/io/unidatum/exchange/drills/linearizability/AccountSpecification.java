@@ -59,10 +59,9 @@ final class AccountSpecification implements Specification<AccountState, AccountS
         if (state.orders().get(placed.order()) != null || anyOpen(state, placed.sameName())) {
             return null;
         }
-        final boolean adds = seen.isOpen() || seen.status().equals("filled")
-                ? seen.filled() + seen.remaining() == placed.quantity()
-                : seen.filled() < placed.quantity();
-        return adds ? state.with(placed.order(), new OrderFacts(placed.quantity(), seen)) : null;
+        return addsUp(seen, placed.quantity())
+                ? state.with(placed.order(), new OrderFacts(placed.quantity(), seen))
+                : null;
     }
 
     private static AccountState amend(final AccountState state, final AccountStep.Amended amended) {
@@ -72,14 +71,17 @@ final class AccountSpecification implements Specification<AccountState, AccountS
         }
         final SeenOrder seen = amended.seen();
         final long quantity = amended.quantity() == 0 ? order.quantity() : amended.quantity();
-        final boolean fits = seen.isOpen() || seen.status().equals("filled")
-                ? seen.filled() + seen.remaining() == quantity
-                : seen.filled() < quantity;
-        return fits
+        return addsUp(seen, quantity)
                         && seen.filled() >= order.seen().filled()
                         && quantity > order.seen().filled()
                 ? state.with(amended.order(), new OrderFacts(quantity, seen))
                 : null;
+    }
+
+    private static boolean addsUp(final SeenOrder seen, final long quantity) {
+        return seen.isOpen() || seen.status().equals("filled")
+                ? seen.filled() + seen.remaining() == quantity
+                : seen.filled() < quantity;
     }
 
     private static boolean holds(final AccountState state, final AccountStep step) {

@@ -5,9 +5,11 @@ import java.util.List;
 
 /** Something that was done to an account, or seen of it. Orders are numbered within the search. */
 sealed interface AccountStep {
-    /** Whether it only looks. */
+    /** A step that only looks. */
+    sealed interface Read extends AccountStep {}
+
     default boolean isRead() {
-        return false;
+        return this instanceof Read;
     }
 
     /** A new order and how it stood afterwards; {@code sameName} are orders with the same client order id. */
@@ -29,42 +31,17 @@ sealed interface AccountStep {
     record Set(int order, long quantity, SeenOrder seen) implements AccountStep {}
 
     /** Refused, since none of these was open. */
-    record NotOpen(int[] candidates) implements AccountStep {
-        @Override
-        public boolean isRead() {
-            return true;
-        }
-    }
+    record NotOpen(int[] candidates) implements Read {}
 
     /** Refused, since one of these was open. */
-    record NameInUse(int[] candidates) implements AccountStep {
-        @Override
-        public boolean isRead() {
-            return true;
-        }
-    }
+    record NameInUse(int[] candidates) implements Read {}
 
     /** Refused, since so much of it was filled already. */
-    record BelowFilled(int order, long quantity) implements AccountStep {
-        @Override
-        public boolean isRead() {
-            return true;
-        }
-    }
+    record BelowFilled(int order, long quantity) implements Read {}
 
     /** One order was read; {@code seen} is null if it was not found. */
-    record SawOrder(int order, SeenOrder seen) implements AccountStep {
-        @Override
-        public boolean isRead() {
-            return true;
-        }
-    }
+    record SawOrder(int order, SeenOrder seen) implements Read {}
 
     /** All open orders were read; if truncated, some of them. */
-    record SawOpenOrders(int[] orders, List<SeenOrder> seen, boolean isTruncated) implements AccountStep {
-        @Override
-        public boolean isRead() {
-            return true;
-        }
-    }
+    record SawOpenOrders(int[] orders, List<SeenOrder> seen, boolean isTruncated) implements Read {}
 }

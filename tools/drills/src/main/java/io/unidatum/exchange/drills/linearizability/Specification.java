@@ -18,10 +18,6 @@ public interface Specification<S, O> {
      */
     S step(S state, O operation);
 
-    /**
-     * Whether an operation only looks: {@link #step} gives the same state or null.
-     *
-     * @return true if so.
-     */
+    /** Whether an operation only looks: {@link #step} gives the same state or null. */
     boolean isReadOnly(O operation);
 }

@@ -31,11 +31,6 @@ public final class Counts {
         return sent.sum();
     }
 
-    /** Requests that took effect or were read. */
-    public long accepted() {
-        return accepted.sum();
-    }
-
     /** Requests that were due while every client had as many in flight as it may. */
     public long heldBack() {
         return heldBack.sum();

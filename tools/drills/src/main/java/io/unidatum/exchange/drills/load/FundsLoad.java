@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.exchange.Trader;
+import io.unidatum.exchange.runtime.Unchecked;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;
@@ -89,13 +90,11 @@ public final class FundsLoad implements AutoCloseable {
     /** Stops, once what is being asked for has its answer or has none for the last time. */
     public void stop() {
         clock.shutdown();
-        try {
+        Unchecked.await(() -> {
             if (!clock.awaitTermination(60, TimeUnit.SECONDS)) {
                 throw new IllegalStateException("a request for funds has no end");
             }
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
-        }
+        });
         if (unanswered != null) {
             askAgain();
         }

@@ -55,7 +55,7 @@ public final class ImpatientTrader implements Callable<Map<String, String>> {
             final int orders,
             final long seed) {
         http = exchange.http();
-        url = "http://" + exchange.host() + ":" + exchange.ports().rest(0) + "/api/v3/order?";
+        url = exchange.restUrl(0) + "/api/v3/order?";
         key = ApiKey.make(exchange, account);
         this.name = name;
         this.side = side;

@@ -18,8 +18,6 @@ interface Line extends AutoCloseable {
     /**
      * Whether a command that went another way may be asked for again this way: in another protocol it would have other
      * bytes, and the exchange refuses an id that comes back with other content.
-     *
-     * @return true if it may.
      */
     boolean repeats(Line other);
 

@@ -3,6 +3,7 @@ package io.unidatum.exchange.drills.load;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.history.HistoryRecorder;
+import io.unidatum.exchange.runtime.Unchecked;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -68,11 +69,7 @@ public final class RacingLoad implements AutoCloseable {
     /** Stops sending; what is in flight is still answered. */
     public void stop() {
         running = false;
-        try {
-            pacer.join();
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
-        }
+        Unchecked.await(pacer::join);
     }
 
     /** Waits until every request has its last answer, and ends the history. */

@@ -56,8 +56,7 @@ public final class TradePager implements Runnable {
         String last = "0";
         long lastNs = System.nanoTime();
         while (trades.size() < expected && System.nanoTime() - lastNs < TIMEOUT_NS) {
-            final JsonNode page = exchange.getJson(
-                    "http://" + exchange.host() + ":" + exchange.ports().rest(gateway) + PATH + last);
+            final JsonNode page = exchange.getJson(exchange.restUrl(gateway) + PATH + last);
             if (!page.path("trades").isArray() || page.has("warning")) {
                 gateway = 1 - gateway;
                 changes++;
