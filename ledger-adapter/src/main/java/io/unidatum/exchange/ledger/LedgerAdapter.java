@@ -75,6 +75,7 @@ public final class LedgerAdapter implements AutoCloseable {
     private LedgerAdapter(
             final LedgerContext context,
             final JournalSource source,
+            final IdleStrategy followerIdle,
             final WriteStep.Listener steps,
             final CommandGateway cluster) {
         this.context = context;
@@ -103,7 +104,7 @@ public final class LedgerAdapter implements AutoCloseable {
         health = new LedgerHealth(writer, terms, follower, acknowledger, faults, companions, SystemEpochClock.INSTANCE);
         metrics = LedgerMetrics.of(COMPONENT, health::facts);
         companions.forEach(companion -> companion.measure(metrics));
-        followerRunner = runner(context.idle.create(), follower);
+        followerRunner = runner(followerIdle, follower);
         writerRunner = runner(new SleepingIdleStrategy(WRITER_PARK_NS), writer);
         leaseRunner = runner(
                 new SleepingIdleStrategy(LEASE_PARK_NS),
@@ -137,6 +138,7 @@ public final class LedgerAdapter implements AutoCloseable {
             adapter = new LedgerAdapter(
                     context,
                     new ArchiveSource(context.members, driver.aeronDirectoryName(), context.ownHost),
+                    driver.idle(0),
                     WriteStep.Listener.NONE,
                     client);
         } catch (final RuntimeException ex) {
@@ -161,7 +163,7 @@ public final class LedgerAdapter implements AutoCloseable {
             final WriteStep.Listener steps,
             final CommandGateway cluster) {
         context.conclude();
-        return new LedgerAdapter(context, source, steps, cluster).start();
+        return new LedgerAdapter(context, source, context.idle.create(), steps, cluster).start();
     }
 
     /** The sequence of the last event that is known to be committed in PostgreSQL. Any thread may call this. */

@@ -14,7 +14,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentRunner;
-import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.SystemEpochClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +22,9 @@ import org.slf4j.LoggerFactory;
 public final class VaultServer implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(VaultServer.class);
     private static final String COMPONENT = "vault";
+
+    /** The vault reads every event, but nobody waits for most of them: it takes many at a time. */
+    private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final SignedFile file;
     private final Vault vault;
@@ -39,6 +41,7 @@ public final class VaultServer implements AutoCloseable {
         // Not the context's idle strategy: the vault has no reason to spin.
         final ClientDriverContext ctx = new ClientDriverContext();
         ctx.aeronDirectoryName = context.aeronDirectoryName;
+        ctx.restNs = REST_NS;
         driver = ClientDriver.launch(ctx);
         withdrawals = new OpenWithdrawals(context.members, driver.aeronDirectoryName(), context.ownHost);
         vault = new Vault(context.seed, context.networks, withdrawals.all(), file, SystemEpochClock.INSTANCE);
@@ -52,7 +55,7 @@ public final class VaultServer implements AutoCloseable {
                 new StatementSigner(context.seed, context.networks, withdrawals.totals(), SystemEpochClock.INSTANCE);
         endpoint = new VaultEndpoint(vault, statements, context.secret, withdrawals::knows, copy);
         runner = new AgentRunner(
-                new SleepingMillisIdleStrategy(1),
+                driver.idle(0),
                 error -> LOGGER.error("event=agent_error agent={}", withdrawals.roleName(), error),
                 null,
                 withdrawals);

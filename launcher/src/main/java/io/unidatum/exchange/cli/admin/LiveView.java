@@ -105,7 +105,7 @@ final class LiveView implements AutoCloseable {
     private void follow() {
         final long target = ViewLoader.lastSequence(members);
         final ExchangeView next = new ExchangeView(1, 1, 1);
-        final IdleStrategy idle = IdleStrategies.BACKOFF.create();
+        final IdleStrategy idle = IdleStrategies.ADAPTIVE.create();
         try (JournalReader reader = ViewLoader.open(members, aeronDirectoryName, replayHost, next)) {
             while (!isClosed) {
                 idle.idle(step(reader, next, target));
