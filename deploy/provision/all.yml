@@ -50,6 +50,17 @@
           else 'leader' if standing.json.role | default('') == 'LEADER' else 'followers' }}"
       changed_when: false
 
+- name: Renew the ledger first, since new gateways need the tables that it migrates
+  hosts: ailing:followers:leader
+  serial: 1
+  tasks:
+    - when: "'ledger' in processes"
+      block:
+        - import_tasks: tasks/package.yml
+        - import_tasks: tasks/settings.yml
+        - import_tasks: tasks/processes.yml
+          vars: {renewed: [ledger]}
+
 - name: Renew one host at a time, the leader last
   hosts: ailing:followers:leader
   serial: 1

@@ -4,7 +4,7 @@
     {% for process in placement | reject('in', processes) %}
     if systemctl --quiet is-enabled exchange@{{ process }}; then systemctl disable --now exchange@{{ process }} 2>&1; fi
     {% endfor %}
-    {% for process in processes | reject('eq', 'node') %}
+    {% for process in renewed | default(processes) | reject('eq', 'node') %}
     exchange-when-changed --restart exchange@{{ process }} {{ inputs }} /etc/exchange/{{ process }}.env
     {% endfor %}
   register: restarted
@@ -12,7 +12,7 @@
 
 - name: Wait until they are healthy; if not, 'journalctl -u exchange@PROCESS' there says why
   uri: {url: "http://{{ address }}:{{ status_ports[item] }}/health", use_proxy: false}
-  loop: "{{ processes | reject('eq', 'node') }}"
+  loop: "{{ renewed | default(processes) | reject('eq', 'node') }}"
   register: health
   until: health.status == 200
   retries: "{{ tries }}"

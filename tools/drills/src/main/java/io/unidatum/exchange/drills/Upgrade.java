@@ -5,6 +5,7 @@ import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.Stop;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
@@ -50,7 +51,7 @@ final class Upgrade {
         final List<String> followers = exchange.cluster().followers(TIMEOUT);
         if (withReturn) {
             for (final String part : List.of("gateway", followers.get(0))) {
-                forward("to be upgraded", part);
+                forward("one of two that will go back", part);
                 exchange.processes().startBy(part, "", before);
                 session.inject(new Stop(exchange, "to go back to the old build", part), Duration.ZERO);
             }
@@ -84,7 +85,7 @@ final class Upgrade {
         session.inject(new Stop(exchange, who + ", to be upgraded", part), Duration.ZERO);
     }
 
-    /** Every process that can be upgraded without a stop. */
+    /** Every process that can be upgraded without a stop. Ledgers come first: new gateways need their new tables. */
     static List<String> parts(final RunningExchange exchange) {
         final List<String> parts = new ArrayList<>(RunningExchange.NODES);
         Map.of("gateway", "GATEWAYS", "market-data", "MARKET_DATA_PUBLISHERS", "ledger", "LEDGERS")
@@ -93,7 +94,8 @@ final class Upgrade {
                         parts.add(copy == 0 ? name : name + "-" + copy);
                     }
                 });
-        parts.sort(null);
+        parts.sort(Comparator.comparing((final String part) -> !part.startsWith("ledger"))
+                .thenComparing(part -> part));
         return parts;
     }
 }
