@@ -37,6 +37,9 @@ import org.openqa.selenium.virtualauthenticator.VirtualAuthenticatorOptions;
 public final class Browser implements AutoCloseable {
     private static final Path DRIVER = Path.of("/usr/bin/chromedriver");
     private static final Path BINARY = Path.of("/usr/bin/chromium");
+    /** The engine alone, which takes less processor time. Its script in /usr/bin would leave it running at the end. */
+    private static final Path SHELL = Path.of("/usr/lib/chromium/chromium-headless-shell");
+
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Duration POLL = Duration.ofMillis(100);
 
@@ -57,7 +60,7 @@ public final class Browser implements AutoCloseable {
         final LoggingPreferences logs = new LoggingPreferences();
         logs.enable(LogType.BROWSER, Level.ALL);
         final ChromeOptions options = new ChromeOptions();
-        options.setBinary(BINARY.toFile());
+        options.setBinary((Files.isExecutable(SHELL) ? SHELL : BINARY).toFile());
         options.addArguments(
                 "--headless=new", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--lang=en-US");
         options.setCapability("goog:loggingPrefs", logs);
