@@ -14,7 +14,18 @@ public final class LocalTransferSigner implements TransferSigner {
     /** The present one first. */
     private final List<Bip32Key> masters;
 
-    private final Map<KeyPath, BigInteger> secrets = new ConcurrentHashMap<>();
+    private final Map<KeyPath, Key> keys = new ConcurrentHashMap<>();
+
+    /** The public key is kept, too: deriving it costs as much as a signature, and each transfer needs it twice. */
+    private static final class Key {
+        private final BigInteger secret;
+        private final byte[] publicKey;
+
+        Key(final BigInteger secret) {
+            this.secret = secret;
+            publicKey = Secp256k1.publicKey(secret);
+        }
+    }
 
     public LocalTransferSigner(final MasterSeed seed) {
         this(seed, List.of());
@@ -33,17 +44,18 @@ public final class LocalTransferSigner implements TransferSigner {
 
     @Override
     public byte[] publicKey(final KeyPath path) {
-        return Secp256k1.publicKey(secret(path));
+        return key(path).publicKey.clone();
     }
 
     @Override
     public byte[] sign(final KeyPath path, final byte[] signedBytes) {
-        return Secp256k1.sign(secret(path), signedBytes);
+        return Secp256k1.sign(key(path).secret, signedBytes);
     }
 
-    private BigInteger secret(final KeyPath path) {
-        return secrets.computeIfAbsent(
+    private Key key(final KeyPath path) {
+        return keys.computeIfAbsent(
                 path,
-                key -> masters.get(key.oldSeed()).descend(key.childNumbers()).secret());
+                absent -> new Key(
+                        masters.get(path.oldSeed()).descend(path.childNumbers()).secret()));
     }
 }
