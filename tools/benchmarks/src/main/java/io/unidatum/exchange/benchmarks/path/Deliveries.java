@@ -2,6 +2,7 @@ package io.unidatum.exchange.benchmarks.path;
 
 import io.unidatum.exchange.benchmarks.Sample;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * How long after its time in the cluster a trade reaches the last of some subscribers. Both times are of this machine's
@@ -23,9 +25,11 @@ final class Deliveries implements AutoCloseable {
     private final Poller poller = new Poller();
     private final int subscribers;
     private final Sample sample = new Sample();
+    private final Sample afterOrder = new Sample();
     /** Deliveries of each trade so far, by its time; trades of one moment arrive together. */
     private final Map<String, Integer> counts = new HashMap<>();
 
+    private volatile long sentNs;
     private volatile int subscribed;
     private volatile long heardNs = System.nanoTime();
 
@@ -44,6 +48,19 @@ final class Deliveries implements AutoCloseable {
         await("the trades to end", () -> System.nanoTime() - heardNs > QUIET_NS);
         sample.duration(durationNs);
         return sample;
+    }
+
+    /** Notes when each order is sent. They must be further apart than a trade takes to arrive. */
+    Supplier<ByteBuffer> timing(final Supplier<ByteBuffer> orders) {
+        return () -> {
+            sentNs = System.nanoTime();
+            return orders.get();
+        };
+    }
+
+    /** How long after its order was sent each trade had arrived; complete after {@link #await(long)}. */
+    Sample afterOrder() {
+        return afterOrder;
     }
 
     @Override
@@ -80,6 +97,7 @@ final class Deliveries implements AutoCloseable {
         if (counts.merge(time, 1, Integer::sum) == subscribers) {
             sample.answered(true);
             sample.latency(latencyNs);
+            afterOrder.latency(heardNs - sentNs);
         }
     }
 }

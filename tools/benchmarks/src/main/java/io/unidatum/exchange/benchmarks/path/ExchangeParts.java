@@ -50,9 +50,9 @@ final class ExchangeParts {
             case FIX32 -> fix(FIX_PAIRS, false);
             case FIX_OPEN -> fix(FIX_PAIRS, true);
             case SIGNED_OPEN, SPOT_OPEN -> signed(part, durationNs);
-            case TRADES1 -> trades(1);
-            case TRADES100 -> trades(100);
-            case TRADES1000 -> trades(1_000);
+            case TRADES1 -> trades(part, 1);
+            case TRADES100 -> trades(part, 100);
+            case TRADES1000 -> trades(part, 1_000);
             default -> throw new IllegalArgumentException(part + " is none of the exchange alone");
         };
     }
@@ -119,12 +119,19 @@ final class ExchangeParts {
         }
     }
 
-    private Sample trades(final int subscribers) throws IOException, InterruptedException {
+    private Sample trades(final Part part, final int subscribers) throws IOException, InterruptedException {
         final long ordersPerSecond = 2 * settings.number("TRADES", 10, 1);
         try (Deliveries deliveries = new Deliveries(exchange.ports().webSocket(0), subscribers);
-                HttpLoad load = new HttpLoad(exchange.ports().rest(0), 1, RestOrders::of)) {
-            load.open(TimeUnit.SECONDS.toNanos(1) / ordersPerSecond, durationNs);
-            return deliveries.await(durationNs);
+                HttpLoad load =
+                        new HttpLoad(exchange.ports().rest(0), 1, line -> deliveries.timing(RestOrders.of(line)))) {
+            final Sample responses = load.open(TimeUnit.SECONDS.toNanos(1) / ordersPerSecond, durationNs);
+            final Sample delivered = deliveries.await(durationNs);
+            means.add(part.figure() + "_response_p50_us", responses.micros(50), "us");
+            means.add(
+                    part.figure() + "_after_order_p50_us",
+                    deliveries.afterOrder().micros(50),
+                    "us");
+            return delivered;
         }
     }
 }
