@@ -8,10 +8,12 @@ import io.unidatum.exchange.cli.embedded.PostgresTemplate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
 
 /** {@code exchange prepare}: part of the build. Does nothing when what it makes is up to date. */
@@ -38,7 +40,9 @@ public final class PrepareCommand extends BaseCommand {
 
     private void classes(final Path lib) throws IOException, InterruptedException {
         final boolean isAot = ClassArchiveCommand.KEEPS_PROFILES;
-        final Path archive = lib.resolve("classes-" + System.getProperty("java.version") + (isAot ? ".aot" : ".jsa"));
+        final String name = "classes-" + System.getProperty("java.version");
+        final Path archive = lib.resolve(name + (isAot ? ".aot" : ".jsa"));
+        final Path lean = lib.resolve(name + "-lean.aot");
         final Path stampFile = lib.resolve(archive.getFileName() + ".stamp");
         final String stamp = stamp(lib);
         if (Files.exists(archive)
@@ -47,36 +51,53 @@ public final class PrepareCommand extends BaseCommand {
             return;
         }
         Files.deleteIfExists(archive);
-        final Path temporary = lib.resolve("classes.tmp");
-        Files.deleteIfExists(temporary);
-        final Path log = Files.createTempFile("exchange-prepare", ".log");
+        Files.deleteIfExists(lean);
+        // Not beside the jars: the launcher must find no file that is still being written.
+        final Path folder = Files.createTempDirectory(lib.getParent(), "prepare");
+        final Path made = folder.resolve("classes");
+        final Path madeLean = folder.resolve("lean");
+        final Path log = folder.resolve("log");
         try {
-            final ProcessBuilder builder = new ProcessBuilder(
-                            lib.resolveSibling("bin").resolve("exchange").toString(), "train-all")
-                    .redirectErrorStream(true)
-                    .redirectOutput(log.toFile());
-            builder.environment()
-                    .put(
-                            "EXCHANGE_JAVA_OPTS",
-                            (isAot ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=") + temporary);
-            builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-            final Process process = builder.start();
-            if (!process.waitFor(TIMEOUT_S, TimeUnit.SECONDS)) {
-                // A second JVM writes the AOT cache.
-                process.descendants().forEach(ProcessHandle::destroyForcibly);
-                process.destroyForcibly().waitFor();
-            }
-            if (process.exitValue() != 0 || !Files.exists(temporary)) {
+            final String recording = " -XX:AOTConfiguration=" + folder.resolve("recording");
+            final String create = "-XX:AOTMode=create" + recording + " -XX:AOTCache=";
+            final boolean isMade = isAot
+                    ? train(lib, log, "-XX:AOTMode=record" + recording)
+                            && train(lib, log, create + made, create + madeLean + " -XX:-AOTClassLinking")
+                    : train(lib, log, "-XX:ArchiveClassesAtExit=" + made);
+            if (!isMade || !Files.exists(made)) {
                 warn("classes are not prepared, starts will be slower: "
                         + Files.readAllLines(log).stream().reduce("", (first, second) -> second));
                 return;
             }
-            Files.move(temporary, archive, StandardCopyOption.REPLACE_EXISTING);
+            if (isAot) {
+                Files.move(madeLean, lean);
+            }
+            Files.move(made, archive);
             Files.writeString(stampFile, stamp);
         } finally {
-            Files.deleteIfExists(temporary);
-            Files.delete(log);
+            IoUtil.delete(folder.toFile(), true);
         }
+    }
+
+    /** Runs a JVM with each of the options, side by side, and returns whether all have succeeded. */
+    private static boolean train(final Path lib, final Path log, final String... options)
+            throws IOException, InterruptedException {
+        final List<Process> processes = new ArrayList<>();
+        for (final String each : options) {
+            final ProcessBuilder builder = new ProcessBuilder(
+                            lib.resolveSibling("bin").resolve("exchange").toString(), "train-all")
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+            builder.environment().put("EXCHANGE_JAVA_OPTS", each);
+            builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+            processes.add(builder.start());
+        }
+        for (final Process process : processes) {
+            if (!process.waitFor(TIMEOUT_S, TimeUnit.SECONDS)) {
+                process.destroyForcibly().waitFor();
+            }
+        }
+        return processes.stream().allMatch(process -> process.exitValue() == 0);
     }
 
     private void warn(final String text) {
