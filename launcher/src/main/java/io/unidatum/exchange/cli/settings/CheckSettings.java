@@ -10,7 +10,8 @@ import java.nio.file.Path;
 public final class CheckSettings extends SettingGroup {
     @Setting(
             name = "CHECK_URL",
-            text = "Address of your program that decides on new customers and withdrawals. Not set: all are accepted")
+            text = "Address of your program that decides on customers, deposits and withdrawals. "
+                    + "Not set: all are accepted")
     private URI url;
 
     @Setting(name = "CHECK_SECRET_FILE", text = "File with the secret that signs requests to CHECK_URL")
