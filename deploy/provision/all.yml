@@ -35,15 +35,13 @@
       register: given
       changed_when: given.stdout != ''
 
-- name: Start the other processes of hosts that were down
+- name: Plan the renewal
   hosts: members
   tasks:
-    - import_tasks: tasks/processes.yml
-      when: not serves
     - name: Ask who leads
       uri: {url: "{{ node_health }}", status_code: [200, 503], use_proxy: false}
       register: standing
-    # A gateway that an earlier run has broken comes first, so that a wrong setting never gets to a second one.
+    # A gateway that an earlier run has broken comes first, so that no second one is restarted with a wrong setting.
     - name: Choose the order of renewal
       group_by:
         key: "{{ 'started' if not serves else 'ailing' if gateway.status != 200
@@ -60,6 +58,11 @@
         - import_tasks: tasks/settings.yml
         - import_tasks: tasks/processes.yml
           vars: {renewed: [ledger]}
+
+- name: Start the other processes of hosts that were down
+  hosts: started
+  tasks:
+    - import_tasks: tasks/processes.yml
 
 - name: Renew one host at a time, the leader last
   hosts: ailing:followers:leader

@@ -14,6 +14,7 @@
   uri: {url: "http://{{ address }}:{{ status_ports[item] }}/health", use_proxy: false}
   loop: "{{ renewed | default(processes) | reject('eq', 'node') }}"
   register: health
-  until: health.status == 200
+  # A ledger answers while it migrates.
+  until: health.status == 200 and (item != 'ledger' or health.json.postgres == 'UP')
   retries: "{{ tries }}"
   delay: 3
