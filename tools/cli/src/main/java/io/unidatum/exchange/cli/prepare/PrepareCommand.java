@@ -8,6 +8,7 @@ import io.unidatum.exchange.cli.embedded.PostgresTemplate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -70,9 +71,9 @@ public final class PrepareCommand extends BaseCommand {
                 return;
             }
             if (isAot) {
-                Files.move(madeLean, lean);
+                Files.move(madeLean, lean, StandardCopyOption.ATOMIC_MOVE);
             }
-            Files.move(made, archive);
+            Files.move(made, archive, StandardCopyOption.ATOMIC_MOVE);
             Files.writeString(stampFile, stamp);
         } finally {
             IoUtil.delete(folder.toFile(), true);
