@@ -125,13 +125,22 @@ class ManualTest {
     @Test
     void shouldHeadlineTheFiguresThatWereMeasured() throws IOException {
         final Map<String, String> measuredAs = Map.of(
-                "an order over REST", "one REST order after the other",
-                "orders a second over REST", "REST, 64 connections",
-                "orders a second that the three nodes", "3 members, 20 orders a message",
-                "messages a second in the order book", "in one JVM",
-                "the same for exchange-core", "exchange-core |",
-                "recovery time", "`leader-kill`",
-                "processor at rest", "processor at rest");
+                "an order over REST",
+                "one REST order after the other",
+                "orders a second over REST",
+                "REST, 64 connections",
+                "orders a second that the three nodes",
+                "3 members, 20 orders a message",
+                "messages a second in the order book",
+                "in one JVM",
+                "the same for exchange-core",
+                "exchange-core |",
+                "recovery time",
+                "`leader-kill`",
+                "seconds until it is ready",
+                "seconds until it is ready",
+                "processor at rest",
+                "processor at rest");
         final String measured =
                 Files.readString(Path.of("../docs/benchmarks.md")) + Files.readString(Path.of("../docs/drills.md"));
         final String figures =
