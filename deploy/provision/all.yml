@@ -1,9 +1,10 @@
 # From empty hosts to a running exchange, and from a running one to a changed one. What is down is set up at once; what
-# serves customers is renewed one host at a time.
+# serves customers is renewed one host at a time. Without max_fail_percentage, Ansible goes on after an unreachable host.
 - import_playbook: hosts.yml
 
 - name: Look at the hosts
   hosts: members:senders
+  max_fail_percentage: 0
   tasks:
     - import_tasks: tasks/survey.yml
 
@@ -14,6 +15,7 @@
 
 - name: Set up firewall, PostgreSQL and Redis, and start the nodes that are down
   hosts: members
+  max_fail_percentage: 0
   tasks:
     - import_tasks: tasks/system.yml
     - import_tasks: tasks/postgres.yml
@@ -37,6 +39,7 @@
 
 - name: Plan the renewal
   hosts: members
+  max_fail_percentage: 0
   tasks:
     - name: Ask who leads
       uri: {url: "{{ node_health }}", status_code: [200, 503], use_proxy: false}
@@ -51,6 +54,7 @@
 - name: Renew the ledger first, since new gateways need the tables that it migrates
   hosts: ailing:followers:leader
   serial: 1
+  max_fail_percentage: 0
   tasks:
     - when: "'ledger' in processes"
       block:
@@ -61,12 +65,14 @@
 
 - name: Start the other processes of hosts that were down
   hosts: started
+  max_fail_percentage: 0
   tasks:
     - import_tasks: tasks/processes.yml
 
 - name: Renew one host at a time, the leader last
   hosts: ailing:followers:leader
   serial: 1
+  max_fail_percentage: 0
   tasks:
     - import_tasks: tasks/package.yml
     - import_tasks: tasks/settings.yml
@@ -82,6 +88,7 @@
 
 - name: Open the exchange to the world
   hosts: members
+  max_fail_percentage: 0
   tasks:
     - import_tasks: tasks/balancer.yml
 
@@ -93,6 +100,7 @@
 
 - name: Set up the senders of webhooks
   hosts: senders
+  max_fail_percentage: 0
   tasks:
     - import_tasks: tasks/webhooks.yml
 
