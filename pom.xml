@@ -972,7 +972,6 @@
                 <include>clients/build</include>
                 <include>deploy/*</include>
                 <include>deploy/**/*.sh</include>
-                <include>deploy/image/prepare-classes</include>
                 <include>deploy/packages/boot-host</include>
                 <include>deploy/packages/test*</include>
                 <include>deploy/image/bin/*</include>

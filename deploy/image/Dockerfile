@@ -30,8 +30,7 @@ COPY launcher/target/exchange/sbom.json /opt/exchange/
 COPY --from=jars /exchange /opt/exchange/lib
 # Runs every process for a moment and keeps the classes that they load in a file that all JVMs share: a process starts
 # in half the time, which counts most when a whole deployment starts on few cores.
-COPY deploy/image/prepare-classes /usr/local/bin
-RUN prepare-classes train && ln -s /opt/exchange/bin/exchange /usr/local/bin/exchange
+RUN ln -s /opt/exchange/bin/exchange /usr/local/bin/exchange && exchange prepare-classes /opt/exchange train
 COPY deploy/image/bin /usr/local/bin
 USER exchange
 WORKDIR /data
@@ -47,7 +46,7 @@ FROM production AS laboratory
 USER root
 COPY tools/cli/target/exchange/lib /opt/exchange/lib
 # Other jars, other classes.
-RUN prepare-classes train-all
+RUN exchange prepare-classes /opt/exchange train-all
 USER exchange
 
 # What a build without a target makes.

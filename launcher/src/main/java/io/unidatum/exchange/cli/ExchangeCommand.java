@@ -21,6 +21,7 @@ import io.unidatum.exchange.cli.component.WebhooksCommand;
 import io.unidatum.exchange.cli.component.WitnessCommand;
 import io.unidatum.exchange.cli.console.DeskCommand;
 import io.unidatum.exchange.cli.deploy.ClassArchiveCommand;
+import io.unidatum.exchange.cli.deploy.PrepareClassesCommand;
 import io.unidatum.exchange.cli.deploy.SecretsCommand;
 import io.unidatum.exchange.cli.journal.JournalCommand;
 import io.unidatum.exchange.cli.monitor.MonitorCommand;
@@ -96,6 +97,7 @@ public final class ExchangeCommand implements Runnable {
             DatabaseShellCommand.class,
             RedisShellCommand.class,
             ClassArchiveCommand.class,
+            PrepareClassesCommand.class,
             ConfigCommand.class,
             ManualCommand.class,
             KeygenCommand.class,

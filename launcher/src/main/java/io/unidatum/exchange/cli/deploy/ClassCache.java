@@ -1,0 +1,118 @@
+package io.unidatum.exchange.cli.deploy;
+
+import io.unidatum.exchange.cli.base.UserError;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.agrona.IoUtil;
+
+/** The files beside a distribution's jars from which the launcher's JVMs take their classes, ready to use. */
+public final class ClassCache {
+    private static final long TIMEOUT_S = 150;
+    private static final long ABANDONED_MS = TimeUnit.HOURS.toMillis(1);
+    private static final String WORK = "prepare";
+
+    private final Path lib;
+    private final String training;
+
+    /** The training is the command of that distribution whose classes are kept. */
+    public ClassCache(final Path distribution, final String training) {
+        this.lib = distribution.resolve("lib");
+        this.training = training;
+    }
+
+    /**
+     * Makes the files for this JVM, unless they are up to date.
+     *
+     * @throws UserError if the training fails.
+     */
+    public void prepare() throws IOException, InterruptedException {
+        final boolean isAot = ClassArchiveCommand.KEEPS_PROFILES;
+        final String name = "classes-" + System.getProperty("java.version");
+        final Path archive = lib.resolve(name + (isAot ? ".aot" : ".jsa"));
+        final Path lean = lib.resolve(name + "-lean.aot");
+        final Path stampFile = lib.resolve(archive.getFileName() + ".stamp");
+        final String stamp = stamp();
+        if (Files.exists(archive)
+                && Files.exists(stampFile)
+                && Files.readString(stampFile).equals(stamp)) {
+            return;
+        }
+        Files.deleteIfExists(archive);
+        Files.deleteIfExists(lean);
+        removeAbandonedWork();
+        // Not beside the jars: the launcher must find no file that is still being written.
+        final Path folder = Files.createTempDirectory(lib.getParent(), WORK);
+        final Path made = folder.resolve("classes");
+        final Path madeLean = folder.resolve("lean");
+        final Path log = folder.resolve("log");
+        try {
+            final String recording = " -XX:AOTConfiguration=" + folder.resolve("recording");
+            final String create = "-XX:AOTMode=create" + recording + " -XX:AOTCache=";
+            final boolean isMade = isAot
+                    ? train(log, "-XX:AOTMode=record" + recording)
+                            && train(log, create + made, create + madeLean + " -XX:-AOTClassLinking")
+                    : train(log, "-XX:ArchiveClassesAtExit=" + made);
+            if (!isMade || !Files.exists(made)) {
+                throw new UserError("classes are not prepared, starts will be slower: "
+                        + Files.readAllLines(log).stream().reduce("", (first, second) -> second));
+            }
+            if (isAot) {
+                Files.move(madeLean, lean, StandardCopyOption.ATOMIC_MOVE);
+            }
+            Files.move(made, archive, StandardCopyOption.ATOMIC_MOVE);
+            Files.writeString(stampFile, stamp);
+        } finally {
+            IoUtil.delete(folder.toFile(), true);
+        }
+    }
+
+    /** A run that was killed leaves its folder. A recent one may belong to a run beside this one. */
+    private void removeAbandonedWork() throws IOException {
+        try (DirectoryStream<Path> folders = Files.newDirectoryStream(lib.getParent(), WORK + "[0-9]*")) {
+            for (final Path folder : folders) {
+                if (System.currentTimeMillis() - folder.toFile().lastModified() > ABANDONED_MS) {
+                    IoUtil.delete(folder.toFile(), true);
+                }
+            }
+        }
+    }
+
+    /** Runs a JVM with each of the options, side by side, and returns whether all have succeeded. */
+    private boolean train(final Path log, final String... options) throws IOException, InterruptedException {
+        final List<Process> processes = new ArrayList<>();
+        for (final String each : options) {
+            final ProcessBuilder builder = new ProcessBuilder(
+                            lib.resolveSibling("bin").resolve("exchange").toString(), training)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+            builder.environment().put("EXCHANGE_JAVA_OPTS", each);
+            builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+            processes.add(builder.start());
+        }
+        for (final Process process : processes) {
+            if (!process.waitFor(TIMEOUT_S, TimeUnit.SECONDS)) {
+                process.destroyForcibly().waitFor();
+            }
+        }
+        return processes.stream().allMatch(process -> process.exitValue() == 0);
+    }
+
+    /** With the folder: the JVM does not use classes that were prepared in another one. */
+    private String stamp() throws IOException {
+        try (Stream<Path> files = Files.list(lib)) {
+            return files.filter(file -> file.toString().endsWith(".jar"))
+                    .sorted()
+                    .map(file -> file.getFileName() + " " + file.toFile().length() + " "
+                            + file.toFile().lastModified())
+                    .collect(Collectors.joining("\n", System.getProperty("java.vm.version") + " " + lib + "\n", "\n"));
+        }
+    }
+}
