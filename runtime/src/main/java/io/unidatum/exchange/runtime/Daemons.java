@@ -1,9 +1,14 @@
 package io.unidatum.exchange.runtime;
 
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /** Threads that keep no process alive. */
 public final class Daemons {
+    private static final long IDLE_S = 30;
+
     private Daemons() {}
 
     public static ThreadFactory named(final String name) {
@@ -12,6 +17,14 @@ public final class Daemons {
             thread.setDaemon(true);
             return thread;
         };
+    }
+
+    /** Threads that end when they are idle, and reject a task if that many are waiting already. */
+    public static ThreadPoolExecutor pool(final String name, final int threads, final int maxWaiting) {
+        final ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                threads, threads, IDLE_S, TimeUnit.SECONDS, new ArrayBlockingQueue<>(maxWaiting), named(name));
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
     }
 
     public static Thread start(final String name, final Runnable task) {

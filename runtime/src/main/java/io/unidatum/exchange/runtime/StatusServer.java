@@ -11,12 +11,10 @@ import java.security.MessageDigest;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +33,6 @@ public final class StatusServer implements AutoCloseable {
     private static final int BACKLOG = 16;
     private static final int ENDPOINT_THREADS = 4;
     private static final int ENDPOINT_QUEUE = 64;
-    private static final long ENDPOINT_IDLE_S = 10;
 
     private final HttpServer server;
     private final ExecutorService executor;
@@ -58,14 +55,7 @@ public final class StatusServer implements AutoCloseable {
             throws IOException {
         final HttpServer server = HttpServer.create(new InetSocketAddress(host, port), BACKLOG);
         final ExecutorService executor = Executors.newSingleThreadExecutor(Daemons.named(component + "-status"));
-        final ThreadPoolExecutor endpoints = new ThreadPoolExecutor(
-                ENDPOINT_THREADS,
-                ENDPOINT_THREADS,
-                ENDPOINT_IDLE_S,
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(ENDPOINT_QUEUE),
-                Daemons.named(component + "-endpoint"));
-        endpoints.allowCoreThreadTimeOut(true);
+        final ThreadPoolExecutor endpoints = Daemons.pool(component + "-endpoint", ENDPOINT_THREADS, ENDPOINT_QUEUE);
         server.setExecutor(executor);
         server.createContext("/health", exchange -> answer(exchange, component, health));
         server.start();

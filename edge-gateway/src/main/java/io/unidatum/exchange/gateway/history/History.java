@@ -21,12 +21,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads the past from PostgreSQL on a few threads of its own. Each question says which event the tables must have. It
@@ -34,6 +35,7 @@ import java.util.function.Supplier;
  * 503 HISTORY_UNAVAILABLE rather than answer from before. Starts and goes on without the database. Thread safe.
  */
 public final class History implements AutoCloseable {
+    private static final Logger LOGGER = LoggerFactory.getLogger(History.class);
     private static final int THREADS = 3;
     private static final int MAX_WAITING = 256;
     private static final int QUERY_TIMEOUT_SECONDS = 3;
@@ -41,11 +43,13 @@ public final class History implements AutoCloseable {
     private static final long MAX_POLL_MS = 50;
     private static final long MIN_RETRY_MS = 100;
     private static final long MAX_RETRY_MS = 1_000;
+    private static final long WARNING_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
     private static final String UNAVAILABLE = "HISTORY_UNAVAILABLE";
 
     private final HikariDataSource dataSource;
     private final ThreadPoolExecutor executor;
     private final OrderRows orderRows;
+    private volatile long nextWarningNs = System.nanoTime();
 
     public History(final String url, final String user, final String password, final InstrumentDirectory instruments) {
         this.orderRows = new OrderRows(instruments);
@@ -58,14 +62,7 @@ public final class History implements AutoCloseable {
         config.setConnectionTimeout(1_000);
         config.setValidationTimeout(750);
         this.dataSource = new HikariDataSource(config);
-        this.executor = new ThreadPoolExecutor(
-                THREADS,
-                THREADS,
-                30,
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(MAX_WAITING),
-                Daemons.named("gateway-history"));
-        executor.allowCoreThreadTimeOut(true);
+        this.executor = Daemons.pool("gateway-history", THREADS, MAX_WAITING);
     }
 
     /**
@@ -238,6 +235,7 @@ public final class History implements AutoCloseable {
                 try (Connection connection = dataSource.getConnection()) {
                     answer.complete(question.ask(connection));
                 } catch (final SQLException | RuntimeException ex) {
+                    warn(ex);
                     answer.completeExceptionally(ex);
                 }
             });
@@ -246,6 +244,15 @@ public final class History implements AutoCloseable {
                     ApiError.unavailable("OVERLOADED", "too many requests for old orders at once: try again"));
         }
         return answer;
+    }
+
+    /** Clients learn only that there is no answer: the cause is for the operator, and must not fill the log. */
+    private void warn(final Exception failure) {
+        final long nowNs = System.nanoTime();
+        if (!(failure instanceof ApiException) && !executor.isShutdown() && nowNs - nextWarningNs >= 0) {
+            nextWarningNs = nowNs + WARNING_INTERVAL_NS;
+            LOGGER.warn("event=history_failed reason=\"{}\"", failure.toString().replace('\n', ' '));
+        }
     }
 
     /** What is asked of the tables, on a thread of this history's. */

@@ -9,10 +9,8 @@ import io.unidatum.exchange.gateway.settings.Neighbours;
 import io.unidatum.exchange.runtime.Daemons;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
@@ -46,16 +44,10 @@ public final class WebhookDatabase implements AutoCloseable {
         config.setConnectionTimeout(TIMEOUT_MS);
         config.setValidationTimeout(TIMEOUT_MS / 2);
         pool = new HikariDataSource(config);
-        threads = new ThreadPoolExecutor(
-                THREADS,
-                THREADS,
-                0,
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(MAX_WAITING),
-                Daemons.named(name),
-                (task, full) -> {
-                    throw ApiError.unavailable("OVERLOADED", "too many requests about webhooks at once: try again");
-                });
+        threads = Daemons.pool(name, THREADS, MAX_WAITING);
+        threads.setRejectedExecutionHandler((task, full) -> {
+            throw ApiError.unavailable("OVERLOADED", "too many requests about webhooks at once: try again");
+        });
     }
 
     <T> CompletableFuture<T> run(final Work<T> work) {

@@ -3,7 +3,6 @@ package io.unidatum.exchange.gateway.fix.session;
 import io.unidatum.exchange.runtime.Daemons;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -41,14 +40,7 @@ public final class Sessions implements AutoCloseable {
     public Sessions(final DataSource source, final Supplier<CompletableFuture<Long>> present) {
         this.database = new SessionDatabase(source);
         this.present = present;
-        this.executor = new ThreadPoolExecutor(
-                THREADS,
-                THREADS,
-                30,
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(MAX_WAITING),
-                Daemons.named("fix-log-ons"));
-        executor.allowCoreThreadTimeOut(true);
+        this.executor = Daemons.pool("fix-log-ons", THREADS, MAX_WAITING);
         this.writer = new SessionWriter(database, () -> run(() -> database.forget(MAX_MESSAGES, MAX_DAYS)));
     }
 
