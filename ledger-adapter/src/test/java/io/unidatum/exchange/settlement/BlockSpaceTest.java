@@ -3,7 +3,13 @@ package io.unidatum.exchange.settlement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.devnet.DecoinDevnetContext;
+import io.unidatum.exchange.settlement.decoin.DecoinNodeClient;
 import io.unidatum.exchange.settlement.decoin.NodeTransaction;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -16,6 +22,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class BlockSpaceTest {
     private static final String OUTSIDER = "DEC" + "0".repeat(40);
     private static final long CARRIED = 899_950;
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private SettlementHarness harness;
 
@@ -77,6 +84,34 @@ class BlockSpaceTest {
         harness.node().faults().mining(true);
         harness.runUntilSettled();
         harness.assertChainEqualsLedger();
+    }
+
+    @Test
+    void shouldNotTakeAnAnswerForFreshThatWaitedThroughAPause() throws Exception {
+        final WalletBook book = new WalletBook(new Custody(CustodyMode.POOLED, 1), List.of());
+        final NodeSurvey survey = new NodeSurvey(harness.client(), book, 0);
+        harness.startAgent(SettlementHarness.fastContext());
+        harness.runUntil("the node is surveyed", () -> {
+            survey.doWork(0);
+            return survey.isDone();
+        });
+        final Semaphore answers = new Semaphore(0);
+        try (DecoinNodeClient client =
+                new DecoinNodeClient(URI.create(harness.client().url()), TIMEOUT, answers::release)) {
+            final BlockSpace space = new BlockSpace(SettlementHarness.fastContext(), client, book, survey);
+            assertThat(space.isKnown(0)).isFalse();
+            space.doWork(0);
+            assertThat(answers.tryAcquire(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+                    .isTrue();
+            space.doWork(5_000);
+            assertThat(space.isKnown(5_000)).as("after the pause").isFalse();
+
+            space.doWork(5_000);
+            assertThat(answers.tryAcquire(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+                    .isTrue();
+            space.doWork(5_010);
+            assertThat(space.isKnown(5_010)).as("after asking again").isTrue();
+        }
     }
 
     private long pending() {
