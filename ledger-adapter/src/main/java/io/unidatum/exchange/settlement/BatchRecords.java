@@ -13,16 +13,19 @@ final class BatchRecords {
             INSERT INTO settlement_batches (batch_id, chain, journal_sequence, after_trade_id, last_trade_id, trades,
               merkle_root, transfers, amount, state, created_at, finished_at, oldest_trade_at)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
-    private static final String UNLESS =
-            " AND NOT EXISTS (SELECT FROM settlement_transfers t WHERE t.batch_id = b.batch_id AND t.state IN ";
-    private static final String PENDING = "UPDATE settlement_batches b SET state = 'pending',"
-            + " accepted_at = (SELECT max(t.accepted_at) FROM settlement_transfers t WHERE t.batch_id = b.batch_id)"
-            + " WHERE state = 'prepared' AND batch_id = ANY (?)" + UNLESS + "('prepared'))";
-    private static final String FINISHED = "UPDATE settlement_batches b SET state ="
-            + " CASE WHEN EXISTS (SELECT FROM settlement_transfers t WHERE t.batch_id = b.batch_id"
-            + " AND t.state = 'failed') THEN 'failed' ELSE 'confirmed' END, finished_at = ?"
-            + " WHERE state IN ('prepared', 'pending') AND batch_id = ANY (?)" + UNLESS
-            + "('prepared', 'pending', 'stuck'))";
+
+    /** No state selects a transfer: PostgreSQL would take the index of open ones for empty, and read all of it. */
+    private static final String ADVANCE = """
+            UPDATE settlement_batches b SET
+              state = CASE WHEN t.is_open THEN 'pending' WHEN t.has_failed THEN 'failed' ELSE 'confirmed' END,
+              accepted_at = CASE b.state WHEN 'prepared' THEN t.accepted_at ELSE b.accepted_at END,
+              finished_at = CASE WHEN t.is_open THEN b.finished_at ELSE ? END
+            FROM (SELECT batch_id, bool_or(state IN ('prepared', 'pending', 'stuck')) AS is_open,
+                bool_or(state = 'failed') AS has_failed, max(accepted_at) AS accepted_at
+              FROM settlement_transfers WHERE batch_id = ANY (?)
+              GROUP BY batch_id HAVING bool_and(state <> 'prepared')) t
+            WHERE b.batch_id = t.batch_id AND b.batch_id = ANY (?)
+              AND (b.state = 'prepared' OR b.state = 'pending' AND NOT t.is_open)""";
 
     private BatchRecords() {}
 
@@ -66,7 +69,6 @@ final class BatchRecords {
     /** Brings the state of batches up to that of their transfers. */
     static void advance(final Connection connection, final Set<Long> batchIds, final long nowMs) throws SQLException {
         final Long[] ids = batchIds.toArray(Long[]::new);
-        Sql.change(connection, PENDING, (Object) ids);
-        Sql.change(connection, FINISHED, Instant.ofEpochMilli(nowMs), ids);
+        Sql.change(connection, ADVANCE, Instant.ofEpochMilli(nowMs), ids, ids);
     }
 }

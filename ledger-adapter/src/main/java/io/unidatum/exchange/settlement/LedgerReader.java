@@ -12,10 +12,6 @@ import java.util.Map;
 /** What settlement reads of the ledger's tables. All reads of one window share one snapshot of the database. */
 final class LedgerReader {
     private static final String SEQUENCE = "SELECT sequence FROM journal_position WHERE consumer = 'ledger'";
-    /** A plan that was made while a table was small must not read all of it later. */
-    private static final String OPEN = "SELECT sequence, set_config('enable_seqscan', 'off', true)"
-            + " FROM journal_position WHERE consumer = 'ledger'";
-
     private static final String DEC = "(SELECT asset_id FROM assets WHERE name = 'DEC')";
     private static final String TOTALS =
             "SELECT account_id, available::numeric + held FROM balances WHERE asset_id = " + DEC;
@@ -38,11 +34,6 @@ final class LedgerReader {
     /** {@return the journal sequence that the tables reach; 0 before the first event} */
     static long sequence(final Connection connection) throws SQLException {
         return Sql.number(connection, SEQUENCE);
-    }
-
-    /** Begins the reads of a window, and returns the journal sequence of all that the window sees. */
-    static long begin(final Connection connection) throws SQLException {
-        return Sql.number(connection, OPEN);
     }
 
     /** {@return DEC of all accounts, by the wallet that holds it: reads every balance} */

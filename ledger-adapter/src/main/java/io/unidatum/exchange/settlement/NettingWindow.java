@@ -55,7 +55,7 @@ final class NettingWindow {
      */
     WindowResult open(final Connection connection, final long afterTradeId, final long afterSequence)
             throws SQLException {
-        final long sequence = LedgerReader.begin(connection);
+        final long sequence = LedgerReader.sequence(connection);
         if (sequence < afterSequence) {
             throw new IllegalStateException(
                     "the ledger went back from sequence " + afterSequence + " to " + sequence + ": it was restored");

@@ -53,7 +53,10 @@ final class RecordWriter {
         if (findings.isEmpty()) {
             return 0;
         }
-        database.change(connection -> write(connection, nowMs));
+        database.look(connection -> {
+            write(connection, nowMs);
+            return null;
+        });
         apply();
         return 1;
     }

@@ -236,7 +236,7 @@ final class SettlementSession {
         guard.checkNow();
         guard.doWork(nowMs);
         openedAtMs = nowMs;
-        final WindowResult result = database.transact(connection -> {
+        final WindowResult result = database.look(connection -> {
             writer.write(connection, nowMs);
             return open(connection);
         });

@@ -41,7 +41,10 @@ final class TransferRecords {
             SELECT id, batch, ?, sender, recipient, amount, nonce, tx, body, 'prepared', ?
             FROM unnest(?::bigint[], ?::bigint[], ?::integer[], ?::integer[], ?::bigint[], ?::bigint[], ?::text[],
               ?::text[]) AS t (id, batch, sender, recipient, amount, nonce, tx, body)""";
-    private static final String OPEN = " WHERE t.transfer_id = u.id AND t.state IN ('prepared', 'pending', 'stuck')";
+
+    /** With the ids once more: for the join alone, PostgreSQL would read the whole index of open transfers. */
+    private static final String OPEN = " WHERE t.transfer_id = u.id AND t.transfer_id = ANY (?)"
+            + " AND t.state IN ('prepared', 'pending', 'stuck')";
 
     private TransferRecords() {}
 
@@ -167,9 +170,8 @@ final class TransferRecords {
                 transfers,
                 transfer -> Instant.ofEpochMilli(transfer.acceptedAtMs()).toString(),
                 String[]::new);
-        expect(
-                transfers.size(),
-                Sql.change(connection, update, array(transfers, OpenTransfer::id, Long[]::new), times));
+        final Long[] ids = array(transfers, OpenTransfer::id, Long[]::new);
+        expect(transfers.size(), Sql.change(connection, update, ids, times, ids));
     }
 
     /** They are in blocks. */
@@ -183,7 +185,7 @@ final class TransferRecords {
                 + " FROM unnest(?::bigint[], ?::bigint[]) AS u (id, height)" + OPEN;
         final Long[] ids = array(heights.keySet(), OpenTransfer::id, Long[]::new);
         final Long[] blocks = array(heights.keySet(), heights::get, Long[]::new);
-        expect(heights.size(), Sql.change(connection, update, Instant.ofEpochMilli(nowMs), ids, blocks));
+        expect(heights.size(), Sql.change(connection, update, Instant.ofEpochMilli(nowMs), ids, blocks, ids));
     }
 
     private static void expect(final int expected, final int updated) throws SQLException {

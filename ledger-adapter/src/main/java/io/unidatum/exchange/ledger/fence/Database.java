@@ -42,7 +42,7 @@ public final class Database {
     }
 
     /**
-     * Asks what finds its rows by an index: also if a plan is made while the tables are small, and kept.
+     * As {@link #transact}, and finds rows by an index even if a plan was made while the tables were small.
      *
      * @throws SQLException if PostgreSQL does not answer.
      */
