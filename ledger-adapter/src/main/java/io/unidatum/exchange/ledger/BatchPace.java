@@ -1,5 +1,7 @@
 package io.unidatum.exchange.ledger;
 
+import java.util.function.BooleanSupplier;
+
 /**
  * Decides when a batch that is not full is due. A transaction costs PostgreSQL as much as a hundred rows, and a balance
  * that changes again and again is written once per batch. So under load, rows that nobody waits for are held back. For
@@ -23,11 +25,11 @@ final class BatchPace {
     private static final int ROWS_BEFORE_SETTLEMENT = 4_000;
 
     private final long intervalNs;
-    private final boolean settlesDec;
+    private final BooleanSupplier settlesDec;
     private volatile boolean isWanted;
 
     /** Batches are at least the interval apart; 0 lets each go at once. */
-    BatchPace(final long intervalNs, final boolean settlesDec) {
+    BatchPace(final long intervalNs, final BooleanSupplier settlesDec) {
         this.intervalNs = intervalNs;
         this.settlesDec = settlesDec;
     }
@@ -46,7 +48,9 @@ final class BatchPace {
         final int rows = batch.rows();
         final long busyNs = BUSY_INTERVALS * intervalNs;
         final long promptNs = rows < BUSY_ROWS ? Math.min(busyNs, Math.max(intervalNs, REST_FACTOR * writeNs)) : busyNs;
-        if (isWanted || batch.isUrgent || settlesDec && (batch.tradesDec || rows >= ROWS_BEFORE_SETTLEMENT)) {
+        if (isWanted
+                || batch.isUrgent
+                || (batch.tradesDec || rows >= ROWS_BEFORE_SETTLEMENT) && settlesDec.getAsBoolean()) {
             return promptNs;
         }
         final long events = batch.end().sequence() - batch.start().sequence();

@@ -83,7 +83,7 @@ public final class LedgerAdapter implements AutoCloseable {
         faults = new FaultListener(context.faultHandler);
         companions = List.copyOf(context.companions);
         final BatchExchange exchange = new BatchExchange();
-        final BatchPace pace = new BatchPace(HAND_OVER_NS, companions.stream().anyMatch(LedgerCompanion::settlesDec));
+        final BatchPace pace = new BatchPace(HAND_OVER_NS, this::settlesDec);
         final JournalFollower follower =
                 new JournalFollower(source, exchange, context.maxBatchRows, pace, faults, SystemNanoClock.INSTANCE);
         tracing = Tracing.launch(COMPONENT, context.trace);
@@ -197,6 +197,16 @@ public final class LedgerAdapter implements AutoCloseable {
         CloseHelper.quietClose(followerRunner);
         writerRunner.close(CLOSE_TIMEOUT_MS, thread -> store.abort());
         CloseHelper.quietCloseAll(pool, driver, metrics, tracing);
+    }
+
+    /** Asked on the follower's path, hence no stream. */
+    private boolean settlesDec() {
+        for (int i = 0; i < companions.size(); i++) {
+            if (companions.get(i).settlesDec()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private LedgerAdapter start() {

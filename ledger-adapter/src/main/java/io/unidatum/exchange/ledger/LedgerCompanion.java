@@ -39,7 +39,10 @@ public interface LedgerCompanion extends HealthSection, AutoCloseable {
      */
     default void onCommitted(final long sequence) {}
 
-    /** Whether it settles trades of DEC, which the ledger then never holds back. */
+    /**
+     * Whether it would settle trades of DEC now or in a moment: the ledger then does not hold them back. Called from
+     * the follower's thread: must return at once.
+     */
     default boolean settlesDec() {
         return false;
     }

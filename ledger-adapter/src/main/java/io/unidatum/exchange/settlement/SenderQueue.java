@@ -95,6 +95,10 @@ final class SenderQueue {
         return sender != null && sender.isDeposit() ? Optional.of(sender.id()) : Optional.empty();
     }
 
+    int size() {
+        return queue.size();
+    }
+
     boolean isEmpty() {
         return queue.isEmpty();
     }

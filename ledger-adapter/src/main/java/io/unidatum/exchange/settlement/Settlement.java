@@ -46,7 +46,8 @@ public final class Settlement implements LedgerCompanion {
 
     @Override
     public boolean settlesDec() {
-        return context.nodeUrl != null;
+        final SettlementAgent started = agent;
+        return context.nodeUrl != null && (started == null || !started.isPosting());
     }
 
     @Override

@@ -48,6 +48,7 @@ public final class SettlementAgent implements Agent {
     private long retryAtMs;
     private long nextCheckMs;
     private long nextHealthMs;
+    private volatile boolean isPosting;
     private volatile Map<String, Object> health = SettlementHealth.waiting("it is starting");
 
     /**
@@ -76,6 +77,11 @@ public final class SettlementAgent implements Agent {
     public void onCommitted(final long sequence) {
         committed.set(sequence);
         wakeup.signal();
+    }
+
+    /** Whether the next window is still some way off, because the node is busy with the last one. Any thread. */
+    boolean isPosting() {
+        return isPosting;
     }
 
     /** {@return an idle strategy that ends its pauses when there is something to do} */
@@ -204,6 +210,7 @@ public final class SettlementAgent implements Agent {
             throw new TermEndedException(term.token());
         }
         int work = session.doWork(nowMs, committed.get());
+        isPosting = session.isPosting();
         if (session.guard().verdict() != null && !stopped) {
             stop(session.guard().verdict());
         }
@@ -265,6 +272,7 @@ public final class SettlementAgent implements Agent {
         announcement = null;
         retryAtMs = nowMs + context.retryMs;
         failed = true;
+        isPosting = false;
         release();
     }
 

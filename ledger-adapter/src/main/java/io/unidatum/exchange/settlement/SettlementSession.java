@@ -20,6 +20,7 @@ final class SettlementSession {
     private static final long SLOW_BLOCK_MS = 10_000;
     private static final int SLOW_BLOCK_PART = 10;
     private static final long FINDINGS_WAIT_MS = 50;
+    private static final int POSTS_PER_COMMIT = 2;
 
     private final SettlementContext context;
     private final Database database;
@@ -156,6 +157,11 @@ final class SettlementSession {
     /** {@return true while an answer of the node is awaited that may change records} */
     boolean inFlight() {
         return submitter.inFlight() || tracker.inFlight();
+    }
+
+    /** Whether more transfers wait for the node than it takes while the ledger commits once. */
+    boolean isPosting() {
+        return submitter.hasMoreThan(POSTS_PER_COMMIT);
     }
 
     SettlementCounts counts() {

@@ -2,6 +2,7 @@ package io.unidatum.exchange.settlement;
 
 import io.unidatum.exchange.settlement.decoin.DecoinNodeClient;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,11 +49,22 @@ final class Submitter {
             }
             queue.add(transfer);
         }
+        // The longest queue decides when the window ends, so its first post is to be the first at the node.
+        active.sort(Comparator.comparingInt(SenderQueue::size).reversed());
     }
 
     /** {@return true once the node has answered for every transfer} */
     boolean isIdle() {
         return active.isEmpty();
+    }
+
+    /** Whether the node has yet to answer for more than so many transfers. */
+    boolean hasMoreThan(final int transfers) {
+        int left = 0;
+        for (int i = 0; i < active.size() && left <= transfers; i++) {
+            left += active.get(i).size();
+        }
+        return left > transfers;
     }
 
     /** {@return true while an answer of the node is awaited} */

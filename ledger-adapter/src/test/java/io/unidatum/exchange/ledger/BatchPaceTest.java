@@ -24,6 +24,7 @@ class BatchPaceTest {
     private BatchPace pace;
     private StepwiseLedger ledger;
     private long nowNs;
+    private boolean isSettling;
 
     @AfterEach
     void close() {
@@ -68,6 +69,15 @@ class BatchPaceTest {
     }
 
     @Test
+    void shouldWriteTradesOnceSettlementIsReadyForThem() throws SQLException {
+        open(false);
+        market.trade(BUSY_ROUNDS);
+        assertThat(isWrittenAfter(50)).isFalse();
+        isSettling = true;
+        assertThat(isWrittenAfter(0)).isTrue();
+    }
+
+    @Test
     void shouldNotHoldBackADeposit() throws SQLException {
         open(false);
         market.trade(BUSY_ROUNDS);
@@ -102,8 +112,9 @@ class BatchPaceTest {
     }
 
     private void open(final boolean settlesDec) throws SQLException {
+        isSettling = settlesDec;
         database = postgres.createDatabase();
-        pace = new BatchPace(INTERVAL_NS, settlesDec);
+        pace = new BatchPace(INTERVAL_NS, () -> isSettling);
         market.open();
         start();
     }
