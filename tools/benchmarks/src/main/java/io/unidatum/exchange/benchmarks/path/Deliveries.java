@@ -3,6 +3,7 @@ package io.unidatum.exchange.benchmarks.path;
 import io.unidatum.exchange.benchmarks.Sample;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
@@ -26,6 +27,7 @@ final class Deliveries implements AutoCloseable {
     private final int subscribers;
     private final Sample sample = new Sample();
     private final Sample afterOrder = new Sample();
+    private final Sample responses = new Sample();
     /** Deliveries of each trade so far, by its time; trades of one moment arrive together. */
     private final Map<String, Integer> counts = new HashMap<>();
 
@@ -61,6 +63,19 @@ final class Deliveries implements AutoCloseable {
     /** How long after its order was sent each trade had arrived; complete after {@link #await(long)}. */
     Sample afterOrder() {
         return afterOrder;
+    }
+
+    /** Notes the response to an order if it has traded: one that only rests is answered sooner. */
+    void onResponse(final ByteBuffer response) {
+        final long latencyNs = System.nanoTime() - sentNs;
+        if (StandardCharsets.UTF_8.decode(response).toString().contains("\"status\":\"filled\"")) {
+            responses.latency(latencyNs);
+        }
+    }
+
+    /** How long after it was sent each order that traded had its response. */
+    Sample responses() {
+        return responses;
     }
 
     @Override

@@ -122,11 +122,14 @@ final class ExchangeParts {
     private Sample trades(final Part part, final int subscribers) throws IOException, InterruptedException {
         final long ordersPerSecond = 2 * settings.number("TRADES", 10, 1);
         try (Deliveries deliveries = new Deliveries(exchange.ports().webSocket(0), subscribers);
-                HttpLoad load =
-                        new HttpLoad(exchange.ports().rest(0), 1, line -> deliveries.timing(RestOrders.of(line)))) {
-            final Sample responses = load.open(TimeUnit.SECONDS.toNanos(1) / ordersPerSecond, durationNs);
+                HttpLoad load = new HttpLoad(
+                        exchange.ports().rest(0),
+                        1,
+                        line -> deliveries.timing(RestOrders.of(line)),
+                        deliveries::onResponse)) {
+            load.open(TimeUnit.SECONDS.toNanos(1) / ordersPerSecond, durationNs);
             final Sample delivered = deliveries.await(durationNs);
-            means.add(part.figure() + "_response_p50_us", responses.micros(50), "us");
+            means.add(part.figure() + "_response_p50_us", deliveries.responses().micros(50), "us");
             means.add(
                     part.figure() + "_after_order_p50_us",
                     deliveries.afterOrder().micros(50),

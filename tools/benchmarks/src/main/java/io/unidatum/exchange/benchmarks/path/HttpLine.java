@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** One connection that is kept open, with one request under way at a time. */
@@ -17,11 +18,18 @@ final class HttpLine extends Load.Line implements Poller.Reader {
 
     private final SocketChannel channel;
     private final Supplier<ByteBuffer> requests;
+    private final Consumer<ByteBuffer> answers;
     private final ByteBuffer answer = ByteBuffer.allocate(LONGEST_ANSWER);
 
-    HttpLine(final Poller poller, final int port, final Supplier<ByteBuffer> requests) throws IOException {
+    HttpLine(
+            final Poller poller,
+            final int port,
+            final Supplier<ByteBuffer> requests,
+            final Consumer<ByteBuffer> answers)
+            throws IOException {
         super(1);
         this.requests = requests;
+        this.answers = answers;
         channel = poller.connect(port, this);
     }
 
@@ -45,6 +53,7 @@ final class HttpLine extends Load.Line implements Poller.Reader {
         }
         if (isComplete()) {
             final boolean isAccepted = answer.get(STATUS) == '2';
+            answers.accept(answer.flip());
             answer.clear();
             answered(isAccepted);
         }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
@@ -16,8 +17,18 @@ final class HttpLoad implements AutoCloseable {
 
     HttpLoad(final int port, final int connections, final IntFunction<Supplier<ByteBuffer>> requests)
             throws IOException {
+        this(port, connections, requests, answer -> {});
+    }
+
+    /** The same for a caller that reads the answers, on the poller's thread. */
+    HttpLoad(
+            final int port,
+            final int connections,
+            final IntFunction<Supplier<ByteBuffer>> requests,
+            final Consumer<ByteBuffer> answers)
+            throws IOException {
         for (int i = 0; i < connections; i++) {
-            lines.add(new HttpLine(poller, port, requests.apply(i)));
+            lines.add(new HttpLine(poller, port, requests.apply(i), answers));
         }
         poller.start();
     }
