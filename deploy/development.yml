@@ -1,5 +1,4 @@
 # To a development exchange what production.yml is to a production one. Nothing differs, but there must be a second file:
 # docker-compose puts volumes in another order once it has merged two, so that the first of OWN_COMPOSE_FILES would renew
 # PostgreSQL and the load balancer as well.
-version: "3.9"
-services: {}
+services: {oms: {}}

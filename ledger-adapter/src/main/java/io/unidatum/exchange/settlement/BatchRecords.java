@@ -14,7 +14,7 @@ final class BatchRecords {
               merkle_root, transfers, amount, state, created_at, finished_at, oldest_trade_at)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
 
-    /** No state selects a transfer: PostgreSQL would take the index of open ones for empty, and read all of it. */
+    /** Does not filter transfers by state: PostgreSQL would assume the index of open ones is empty, and scan it. */
     private static final String ADVANCE = """
             UPDATE settlement_batches b SET
               state = CASE WHEN t.is_open THEN 'pending' WHEN t.has_failed THEN 'failed' ELSE 'confirmed' END,

@@ -159,7 +159,7 @@ final class SettlementSession {
         return submitter.inFlight() || tracker.inFlight();
     }
 
-    /** Whether more transfers wait for the node than it takes while the ledger commits once. */
+    /** Whether more transfers are waiting than the node can accept during one ledger commit. */
     boolean isPosting() {
         return submitter.hasMoreThan(POSTS_PER_COMMIT);
     }

@@ -19,7 +19,7 @@ public final class Daemons {
         };
     }
 
-    /** Threads that end when they are idle, and reject a task if that many are waiting already. */
+    /** A pool whose threads end when idle. It rejects a task when {@code maxWaiting} are already queued. */
     public static ThreadPoolExecutor pool(final String name, final int threads, final int maxWaiting) {
         final ThreadPoolExecutor pool = new ThreadPoolExecutor(
                 threads, threads, IDLE_S, TimeUnit.SECONDS, new ArrayBlockingQueue<>(maxWaiting), named(name));

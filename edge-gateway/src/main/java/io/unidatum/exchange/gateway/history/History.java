@@ -251,7 +251,9 @@ public final class History implements AutoCloseable {
         final long nowNs = System.nanoTime();
         if (!(failure instanceof ApiException) && !executor.isShutdown() && nowNs - nextWarningNs >= 0) {
             nextWarningNs = nowNs + WARNING_INTERVAL_NS;
-            LOGGER.warn("event=history_failed reason=\"{}\"", failure.toString().replace('\n', ' '));
+            // The pool only says that it has no connection; its cause says why.
+            final String reason = failure + (failure.getCause() == null ? "" : ": " + failure.getCause());
+            LOGGER.warn("event=history_failed reason=\"{}\"", reason.replaceAll("[\\p{Cntrl}\"]", " "));
         }
     }
 

@@ -17,12 +17,13 @@ import org.agrona.IoUtil;
 public final class ClassCache {
     private static final long TIMEOUT_S = 150;
     private static final long ABANDONED_MS = TimeUnit.HOURS.toMillis(1);
+    private static final int SHOWN_LINES = 10;
     private static final String WORK = "prepare";
 
     private final Path lib;
     private final String training;
 
-    /** The training is the command of that distribution whose classes are kept. */
+    /** {@code training} names the command whose classes are cached. */
     public ClassCache(final Path distribution, final String training) {
         this.lib = distribution.resolve("lib");
         this.training = training;
@@ -61,8 +62,9 @@ public final class ClassCache {
                             && train(log, create + made, create + madeLean + " -XX:-AOTClassLinking")
                     : train(log, "-XX:ArchiveClassesAtExit=" + made);
             if (!isMade || !Files.exists(made)) {
-                throw new UserError("classes are not prepared, starts will be slower: "
-                        + Files.readAllLines(log).stream().reduce("", (first, second) -> second));
+                final List<String> lines = Files.readAllLines(log);
+                throw new UserError("'" + training + "' failed or took over " + TIMEOUT_S + " s: "
+                        + String.join("\n", lines.subList(Math.max(0, lines.size() - SHOWN_LINES), lines.size())));
             }
             if (isAot) {
                 Files.move(madeLean, lean, StandardCopyOption.ATOMIC_MOVE);

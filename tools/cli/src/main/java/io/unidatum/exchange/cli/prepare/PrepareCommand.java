@@ -28,7 +28,7 @@ public final class PrepareCommand extends BaseCommand {
         try {
             new ClassCache(home, "train-all").prepare();
         } catch (final UserError ex) {
-            warn(ex.getMessage());
+            warn("classes are not prepared, so starts will be slower. " + ex.getMessage());
         }
         return 0;
     }
