@@ -208,6 +208,7 @@ public final class History implements AutoCloseable {
             final CompletableFuture<T> answer) {
         run(now).whenComplete((found, failure) -> {
             if (failure != null) {
+                warn(failure);
                 answer.completeExceptionally(unavailable(failure));
             } else if (found != null) {
                 answer.complete(found.value());
@@ -235,7 +236,6 @@ public final class History implements AutoCloseable {
                 try (Connection connection = dataSource.getConnection()) {
                     answer.complete(question.ask(connection));
                 } catch (final SQLException | RuntimeException ex) {
-                    warn(ex);
                     answer.completeExceptionally(ex);
                 }
             });
@@ -247,7 +247,7 @@ public final class History implements AutoCloseable {
     }
 
     /** Clients learn only that there is no answer: the cause is for the operator, and must not fill the log. */
-    private void warn(final Exception failure) {
+    private void warn(final Throwable failure) {
         final long nowNs = System.nanoTime();
         if (!(failure instanceof ApiException) && !executor.isShutdown() && nowNs - nextWarningNs >= 0) {
             nextWarningNs = nowNs + WARNING_INTERVAL_NS;
