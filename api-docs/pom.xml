@@ -12,6 +12,10 @@
   <description>The manual as the exchange serves it, made from docs/ when this module is built</description>
 
   <!-- For the build alone: the jar holds finished pages, and needs nothing. -->
+  <properties>
+    <made.resources>io/unidatum/exchange/docs/site/**</made.resources>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.commonmark</groupId>

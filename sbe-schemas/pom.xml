@@ -12,6 +12,7 @@
   <description>The SBE schemas, the one definition of every message, and the codecs generated from them</description>
 
   <properties>
+    <sbe.staging>${project.build.directory}/sbe</sbe.staging>
     <sbe.output>${project.build.directory}/generated-sources/sbe</sbe.output>
   </properties>
 
@@ -48,7 +49,7 @@
           <systemProperties>
             <systemProperty>
               <key>sbe.output.dir</key>
-              <value>${sbe.output}</value>
+              <value>${sbe.staging}</value>
             </systemProperty>
             <systemProperty>
               <key>sbe.target.language</key>
@@ -95,6 +96,29 @@
             <version>${sbe.version}</version>
           </dependency>
         </dependencies>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <!-- The tool rewrites every codec, which would have nearly all modules compiled again in each build. -->
+          <execution>
+            <id>take-changed-codecs</id>
+            <phase>process-sources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <copy todir="${sbe.output}" overwrite="true">
+                  <fileset dir="${sbe.staging}">
+                    <different targetdir="${sbe.output}" ignoreFileTimes="true"/>
+                  </fileset>
+                </copy>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,14 +29,23 @@ public final class DocsBuilder {
         if (Files.exists(output.resolve(LIST))) {
             // A page that was deleted since the last build must not end up in the jar.
             for (final String name : Files.readAllLines(output.resolve(LIST))) {
-                Files.deleteIfExists(output.resolve(name));
+                if (!files.containsKey(name)) {
+                    Files.deleteIfExists(output.resolve(name));
+                }
             }
         }
         for (final Map.Entry<String, byte[]> file : files.entrySet()) {
-            Files.createDirectories(output.resolve(file.getKey()).getParent());
-            Files.write(output.resolve(file.getKey()), file.getValue());
+            write(output.resolve(file.getKey()), file.getValue());
         }
-        Files.writeString(output.resolve(LIST), String.join("\n", files.keySet()));
+        write(output.resolve(LIST), String.join("\n", files.keySet()).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** A file that is unchanged keeps its time, or the gateway would be compiled again in each build. */
+    private static void write(final Path file, final byte[] content) throws IOException {
+        if (!Files.exists(file) || !Arrays.equals(Files.readAllBytes(file), content)) {
+            Files.createDirectories(file.getParent());
+            Files.write(file, content);
+        }
     }
 
     static Map<String, byte[]> build(final Path repository) throws IOException {
