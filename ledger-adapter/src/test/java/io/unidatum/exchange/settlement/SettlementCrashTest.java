@@ -129,7 +129,7 @@ class SettlementCrashTest {
             harness.node().faults().post(faults[random.nextInt(faults.length)]);
             try {
                 for (int i = 0; i < 60; i++) {
-                    harness.trade(1_000 + random.nextInt(ACCOUNTS), 1_000 + random.nextInt(ACCOUNTS), 1 + i);
+                    trade(random, 1 + i);
                     for (int work = 0; work < 10; work++) {
                         harness.agent().doWork();
                     }
@@ -149,7 +149,7 @@ class SettlementCrashTest {
         final Random random = new Random(1);
         final long deadlineNs = System.nanoTime() + 30_000_000_000L;
         for (int i = 0; System.nanoTime() < deadlineNs; i++) {
-            harness.trade(1_000 + random.nextInt(ACCOUNTS), 1_000 + random.nextInt(ACCOUNTS), 1);
+            trade(random, 1);
             if (i % 20 == 10) {
                 payFromOutside();
             }
@@ -157,6 +157,15 @@ class SettlementCrashTest {
                 harness.agent().doWork();
             }
         }
+    }
+
+    /** Crashes strike at other trades in each run, so the seed does not tell which account can afford one. */
+    private void trade(final Random random, final long quantity) throws Exception {
+        int seller;
+        do {
+            seller = 1_000 + random.nextInt(ACCOUNTS);
+        } while (harness.balanceOf(seller) < quantity);
+        harness.trade(seller, 1_000 + random.nextInt(ACCOUNTS), quantity);
     }
 
     /** Somebody pays into a wallet: the surplus is the clearing wallets'. */

@@ -6,12 +6,16 @@ import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.HashMap;
+import java.util.Map;
 import javax.sql.DataSource;
 
 /** Settlement alone, on a ledger that is written by hand. */
 final class SettlementHarness extends ChainHarness {
     private static final int ASSET = 1;
     private static final int INSTRUMENT = 1;
+
+    private final Map<Long, Long> balances = new HashMap<>();
 
     private SettlementContext context;
     private SettlementAgent agent;
@@ -112,7 +116,15 @@ final class SettlementHarness extends ChainHarness {
         }
     }
 
+    long balanceOf(final long account) {
+        return balances.getOrDefault(account, 0L);
+    }
+
+    /** Refuses an overdraft, as the state machine does: no wallet could ever follow it below zero. */
     private void add(final Connection connection, final long account, final long amount) throws SQLException {
+        if (balances.merge(account, amount, Long::sum) < 0) {
+            throw new AssertionError("the test overdraws account " + account);
+        }
         try (Statement statement = connection.createStatement()) {
             statement.execute("INSERT INTO balances VALUES (" + account + ", " + ASSET + ", " + amount + ", 0, "
                     + sequence + ") ON CONFLICT (account_id, asset_id) DO UPDATE SET available ="
