@@ -75,7 +75,7 @@ final class CustodianBooks {
             return JsonAnswer.error(
                     409, "NOT_YOURS", "the exchange sees deposits of " + asset + " on its network itself");
         }
-        final Integer assetId = database.look(connection ->
+        final Integer assetId = database.byIndex(connection ->
                 Sql.find(connection, "SELECT asset_id FROM assets WHERE name = ?", row -> row.getInt(1), asset));
         if (assetId == null) {
             return JsonAnswer.error(404, "UNKNOWN_ASSET", "there is no asset " + asset);
@@ -87,7 +87,7 @@ final class CustodianBooks {
                 RequestId.derived("deposit", hex, account + " " + assetId + " " + amount));
         if (result.rejectReason() == RejectReason.DUPLICATE_DEPOSIT) {
             final String booked = account + " " + assetId + " " + amount;
-            final String known = database.look(connection -> Sql.find(
+            final String known = database.byIndex(connection -> Sql.find(
                     connection,
                     "SELECT account_id || ' ' || asset_id || ' ' || amount FROM deposits WHERE deposit_id = ?",
                     row -> row.getString(1),
@@ -105,7 +105,7 @@ final class CustodianBooks {
 
     /** Withdrawals that may be paid now, and that the exchange does not pay itself. */
     JsonAnswer withdrawals(final long after) throws SQLException {
-        final List<Map<String, Object>> open = database.look(connection -> Sql.list(
+        final List<Map<String, Object>> open = database.byIndex(connection -> Sql.list(
                 connection,
                 OPEN,
                 row -> {
@@ -134,7 +134,7 @@ final class CustodianBooks {
             throw new IllegalArgumentException("transaction_id must have 64 hex digits, or be left out");
         }
         final String reason = isCompleted ? "" : text(request, "reason", "[ -~]{1,64}");
-        final Withdrawal withdrawal = database.look(connection ->
+        final Withdrawal withdrawal = database.byIndex(connection ->
                 Sql.find(connection, ONE, row -> new Withdrawal(row.getLong(1), row.getString(2), row.getInt(3)), id));
         if (withdrawal == null) {
             return JsonAnswer.error(404, "UNKNOWN_WITHDRAWAL", "there is no withdrawal " + id);

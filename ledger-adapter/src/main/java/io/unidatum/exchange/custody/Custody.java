@@ -3,7 +3,6 @@ package io.unidatum.exchange.custody;
 import io.unidatum.exchange.ledger.LedgerCompanion;
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
-import io.unidatum.exchange.ledger.cluster.CommandThreads;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.network.NetworkSettings;
@@ -37,7 +36,7 @@ public final class Custody implements LedgerCompanion {
     private final Set<String> paidHere = new HashSet<>();
     private final List<NetworkWatch> watches;
     private final List<AgentRunner> runners = new ArrayList<>();
-    private final ExecutorService executor = CommandThreads.create("withdrawal-checks");
+    private final ExecutorService executor = ClusterCommands.threads("withdrawal-checks");
     private CommandGateway gateway;
     private Terms terms = Terms.always();
 

@@ -58,7 +58,7 @@ final class DueWithdrawals {
     List<Due> next(final Wallets wallets, final long nowMs) throws SQLException, NodeException {
         final NetworkSettings settings = session.settings();
         final List<Row> rows = session.database()
-                .look(connection -> Sql.list(
+                .byIndex(connection -> Sql.list(
                         connection,
                         UNPAID,
                         row -> new Row(

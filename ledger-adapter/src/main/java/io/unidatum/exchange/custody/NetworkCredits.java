@@ -102,7 +102,7 @@ final class NetworkCredits {
             decide(head);
             decided = head;
         }
-        final long[] open = session.database().look(connection -> {
+        final long[] open = session.database().byIndex(connection -> {
             Sql.change(connection, BOOKED, settings.name());
             return Sql.find(connection, OPEN, row -> new long[] {row.getLong(1), row.getLong(2)}, settings.name());
         });
@@ -139,7 +139,7 @@ final class NetworkCredits {
             if (asset != null && isCertain(seen, asset, head)) {
                 final long minimum = asset.minimumAmount();
                 session.database()
-                        .look(connection -> Sql.change(connection, CERTAIN, minimum, seen.id())
+                        .byIndex(connection -> Sql.change(connection, CERTAIN, minimum, seen.id())
                                 + Sql.change(
                                         connection,
                                         ENOUGH,

@@ -40,7 +40,7 @@ record NetworkSession(
 
     /** Runs a query whose first value is the network's name. */
     <T> List<T> list(final String sql, final Sql.Row<T> row, final Object... values) throws SQLException {
-        return database.look(connection -> Sql.list(connection, sql, row, withName(values)));
+        return database.byIndex(connection -> Sql.list(connection, sql, row, withName(values)));
     }
 
     private Object[] withName(final Object... values) {

@@ -4,7 +4,6 @@ import io.unidatum.exchange.client.CommandFailedException;
 import io.unidatum.exchange.custody.Troubles.Trouble;
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
-import io.unidatum.exchange.ledger.cluster.CommandThreads;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.fence.Term;
 import io.unidatum.exchange.ledger.fence.Terms;
@@ -66,7 +65,7 @@ final class NetworkWatch implements Agent {
         troubles = new Troubles(settings.name());
         addresses = new NetworkAddresses(settings, troubles);
         vault = settings.payoutKey() != null ? new VaultClient(context.vaultUrl, context.vaultSecret) : null;
-        executor = CommandThreads.create(roleName());
+        executor = ClusterCommands.threads(roleName());
     }
 
     String name() {
@@ -165,7 +164,7 @@ final class NetworkWatch implements Agent {
         }
         if (nowMs >= nextAuditMs) {
             nextAuditMs = nowMs + context.roundMs;
-            audited = session.database().look(connection -> addresses.audit(connection, audited));
+            audited = session.database().byIndex(connection -> addresses.audit(connection, audited));
         }
         final Map<String, Object> facts = facts("UP", null);
         facts.put("height", head.height());

@@ -118,7 +118,7 @@ final class OpenPayments {
     PaymentRequest request() throws SQLException {
         final PaymentRequest request = new PaymentRequest();
         request.network = session.name();
-        request.sequence = session.database().look(FundsQueries::sequence);
+        request.sequence = session.database().byIndex(FundsQueries::sequence);
         return request;
     }
 
@@ -190,7 +190,7 @@ final class OpenPayments {
         final List<Payment.Withdrawal> withdrawals = new ArrayList<>();
         for (final NetworkSettings other : session.context().networks) {
             if (other.payoutKey() != null && !other.name().equals(session.name())) {
-                final long from = session.database().look(connection -> Sql.number(connection, FROM, other.name()));
+                final long from = session.database().byIndex(connection -> Sql.number(connection, FROM, other.name()));
                 list(other.name(), from).forEach(payment -> withdrawals.addAll(payment.withdrawals()));
             }
         }

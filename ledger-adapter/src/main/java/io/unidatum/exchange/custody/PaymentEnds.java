@@ -125,7 +125,7 @@ final class PaymentEnds {
         final Map<List<Long>, Booked> found = new HashMap<>();
         if (!withdrawals.isEmpty()) {
             session.database()
-                    .look(connection -> Sql.list(
+                    .byIndex(connection -> Sql.list(
                             connection,
                             BOOKS,
                             row -> found.put(

@@ -101,7 +101,7 @@ public final class WithdrawalChecks {
     }
 
     private int decide(final Database database) throws SQLException {
-        final List<Withdrawal> undecided = database.look(connection -> undecided(connection, which));
+        final List<Withdrawal> undecided = database.byIndex(connection -> undecided(connection, which));
         asked.keySet().retainAll(undecided.stream().map(Withdrawal::id).toList());
         final Map<Withdrawal, Answer> decisions = new LinkedHashMap<>();
         for (final Withdrawal withdrawal : undecided) {
@@ -154,7 +154,7 @@ public final class WithdrawalChecks {
 
     private int refuse(final Database database, final long nowMs) throws SQLException {
         int work = 0;
-        final List<Refused> refused = database.look(connection -> refused(connection, ended));
+        final List<Refused> refused = database.byIndex(connection -> refused(connection, ended));
         if (refused.isEmpty()) {
             commands.trouble(null);
         }

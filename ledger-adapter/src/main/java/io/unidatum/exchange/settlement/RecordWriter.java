@@ -53,18 +53,15 @@ final class RecordWriter {
         if (findings.isEmpty()) {
             return 0;
         }
-        database.look(connection -> {
-            write(connection, nowMs);
-            return null;
-        });
+        final int work = database.byIndex(connection -> write(connection, nowMs));
         apply();
-        return 1;
+        return work;
     }
 
-    /** Writes what was found; {@link #apply} is to follow once it is committed. */
-    void write(final Connection connection, final long nowMs) throws SQLException {
+    /** Writes what was found, and returns the work done. Call {@link #apply} once it is committed. */
+    int write(final Connection connection, final long nowMs) throws SQLException {
         if (findings.isEmpty()) {
-            return;
+            return 0;
         }
         at(!findings.accepted().isEmpty(), SettlementStep.AFTER_POST);
         at(!findings.confirmed().isEmpty(), SettlementStep.BEFORE_CONFIRMATION_COMMIT);
@@ -94,6 +91,7 @@ final class RecordWriter {
         }
         BatchRecords.advance(connection, findings.batchIds(), nowMs);
         at(true, SettlementStep.BEFORE_FINDINGS_COMMIT);
+        return 1;
     }
 
     /** Takes what was written into memory. */

@@ -242,7 +242,7 @@ final class SettlementSession {
         guard.checkNow();
         guard.doWork(nowMs);
         openedAtMs = nowMs;
-        final WindowResult result = database.look(connection -> {
+        final WindowResult result = database.byIndex(connection -> {
             writer.write(connection, nowMs);
             return open(connection);
         });

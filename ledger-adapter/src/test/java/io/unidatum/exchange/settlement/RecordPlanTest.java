@@ -41,7 +41,7 @@ class RecordPlanTest {
                 Sql.execute(connection, "ANALYZE settlement_transfers, settlement_batches");
                 insert(connection, "prepared", 1_001, 2_000);
             });
-            final long read = database.look(connection -> {
+            final long read = database.byIndex(connection -> {
                 final long before = Sql.number(connection, ROWS_READ);
                 final List<OpenTransfer> transfers = List.of(transfer(1_999), transfer(2_000));
                 TransferRecords.accepted(connection, transfers);
@@ -51,7 +51,7 @@ class RecordPlanTest {
                 return Sql.number(connection, ROWS_READ) - before;
             });
             assertThat(read).isBetween(1L, 100L);
-            final List<String> states = database.look(connection -> Sql.list(
+            final List<String> states = database.byIndex(connection -> Sql.list(
                     connection,
                     "SELECT concat_ws(' ', state, accepted_at IS NOT NULL, finished_at IS NOT NULL)"
                             + " FROM settlement_batches WHERE batch_id >= 1998 ORDER BY batch_id",

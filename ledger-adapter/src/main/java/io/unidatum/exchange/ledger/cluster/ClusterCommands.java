@@ -2,10 +2,13 @@ package io.unidatum.exchange.ledger.cluster;
 
 import io.unidatum.exchange.client.CommandFailedException;
 import io.unidatum.exchange.client.CommandResult;
+import io.unidatum.exchange.runtime.Daemons;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
@@ -20,6 +23,8 @@ public final class ClusterCommands {
     private static final Logger LOGGER = LoggerFactory.getLogger(ClusterCommands.class);
     private static final int MAX_UNDERWAY = 64;
     private static final int MAX_REMEMBERED = 10_000;
+    private static final int THREADS = 4;
+    private static final int MAX_QUEUED = 1_024;
 
     private final CommandGateway gateway;
     private final Executor executor;
@@ -56,6 +61,11 @@ public final class ClusterCommands {
         this.after = after;
     }
 
+    /** Threads that wait for the cluster's answers, for all commands of one owner. */
+    public static ExecutorService threads(final String owner) {
+        return Daemons.pool(owner + "-command", THREADS, MAX_QUEUED);
+    }
+
     /** Why the last command got no outcome; null if it got one. */
     public String trouble() {
         return trouble;
@@ -87,8 +97,14 @@ public final class ClusterCommands {
         }
         notBeforeMs.put(about, nowMs + retryMs);
         before.run();
-        underway.put(about, CompletableFuture.supplyAsync(() -> gateway.execute(command, id, timeoutNs), executor));
-        return 1;
+        try {
+            underway.put(about, CompletableFuture.supplyAsync(() -> gateway.execute(command, id, timeoutNs), executor));
+            return 1;
+        } catch (final RejectedExecutionException ex) {
+            // The threads outlive their owner's sessions, whose commands pile up while the cluster is away.
+            trouble = "the cluster does not answer: too many commands are waiting for it";
+            return 0;
+        }
     }
 
     /** Hands over outcomes that have come, and returns how many commands have ended. */

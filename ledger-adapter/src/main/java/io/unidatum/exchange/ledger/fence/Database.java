@@ -42,11 +42,12 @@ public final class Database {
     }
 
     /**
-     * As {@link #transact}, and finds rows by an index even if a plan was made while the tables were small.
+     * As {@link #transact}, but never scans a table that has a suitable index: a plan that was cached while the table
+     * was small would otherwise read all of it.
      *
      * @throws SQLException if PostgreSQL does not answer.
      */
-    public <T> T look(final Work<T> work) throws SQLException {
+    public <T> T byIndex(final Work<T> work) throws SQLException {
         return transact(SNAPSHOT + "; SET LOCAL enable_seqscan = off", work);
     }
 

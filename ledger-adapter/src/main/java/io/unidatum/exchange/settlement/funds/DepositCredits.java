@@ -57,7 +57,7 @@ final class DepositCredits {
             return work;
         }
         nextMs = nowMs + context.pollMs;
-        final List<Due> all = transfers.database().look(this::due);
+        final List<Due> all = transfers.database().byIndex(this::due);
         if (all.isEmpty()) {
             commands.trouble(null);
         }

@@ -2,8 +2,8 @@ package io.unidatum.exchange.settlement.funds;
 
 import io.unidatum.exchange.custody.DepositRoute;
 import io.unidatum.exchange.ledger.LedgerCompanion;
+import io.unidatum.exchange.ledger.cluster.ClusterCommands;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
-import io.unidatum.exchange.ledger.cluster.CommandThreads;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.settlement.FundsWork;
@@ -25,7 +25,7 @@ public final class Funds implements LedgerCompanion, FundsWork.Factory, DepositR
     private final ExecutorService executor;
 
     /** Refunds can wait for the vault, and must not hold up deposits. */
-    private final ExecutorService refunds = CommandThreads.create("refunds");
+    private final ExecutorService refunds = ClusterCommands.threads("refunds");
 
     private final DepositAddresses addresses;
     private volatile CommandGateway gateway;
@@ -40,7 +40,7 @@ public final class Funds implements LedgerCompanion, FundsWork.Factory, DepositR
         context.conclude();
         this.context = context;
         addresses = new DepositAddresses(context);
-        executor = CommandThreads.create("funds");
+        executor = ClusterCommands.threads("funds");
     }
 
     @Override

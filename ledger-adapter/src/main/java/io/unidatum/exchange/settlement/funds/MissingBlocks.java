@@ -37,7 +37,7 @@ final class MissingBlocks {
             return 0;
         }
         nextMs = nowMs + context.pollMs;
-        final Long account = transfers.database().look(this::waiting);
+        final Long account = transfers.database().byIndex(this::waiting);
         if (account == null || !transfers.isQuiet()) {
             return 0;
         }

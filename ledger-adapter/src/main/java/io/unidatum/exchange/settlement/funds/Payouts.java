@@ -76,7 +76,7 @@ final class Payouts {
         if (nowMs < nextMs || nowMs < transfers.notBeforeMs()) {
             return work;
         }
-        final List<Withdrawal> unpaid = transfers.database().look(this::unpaid);
+        final List<Withdrawal> unpaid = transfers.database().byIndex(this::unpaid);
         if (unpaid.isEmpty()) {
             commands.trouble(null);
         }

@@ -32,8 +32,9 @@ final class Sweeps {
         nextMs = nowMs + context.pollMs;
         final long minimum = fundsAreMissing ? 1 : context.sweepMinimum;
         int work = 0;
-        final List<Long> unswept =
-                transfers.database().look(connection -> Sql.list(connection, UNSWEPT, row -> row.getLong(1), minimum));
+        final List<Long> unswept = transfers
+                .database()
+                .byIndex(connection -> Sql.list(connection, UNSWEPT, row -> row.getLong(1), minimum));
         for (final long account : unswept) {
             final long room = transfers.room();
             if (room > 0 && transfers.sweep(account, room) > 0) {

@@ -45,7 +45,7 @@ final class WithdrawalEnds {
             return work;
         }
         nextMs = nowMs + context.pollMs;
-        final List<Paid> all = transfers.database().look(this::paid);
+        final List<Paid> all = transfers.database().byIndex(this::paid);
         if (all.isEmpty()) {
             commands.trouble(null);
         }

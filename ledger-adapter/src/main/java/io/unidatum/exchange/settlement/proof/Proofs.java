@@ -157,7 +157,7 @@ public final class Proofs implements LedgerCompanion {
             return JsonAnswer.ok(newest.forEverybody());
         }
         final Map<String, Object> stored = new Database(source)
-                .look(connection -> Sql.find(
+                .byIndex(connection -> Sql.find(
                         connection,
                         BY_NUMBER,
                         row -> Edition.signed(number, row.getString(1), row.getString(2)),

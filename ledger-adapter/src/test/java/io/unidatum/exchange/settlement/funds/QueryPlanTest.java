@@ -21,7 +21,7 @@ class QueryPlanTest {
         final TestPostgres postgres = TestPostgres.shared();
         try (HikariDataSource pool = postgres.dataSource(postgres.createDatabase(), 1)) {
             final Database database = new Database(pool);
-            database.look(connection -> {
+            database.byIndex(connection -> {
                 try (Statement statement = connection.createStatement()) {
                     statement.execute("SET plan_cache_mode = force_generic_plan");
                     prepare(statement, "paid", "(integer, bigint, integer, bigint)", WithdrawalEnds.PAID);
@@ -47,7 +47,7 @@ class QueryPlanTest {
                 }
                 return null;
             });
-            database.look(connection -> {
+            database.byIndex(connection -> {
                 try (Statement statement = connection.createStatement()) {
                     assertThat(mostRows(statement, "paid (1, 100000, 1, 1)")).isLessThan(100);
                     assertThat(mostRows(statement, "unpaid (0)")).isLessThan(100);
