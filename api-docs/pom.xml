@@ -11,11 +11,11 @@
   <name>api-docs</name>
   <description>The manual as the exchange serves it, made from docs/ when this module is built</description>
 
-  <!-- For the build alone: the jar holds finished pages, and needs nothing. -->
   <properties>
     <made.resources>io/unidatum/exchange/docs/site/**</made.resources>
   </properties>
 
+  <!-- For the build alone: the jar holds finished pages, and needs nothing. -->
   <dependencies>
     <dependency>
       <groupId>org.commonmark</groupId>
