@@ -323,7 +323,7 @@ paths:
               required: [url]
               properties:
                 url: {type: string, maxLength: 1000, example: "https://hooks.example.com/exchange"}
-                events: {type: array, items: {type: string, enum: [fill, deposit, withdrawal]}, description: All by default}
+                events: {type: array, items: {type: string, enum: [fill, deposit, withdrawal, transfer]}, description: All but transfer by default}
                 from_sequence: {type: integer, format: int64, minimum: 0, description: Begin with this event; by default with the next}
       responses: {"201": {$ref: "#/components/responses/Webhook"}, default: {$ref: "#/components/responses/Error"}}
     get:

@@ -123,6 +123,34 @@ class WebhooksTest {
     }
 
     @Test
+    void shouldReportTransfersBothWaysOnlyIfAskedTo() throws IOException {
+        final long desk = customer.post("/api/v1/account/sub-accounts", "{\"name\":\"Desk\"}")
+                .json()
+                .path("account")
+                .asLong();
+        final JsonNode webhook = register(",\"events\":[\"transfer\",\"deposit\"]");
+        try (WebhookReceiver byDefault = new WebhookReceiver()) {
+            customer.post(PATH, body(byDefault, ""));
+            final long out = transfer(account, desk, 5);
+            deposit(7);
+            final long in = transfer(desk, account, 2);
+            deposit(8);
+
+            assertThat(amounts(4)).containsExactly("5", "7", "2", "8");
+            assertThat(receiver.awaitFields(4, "/type")).containsExactly("transfer", "deposit", "transfer", "deposit");
+            assertThat(customer.get("/api/v1/account/transfers").json().path("transfers"))
+                    .containsExactly(data(2), data(0));
+            assertThat(byDefault.awaitFields(2, "/type")).containsExactly("deposit", "deposit");
+            assertThat(receiver.messages.get(0).json().path("sequence").asLong())
+                    .isEqualTo(out);
+
+            // The credit follows the debit, so it has the next sequence.
+            customer.post(path(webhook) + "/replay", "{\"from_sequence\":" + (in + 1) + "}");
+            assertThat(amounts(6)).endsWith("8", "2", "8");
+        }
+    }
+
+    @Test
     void shouldKeepTheOrderOverSeveralPagesAndSendOnlyWhatWasAskedFor() {
         final JsonNode webhook = register(",\"events\":[\"fill\"]");
         customer.post(path(webhook) + "/pause", null);
@@ -364,6 +392,15 @@ class WebhooksTest {
         for (final int amount : amounts) {
             exchange.operate(TestCommands.deposit(account, ExchangeTestCluster.DEC, amount * ONE));
         }
+    }
+
+    private long transfer(final long from, final long to, final int amount) {
+        final Answer answer = customer.post(
+                "/api/v1/account/transfers",
+                "{\"from_account\":\"%d\",\"to_account\":\"%d\",\"asset\":\"DEC\",\"amount\":%d}"
+                        .formatted(from, to, amount));
+        assertThat(answer.code()).isEmpty();
+        return answer.json().path("transfer_id").asLong();
     }
 
     private long withdraw() {

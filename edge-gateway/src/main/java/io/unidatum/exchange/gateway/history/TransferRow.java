@@ -6,6 +6,7 @@ import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.Times;
 import io.unidatum.exchange.gateway.view.Span;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -31,13 +32,18 @@ public record TransferRow(long id, long from, long to, String asset, long amount
                 .with(master, span.fromId(), span.beforeId())
                 .withTimes(span)
                 .with(span.limit() + 1)
-                .list(rows -> new TransferRow(
-                        rows.getLong("transfer_id"),
-                        rows.getLong("from_account"),
-                        rows.getLong("to_account"),
-                        rows.getString("name"),
-                        rows.getLong("amount"),
-                        OrderRows.epochNs(rows, "transferred_at")));
+                .list(TransferRow::of);
+    }
+
+    /** Reads a row of {@code transfers} that is joined with {@code assets}. */
+    public static TransferRow of(final ResultSet row) throws SQLException {
+        return new TransferRow(
+                row.getLong("transfer_id"),
+                row.getLong("from_account"),
+                row.getLong("to_account"),
+                row.getString("name"),
+                row.getLong("amount"),
+                OrderRows.epochNs(row, "transferred_at"));
     }
 
     /** The transfer as REST answers it. */

@@ -122,7 +122,7 @@ public final class WebhookEndpoints {
 
     private static List<String> events(final ObjectNode json) {
         if (!json.hasNonNull("events")) {
-            return Webhooks.EVENTS;
+            return Webhooks.DEFAULT_EVENTS;
         }
         final JsonNode given = json.get("events");
         final List<String> events = new ArrayList<>();

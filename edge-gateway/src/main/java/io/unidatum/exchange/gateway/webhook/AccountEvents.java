@@ -9,6 +9,7 @@ import io.unidatum.exchange.gateway.account.StoredChanges;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.history.FillRows;
 import io.unidatum.exchange.gateway.history.OrderRows;
+import io.unidatum.exchange.gateway.history.TransferRow;
 import io.unidatum.exchange.gateway.view.AssetNetworks;
 import io.unidatum.exchange.gateway.view.Fill;
 import io.unidatum.exchange.runtime.postgres.Sql;
@@ -47,6 +48,11 @@ final class AccountEvents {
               (ended_sequence, state, coalesce(encode(transaction_id, 'hex'), ''), coalesce(reason, ''), ended_at))
               AS step (sequence, state, transaction_id, reason, time)
             WHERE account_id = ? AND step.sequence > ? ORDER BY step.sequence LIMIT ?""";
+
+    /** The sender's event has the transfer's id as its sequence, and the recipient's the next one. */
+    private static final String TRANSFERS = """
+            SELECT t.*, name, transfer_id + $offset AS sequence FROM transfers t JOIN assets USING (asset_id)
+            WHERE $side_account = ? AND transfer_id > ? - $offset ORDER BY transfer_id LIMIT ?""";
 
     private AccountEvents() {}
 
@@ -100,6 +106,11 @@ final class AccountEvents {
         if (webhook.events().contains("withdrawal")) {
             found.addAll(Sql.list(connection, WITHDRAWALS, row -> withdrawal(row, networks), account, after, PAGE));
         }
+        if (webhook.events().contains("transfer")) {
+            for (final String sql : List.of(transfers("from", 0), transfers("to", 1))) {
+                found.addAll(Sql.list(connection, sql, AccountEvents::transfer, account, after, PAGE));
+            }
+        }
         final List<Event> events = found.stream()
                 .filter(event -> event.sequence() <= written)
                 .sorted(Comparator.comparingLong(Event::position))
@@ -134,6 +145,16 @@ final class AccountEvents {
                 row.getLong("sequence"),
                 OrderRows.epochNs(row, "credited_at"));
         return new Event("deposit", deposit.position(), deposit.timeNs(), 0, FundFacts.deposit(deposit));
+    }
+
+    private static String transfers(final String side, final int offset) {
+        return TRANSFERS.replace("$side", side).replace("$offset", Integer.toString(offset));
+    }
+
+    private static Event transfer(final ResultSet row) throws SQLException {
+        final TransferRow transfer = TransferRow.of(row);
+        final long position = AccountChange.positionBehind(row.getLong("sequence"));
+        return new Event("transfer", position, transfer.timeNs(), 0, transfer.toJson());
     }
 
     private static Event withdrawal(final ResultSet row, final AssetNetworks networks) throws SQLException {

@@ -14,7 +14,10 @@ import java.util.stream.Stream;
 /** What customers do with their webhooks. Each change returns the webhook as it is afterwards. Thread safe. */
 public final class Webhooks {
     /** The types of events that an endpoint can ask for. */
-    public static final List<String> EVENTS = List.of("fill", "deposit", "withdrawal");
+    public static final List<String> EVENTS = List.of("fill", "deposit", "withdrawal", "transfer");
+
+    /** Those of an endpoint that names none. A type that is added must be asked for: receivers may not know it. */
+    public static final List<String> DEFAULT_EVENTS = List.of("fill", "deposit", "withdrawal");
 
     private static final int MAX_PER_ACCOUNT = 5;
 
