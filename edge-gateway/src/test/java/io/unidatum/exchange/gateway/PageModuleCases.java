@@ -78,6 +78,29 @@ abstract class PageModuleCases extends PageCases {
     }
 
     @Test
+    void shouldNotSayThatThereAreNoTradesBeforeTheyAreLoaded() {
+        browser.open(url(""));
+
+        final Object said = browser.use("market.js", """
+                const market = new module.Market(null, { on() {}, want() {} });
+                const list = Object.assign(document.createElement('trade-list'), { market });
+                const say = () => {
+                  list.draw();
+                  return list.textContent.match(/Loading|No trades yet/)?.[0];
+                };
+                list.build();
+                market.choose('DEC/USD');
+                const before = say();
+                market.takeTrades({ symbol: 'DEC/USD', snapshot: true, trades: [] });
+                const after = say();
+                market.choose('BTC/USD');
+                return [before, after, say()].join(', ');
+                """);
+
+        assertThat(said).isEqualTo("Loading, No trades yet, Loading");
+    }
+
+    @Test
     void shouldGiveTheNextPersonAnEmptyOrderForm() {
         browser.open(url(""));
 

@@ -13,6 +13,7 @@ export class Market extends Source {
   symbols = new Map();
   tickers = new Map();
   trades = [];
+  areTradesLoaded = false;
   book = { bids: [], asks: [], sequence: 0, isPresent: false, time: null };
 
   constructor(api, stream) {
@@ -77,6 +78,7 @@ export class Market extends Source {
     this.symbol = symbol;
     this.book = { bids: [], asks: [], sequence: 0, isPresent: false, time: null };
     this.trades = [];
+    this.areTradesLoaded = false;
     const address = new URL(location.href);
     address.searchParams.set('market', symbol.replace('/', '-'));
     history.replaceState(null, '', address);
@@ -122,6 +124,7 @@ export class Market extends Source {
     }
     const fresh = message.trades.filter((trade) => BigInt(trade.trade_id) > last).reverse();
     this.trades = [...fresh, ...this.trades].slice(0, MAX_TRADES);
+    this.areTradesLoaded = true;
     this.tell('trades', fresh);
   }
 }

@@ -23,6 +23,6 @@ export class TradeList extends Part {
 
   draw() {
     this.classList.toggle('old', !this.market.isLive);
-    this.table.show(this.market.trades.slice(0, SHOWN), t`No trades yet.`);
+    this.table.show(this.market.trades.slice(0, SHOWN), this.market.areTradesLoaded ? t`No trades yet.` : t`Loading…`);
   }
 }
