@@ -1,4 +1,4 @@
-# Checks and tests the modules that 'make -f Makefile.exchange test' has built, two at a time: most tests wait for other
+# Checks and tests the modules that 'make -f Makefile.exchange test' or 'quick' has built, two at a time: most tests wait for other
 # processes now and then, so those of one module leave two cores idle for a quarter of the time.
 
 # Variables of make's command line are settings of the exchange: none replaces one of these.
@@ -21,8 +21,18 @@ override TEST := $(MVN) surefire:test --fail-at-end \
         -Dorg.slf4j.simpleLogger.log.org.apache.maven.plugin.surefire.SurefireMojo=info \
         -Dorg.slf4j.simpleLogger.log.org.apache.maven.plugin.surefire.SurefirePlugin=info
 
-.PHONY: all style lint shell tests modules others $(LONG)
-all: style lint shell tests
+override QUICK := -Dtest.forks=1 -Dsurefire.failIfNoSpecifiedTests=false "-Dtest=$$(grep -v '^\#' .ci/quick-tests | paste -sd,)"
+
+.PHONY: test quick quick-engine quick-others style lint shell tests modules others $(LONG)
+test: style lint shell tests
+quick: style quick-engine quick-others
+
+# Two halves that take about equally long.
+quick-engine:
+	@$(TEST) $(QUICK) -pl cluster-service,system-tests -Dtest.lane=0
+
+quick-others:
+	@$(TEST) $(QUICK) -pl '!.,!cluster-service,!system-tests' -Dtest.lane=1
 
 # The tests have the right of way: style takes what they leave idle.
 style:
@@ -35,7 +45,7 @@ lint:
 shell:
 	@$(MVN) -q -N shellcheck:check@shell-check
 
-# Two at a time, however many 'all' does.
+# Two at a time, however many 'test' does.
 tests:
 	@MAKEFLAGS= $(MAKE) --no-print-directory -f .ci/tests.mk -j2 -k BUILT=$(BUILT) modules
 
