@@ -9,13 +9,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /**
- * kill -9 of a node, and a bit of its journal's first event changes. With a snapshot the node does not need that event
- * to start, so it finds the damage only once it runs.
+ * Stops a node, and flips a bit of its journal's first event. With a snapshot the node does not need that event to
+ * start, so it finds the damage only once it runs. After kill -9 it would check that file at its start, and repair it.
  */
-public final class DamagedJournal extends Kill {
+public final class DamagedJournal extends Stop {
     private final Path archive;
 
     /**
@@ -24,7 +23,7 @@ public final class DamagedJournal extends Kill {
      * @param folder the node's.
      */
     public DamagedJournal(final RunningExchange exchange, final String node, final Path folder) {
-        super(exchange, "its journal is damaged", List.of(node));
+        super(exchange, "its journal is damaged", node);
         archive = folder.resolve("archive");
     }
 

@@ -5,7 +5,7 @@ import io.unidatum.exchange.drills.exchange.RunningExchange;
 import java.util.List;
 
 /** SIGTERM to one process, as in a planned restart. It stays down until it is healed. */
-public final class Stop extends Kill {
+public class Stop extends Kill {
     private final String description;
 
     public Stop(final RunningExchange exchange, final String who, final String victim) {
