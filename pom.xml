@@ -879,6 +879,20 @@
                     <present present="srconly" targetdir="${project.basedir}/src/test/resources"/>
                   </fileset>
                 </delete>
+                <!-- The compiler notices only jars that this build has changed, not those of an earlier, partial one. -->
+                <dependset>
+                  <sources>
+                    <restrict><path refid="maven.compile.classpath"/><name name="*.jar"/></restrict>
+                  </sources>
+                  <targetfileset dir="${project.build.outputDirectory}" includes="**/*.class" erroronmissingdir="false"/>
+                </dependset>
+                <dependset>
+                  <sources>
+                    <restrict><path refid="maven.test.classpath"/><name name="*.jar"/></restrict>
+                    <fileset dir="${project.build.outputDirectory}" includes="**/*.class" erroronmissingdir="false"/>
+                  </sources>
+                  <targetfileset dir="${project.build.testOutputDirectory}" includes="**/*.class" erroronmissingdir="false"/>
+                </dependset>
               </target>
             </configuration>
           </execution>

@@ -101,7 +101,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
-          <!-- The tool rewrites every codec, which would have nearly all modules compiled again in each build. -->
+          <!-- The tool rewrites every codec, which would recompile nearly every module on each build. -->
           <execution>
             <id>take-changed-codecs</id>
             <phase>process-sources</phase>
@@ -115,6 +115,12 @@
                     <different targetdir="${sbe.output}" ignoreFileTimes="true"/>
                   </fileset>
                 </copy>
+                <delete>
+                  <fileset dir="${sbe.output}">
+                    <present present="srconly" targetdir="${sbe.staging}"/>
+                  </fileset>
+                </delete>
+                <delete dir="${sbe.staging}"/>
               </target>
             </configuration>
           </execution>
