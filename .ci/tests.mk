@@ -1,5 +1,5 @@
-# Checks and tests the modules that 'make -f Makefile.exchange test' or 'quick' has built, two at a time: most tests wait for other
-# processes now and then, so those of one module leave two cores idle for a quarter of the time.
+# Checks and tests the modules that 'make -f Makefile.exchange test' or 'quick' has built, two at a time: most tests wait
+# for other processes now and then, so those of one module leave two cores idle for a quarter of the time.
 
 # Variables of make's command line are settings of the exchange: none replaces one of these.
 override comma := ,
@@ -27,7 +27,7 @@ override QUICK := -Dtest.forks=1 -Dsurefire.failIfNoSpecifiedTests=false "-Dtest
 test: style lint shell tests
 quick: style quick-engine quick-others
 
-# Two halves that take about equally long.
+# Two halves that take about the same time.
 quick-engine:
 	@$(TEST) $(QUICK) -pl cluster-service,system-tests -Dtest.lane=0
 
@@ -45,7 +45,7 @@ lint:
 shell:
 	@$(MVN) -q -N shellcheck:check@shell-check
 
-# Two at a time, however many 'test' does.
+# Two at a time, however many jobs 'test' runs.
 tests:
 	@MAKEFLAGS= $(MAKE) --no-print-directory -f .ci/tests.mk -j2 -k BUILT=$(BUILT) modules
 

@@ -309,7 +309,7 @@ paths:
 
   /api/v1/account/webhooks:
     post:
-      summary: Register a server that is told of fills, deposits and withdrawals
+      summary: Register a server that is told of fills, deposits, withdrawals and transfers
       description: Needs an API key that may read and trade; deliveries stop when that key does. See /docs/webhooks.
       operationId: createWebhook
       tags: [Webhooks]

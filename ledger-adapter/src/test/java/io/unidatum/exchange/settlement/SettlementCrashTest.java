@@ -159,7 +159,7 @@ class SettlementCrashTest {
         }
     }
 
-    /** Crashes strike at other trades in each run, so the seed does not tell which account can afford one. */
+    /** Crashes strike at different trades in each run, so the seed does not tell which account can afford one. */
     private void trade(final Random random, final long quantity) throws Exception {
         int seller;
         do {

@@ -16,7 +16,7 @@ public final class Webhooks {
     /** The types of events that an endpoint can ask for. */
     public static final List<String> EVENTS = List.of("fill", "deposit", "withdrawal", "transfer");
 
-    /** Those of an endpoint that names none. A type that is added must be asked for: receivers may not know it. */
+    /** For an endpoint that names no events. New types are opt-in, because receivers may not know them. */
     public static final List<String> DEFAULT_EVENTS = List.of("fill", "deposit", "withdrawal");
 
     private static final int MAX_PER_ACCOUNT = 5;

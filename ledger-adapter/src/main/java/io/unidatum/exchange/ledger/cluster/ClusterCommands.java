@@ -101,7 +101,7 @@ public final class ClusterCommands {
             underway.put(about, CompletableFuture.supplyAsync(() -> gateway.execute(command, id, timeoutNs), executor));
             return 1;
         } catch (final RejectedExecutionException ex) {
-            // The threads outlive their owner's sessions, whose commands pile up while the cluster is away.
+            // The pool outlives sessions, so commands of ended ones pile up while the cluster is unreachable.
             trouble = "the cluster does not answer: too many commands are waiting for it";
             return 0;
         }

@@ -154,7 +154,7 @@ export class PriceChart extends Part {
     const isDepth = this.kind === DEPTH;
     this.list = isDepth ? [] : this.candles?.list ?? [];
     const data = isDepth ? depthData(market.book) : this.compose();
-    this.empty.hidden = data[0].length > 0 || !market.book.isPresent || (!isDepth && (!market.areTradesLoaded || market.trades.length > 0));
+    this.empty.hidden = data[0].length > 0 || !market.book.isPresent || !market.areTradesLoaded || market.trades.length > 0;
     this.marks.element.hidden = isDepth || data[0].length === 0;
     this.classList.toggle('old', isDepth && !market.isLive);
     if (!data[0].length || !canvas.clientHeight) {
