@@ -53,6 +53,8 @@ final class SettlementCases {
             throw new IllegalStateException("/health names no address: " + decoin.path("message"));
         }
         target.note("/health says: " + decoin.path("message").asText());
-        target.exchange().decoin().pay(address.group(), decoin.path("shortage").asLong());
+        target.exchange()
+                .decoin()
+                .paySigned(address.group(), decoin.path("shortage").asLong());
     }
 }

@@ -56,6 +56,20 @@ public final class DecoinNode {
                 .asText();
     }
 
+    /** Sends base units from a wallet. Without development funding, the exchange counts only what was signed for. */
+    public void paySigned(final String address, final long amount) {
+        final OutsideWallet wallet = new OutsideWallet();
+        pay(wallet.address(), amount);
+        Await.until(
+                "the payer has DEC",
+                TIMEOUT,
+                () -> get("/balance/" + wallet.address()).path("balance").asDouble() > 0);
+        final JsonNode answer = post("/transaction", wallet.transfer(address, amount));
+        if (!answer.path("data").has("transaction_id")) {
+            throw new IllegalStateException("the DeCoin node refused a signed transfer: " + answer);
+        }
+    }
+
     /** Turns one of its switches. */
     public void fault(final String switches) {
         post("/devnet/faults?" + switches, "{}");
