@@ -153,7 +153,7 @@ public final class ExchangeNode implements AutoCloseable {
             return;
         }
         LOGGER.info("node closing: member={}", ctx.memberId);
-        errors.onClosing();
+        errors.onEnding();
         ended.countDown();
         final boolean handsOver = ctx.members.size() > 1 && health.facts().role() == Cluster.Role.LEADER;
         // The consensus module before everything that takes time: from here on nobody leads.
@@ -177,7 +177,7 @@ public final class ExchangeNode implements AutoCloseable {
     /** Ends the node as a dying process would: without a word to the others. For tests. */
     void abort() {
         if (isClosed.compareAndSet(false, true)) {
-            errors.onClosing();
+            errors.onEnding();
             ended.countDown();
             // A process loses its connections no earlier than its voice. The driver itself goes last: a client that
             // outlives it unmaps its counters in the midst of a step, and the next read of one ends the whole JVM.
@@ -324,6 +324,8 @@ public final class ExchangeNode implements AutoCloseable {
 
     private void onFailure(final Throwable cause) {
         if (!isClosed.get() && failure.compareAndSet(null, cause)) {
+            // The other components end because of it. The log's last error should be the cause, not an echo.
+            errors.onEnding();
             LOGGER.error("node failed: member={} reason={}", ctx.memberId, cause.getMessage(), cause);
             ended.countDown();
             ctx.terminationHandler.run();

@@ -49,7 +49,7 @@ class VersionGuardTest {
                     .hasMessageContaining("this build knows 1 to " + EncodingVersions.LAST)
                     .hasMessageContaining("start this node on a newer build");
         }
-        assertThat(errors.expected()).isNotEmpty();
+        assertThat(errors.expected()).singleElement().asString().startsWith("node failed");
     }
 
     @Test

@@ -19,7 +19,7 @@ public final class NodeErrors {
     private static final Logger LOGGER = LoggerFactory.getLogger(NodeErrors.class);
 
     private final Consumer<Throwable> onFatal;
-    private volatile boolean isClosing;
+    private volatile boolean isEnding;
 
     /**
      * Constructs it.
@@ -30,9 +30,9 @@ public final class NodeErrors {
         this.onFatal = onFatal;
     }
 
-    /** From now on components end because the node is being closed: what they say of it is no news. */
-    public void onClosing() {
-        isClosing = true;
+    /** From now on components end because the node has failed or is being closed: what they say of it is no news. */
+    public void onEnding() {
+        isEnding = true;
     }
 
     /** The thread-safe handler for one component's errors. */
@@ -56,8 +56,8 @@ public final class NodeErrors {
     }
 
     private void onError(final String component, final Throwable error) {
-        if (isClosing) {
-            LOGGER.debug("while closing: component={}", component, error);
+        if (isEnding) {
+            LOGGER.debug("while the node ends: component={}", component, error);
         } else if (error instanceof AgentTerminationException
                 || error instanceof Error
                 || isOutOfStep(error)

@@ -38,7 +38,7 @@ class NodeErrorsTest {
 
     @Test
     void shouldKeepSilentOfEndsWhileTheNodeIsClosed() throws InterruptedException {
-        errors.onClosing();
+        errors.onEnding();
 
         run(errors, new InternalError("the driver has gone"));
 
