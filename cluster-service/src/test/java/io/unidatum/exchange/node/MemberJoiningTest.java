@@ -168,6 +168,24 @@ class MemberJoiningTest {
 
     @Test
     @Order(6)
+    void shouldNotWaitForTheJournalOfAMemberThatIsDown() throws IOException {
+        final long recordingId = journalRecordingId(2);
+        cluster.stopAll();
+        deleteJournal(2, recordingId);
+        cluster.start(1);
+        cluster.start(2);
+        await("the two members to serve", () -> {
+            assertThat(String.valueOf(cluster.node(2).health().get("joining"))).doesNotContain("member 0");
+            return isBack(2);
+        });
+        start(0);
+        tradeUntilBack(0);
+        cluster.awaitSameJournals();
+        assertThatTailsAreTheSame();
+    }
+
+    @Test
+    @Order(7)
     void shouldWaitWhileAMajorityHasNoDataAndSayWhatToDo() {
         final int leader = cluster.awaitLeader();
         final int first = (leader + 1) % 3;

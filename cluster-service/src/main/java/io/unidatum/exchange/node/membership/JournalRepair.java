@@ -59,9 +59,12 @@ final class JournalRepair {
      * @throws CancellationException if it was cancelled.
      */
     void repair() {
+        final PeerStates peers = PeerStates.ofOthers(self.members(), self.memberId());
         while (true) {
+            onState.accept("this node's journal ends before its snapshot: looking for a member that has it");
             for (final MemberEndpoints member : self.members()) {
-                if (member.memberId() != self.memberId() && repairFrom(member)) {
+                // The archive of a member that is down takes 10 s to time out, and the quorum may need this node.
+                if (member.memberId() != self.memberId() && peers.ask(member) != null && repairFrom(member)) {
                     onState.accept("");
                     return;
                 }
