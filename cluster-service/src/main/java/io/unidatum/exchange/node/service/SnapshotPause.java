@@ -24,8 +24,10 @@ public final class SnapshotPause extends SnapshotDurationTracker {
 
     @Override
     public void onSnapshotEnd(final long timeNs) {
-        lastNs = System.nanoTime() - startNs;
-        longestNs = Math.max(longestNs, lastNs);
+        final long pauseNs = System.nanoTime() - startNs;
+        // In this order, no reader sees a last pause that is longer than the longest.
+        longestNs = Math.max(longestNs, pauseNs);
+        lastNs = pauseNs;
         count = count + 1;
     }
 
