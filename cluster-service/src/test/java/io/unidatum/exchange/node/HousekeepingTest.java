@@ -164,6 +164,7 @@ class HousekeepingTest {
     private void restartAll() {
         cluster.stopAll();
         cluster.startAll();
+        cluster.awaitLeader();
         trade();
         cluster.awaitSameJournals();
     }
@@ -173,6 +174,7 @@ class HousekeepingTest {
             cluster.abort(i);
         }
         cluster.startAll();
+        cluster.awaitLeader();
         trade();
         cluster.awaitSameJournals();
     }

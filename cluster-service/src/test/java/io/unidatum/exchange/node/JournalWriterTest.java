@@ -217,11 +217,10 @@ class JournalWriterTest {
             archive.tryStopRecordingByIdentity(0);
         }
 
-        assertThatThrownBy(() -> {
-                    for (int i = 0; i < 10_000_000; i++) {
-                        writer.doWork(System.nanoTime());
-                    }
-                })
+        assertThatThrownBy(() -> ExchangeTestCluster.await("the writer to notice", () -> {
+                    writer.doWork(System.nanoTime());
+                    return false;
+                }))
                 .isInstanceOf(JournalException.class)
                 .hasMessageContaining("no longer records");
         assertThatThrownBy(() -> frames.make(writer, 10_000)).isInstanceOf(JournalException.class);

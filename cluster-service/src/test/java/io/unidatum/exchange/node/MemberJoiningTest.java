@@ -122,9 +122,11 @@ class MemberJoiningTest {
         start(follower);
         tradeUntilBack(follower);
         cluster.awaitSameJournals();
+        await(
+                "its first housekeeping",
+                () -> cluster.node(follower).housekeepingFacts().journalStart() > 0);
         assertThat(cluster.node(follower).housekeepingFacts().journalStart())
-                .isEqualTo(leader().housekeepingFacts().journalStart())
-                .isPositive();
+                .isEqualTo(leader().housekeepingFacts().journalStart());
         assertThatTailsAreTheSame();
     }
 
@@ -142,6 +144,7 @@ class MemberJoiningTest {
         cluster.awaitSameJournals();
         final int leader = cluster.awaitLeader();
         cluster.stop(leader);
+        cluster.awaitLeader();
         try (TestSession gateway = cluster.connect(cluster.gatewayKey())) {
             accept(gateway, TestCommands.cancelOrder(FIRST_ACCOUNT, order));
         }

@@ -136,6 +136,7 @@ class ReplicationTest {
         trade(20);
         cluster.stopAll();
         cluster.startAll();
+        cluster.awaitLeader();
         trade(20);
     }
 
@@ -152,6 +153,7 @@ class ReplicationTest {
         recordStateHash();
         cluster.stopAll();
         cluster.startAll();
+        cluster.awaitLeader();
         recordStateHash();
         trade(10);
     }

@@ -63,7 +63,8 @@ class SlowDiskTest {
                 accept(gateway, TestCommands.limitOrder(FIRST_ACCOUNT + i % 2, DEC_USD, side, ONE, ONE / 100));
             }
         }
-        assertThat(slowWrites).as("it was written to").hasPositiveValue();
+        // A follower's write can come after the answers: the other two are a quorum.
+        ExchangeTestCluster.await("a write to the slow disk", () -> slowWrites.get() > 0);
         assertThat(cluster.awaitLeader()).isEqualTo(leader);
         assertThat(cluster.node(leader).health()).containsEntry("elections", elections);
 

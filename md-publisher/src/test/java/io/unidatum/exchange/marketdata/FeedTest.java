@@ -91,6 +91,7 @@ class FeedTest implements JournalHandler {
                 deliver(model.randomCommand(random));
                 step(first);
             }
+            until(first, () -> isCaughtUp(first));
             try (FeedReceiver second = new FeedReceiver(aeron, port)) {
                 until(second, () -> {
                     first.poll();
