@@ -162,6 +162,10 @@ class FixFeedsTest {
     void shouldNotFollowAnAccountWhoseKeyIsSwitchedOff() {
         final long own = exchange.createApiKey(1003, false, true);
         final long other = exchange.createApiKey(1004, false, false);
+        await().atMost(SOON)
+                .until(() -> rest.signed(own, "GET", "/api/v1/account/info", null, null)
+                                .status()
+                        == 200);
         try (BackOffice office = new BackOffice(folder, first.fixPort(FixPurpose.DROP_COPY), own, other)) {
             await().atMost(SOON).until(() -> !office.farewells.isEmpty());
             assertThat(office.farewells.get(0)).contains("FurtherKey (25202) " + other);
@@ -182,8 +186,13 @@ class FixFeedsTest {
                 trading.awaitOrders(200);
                 trading.end();
             }
-            final JsonNode expected =
-                    rest.get("/api/v1/market/DEC-USD/orderbook?depth=1000").json();
+            // A book that the publisher is still changing may never be sent as it is: wait for a last order.
+            assertThat(rest.as(1003).order("buy", "1", "79").status()).isEqualTo(201);
+            final JsonNode expected = await().atMost(SOON)
+                    .until(
+                            () -> rest.get("/api/v1/market/DEC-USD/orderbook?depth=1000")
+                                    .json(),
+                            json -> json.path("bids").toString().contains("[\"79\","));
             long sequence = 0;
             while (sequence < expected.path("sequence").asLong()) {
                 final String text = client.read();

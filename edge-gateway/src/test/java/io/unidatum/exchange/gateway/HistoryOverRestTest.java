@@ -88,7 +88,7 @@ class HistoryOverRestTest {
         }
         final List<JournalTrades.Trade> told = JournalTrades.read(exchange.cluster(), sequence);
         final String last = Long.toString(told.get(told.size() - 1).id());
-        final RestClient reader = readers().get(1);
+        final RestClient reader = otherGatewayAt(sequence);
         while (!afterTrade.equals(last)) {
             afterTrade = read(reader, "/api/v1/market/{symbol}/trades", "trades", afterTrade, trades);
         }
@@ -174,8 +174,7 @@ class HistoryOverRestTest {
 
     @Test
     void shouldTellTheCauseOfEachChangeOfABalance() {
-        trade(5);
-        final RestClient reader = readers().get(1).as(1003);
+        final RestClient reader = otherGatewayAt(trade(5)).as(1003);
         final Map<String, BigDecimal> sums = new TreeMap<>();
         String query = "/api/v1/account/ledger?limit=100&after=0";
         while (query != null) {
@@ -294,6 +293,15 @@ class HistoryOverRestTest {
 
     private static List<RestClient> readers() {
         return List.of(new RestClient(first.restPort()), new RestClient(second.restPort()));
+    }
+
+    /** A client of the gateway that took no order, once that gateway knows an event. */
+    private static RestClient otherGatewayAt(final long sequence) {
+        final RestClient reader = new RestClient(second.restPort());
+        assertThat(reader.get("/api/v1/account/balance?min_sequence=" + sequence)
+                        .status())
+                .isEqualTo(200);
+        return reader;
     }
 
     /** Places orders at random, and returns the sequence of the last event. */

@@ -24,6 +24,7 @@ class KeyAddressTest {
             ctx.binary.port = 0;
             ctx.binary.tlsByProxy = true;
         })) {
+            OrdersOverRestTest.awaitReady(new RestClient(gateway.restPort()));
             await().until(() -> isWelcomeOverRest(gateway, near, null));
             for (final String address : new String[] {null, ELSEWHERE}) {
                 final boolean isFar = address != null;

@@ -37,7 +37,9 @@ abstract class PeopleSessionCases extends PeopleExchange {
 
         assertThat(ben.here().delete("/api/v1/people/session").status()).isEqualTo(200);
         final long endedNs = System.nanoTime();
-        while (!socket.isClosed() || elsewhere.get("/api/v1/account/balance").status() != 401) {
+        while (!socket.isClosed()
+                || elsewhere.get("/api/v1/account/balance").status() != 401
+                || ben.here().get("/api/v1/account/balance").status() != 401) {
             assertThat(System.nanoTime() - endedNs).isLessThan(TimeUnit.SECONDS.toNanos(5));
             Thread.sleep(1);
         }

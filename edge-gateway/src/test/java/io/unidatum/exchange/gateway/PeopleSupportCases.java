@@ -63,7 +63,7 @@ abstract class PeopleSupportCases extends PeopleExchange {
 
         await().until(() -> logIn("gus@example.com", "another password").status() == 200);
         await().until(() -> support.find("max@example.com").isEmpty());
-        assertThat(max.here().get("/api/v1/account/info").status()).isEqualTo(401);
+        await().until(() -> max.here().get("/api/v1/account/info").status() == 401);
         await().until(() -> support.list("").isEmpty());
         assertThat(support.list(oda.account()).get(1).result()).contains("still has money");
         assertThat(support.list(oda.account()).get(0).result()).contains("a link was sent");
@@ -71,7 +71,7 @@ abstract class PeopleSupportCases extends PeopleExchange {
         assertThat(support.list(oda.account()).get(0).result()).isEqualTo("stopped by the owner");
         assertThat(stop(late).code()).isEqualTo("LINK_EXPIRED");
         assertThat(support.list(ned.account()).get(0).result()).isEqualTo("stopped by the owner");
-        assertThat(support.list(max.account()).get(0).result()).isEqualTo("done");
+        await().until(() -> "done".equals(support.list(max.account()).get(0).result()));
         assertThat(signUp("max@example.com").account()).isNotEqualTo(max.account());
 
         // Whoever had a session asked for this; the owner replaces the password.

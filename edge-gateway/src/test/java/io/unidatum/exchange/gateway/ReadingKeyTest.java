@@ -39,6 +39,7 @@ class ReadingKeyTest {
         final long key = Exchange.shared().createApiKey(1011, false, true);
         try (EdgeGateway gateway = Exchange.shared().gateway(ctx -> ctx.binary.port = 0)) {
             final RestClient rest = new RestClient(gateway.restPort());
+            OrdersOverRestTest.awaitReady(rest);
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> rest.signed(key, "GET", "/api/v1/account/info", null, null)
                                     .status()

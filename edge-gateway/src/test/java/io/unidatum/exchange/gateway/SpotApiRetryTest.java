@@ -86,12 +86,13 @@ class SpotApiRetryTest {
         final String order = limit("BUY", "1", "53", "&newClientOrderId=again");
         final long signedMs = System.currentTimeMillis();
         final Answer first = trader.sendAt(signedMs, "POST", "order", order);
+        final long answeredMs = System.currentTimeMillis();
         trader.send("DELETE", "order", "symbol=DECUSD&orderId=" + id(first));
 
         // Overheard, and sent once more as it was.
         final Answer replayed = trader.sendAt(signedMs, "POST", "order", order);
         assertThat(replayed.text("msg")).isEqualTo("Duplicate order sent.");
-        await().atMost(Duration.ofSeconds(10)).until(() -> System.currentTimeMillis() > signedMs + LATER_MS);
+        await().atMost(Duration.ofSeconds(10)).until(() -> System.currentTimeMillis() > answeredMs + LATER_MS);
         final Answer second = trader.send("POST", "order", order);
         final Answer again = trader.send("POST", "order", order);
 
@@ -107,10 +108,11 @@ class SpotApiRetryTest {
         final String order = "symbol=DECUSD&side=BUY&type=LIMIT_MAKER&quantity=1&price=54&newClientOrderId=refused";
         final long signedMs = System.currentTimeMillis();
         assertThat(code(trader.sendAt(signedMs, "POST", "order", order))).isEqualTo(-2010);
+        final long answeredMs = System.currentTimeMillis();
         other.send("DELETE", "openOrders", "symbol=DECUSD");
 
         assertThat(code(trader.sendAt(signedMs, "POST", "order", order))).isEqualTo(-2010);
-        await().atMost(Duration.ofSeconds(10)).until(() -> System.currentTimeMillis() > signedMs + LATER_MS);
+        await().atMost(Duration.ofSeconds(10)).until(() -> System.currentTimeMillis() > answeredMs + LATER_MS);
         final Answer placed = trader.send("POST", "order", order);
         final Answer again = trader.send("POST", "order", order);
 

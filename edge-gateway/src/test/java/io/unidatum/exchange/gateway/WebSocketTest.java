@@ -126,6 +126,9 @@ class WebSocketTest {
 
     @Test
     void shouldSendTradesAndTickersOfManySymbols() {
+        // Once this order is in the book, the feed has also told the trades of earlier tests.
+        order(1008, "sell", "1", "2050");
+        awaitBook("asks", "2050");
         try (WsClient client = WsClient.connect(gateway.webSocketPort())) {
             client.send("{\"action\":\"subscribe\",\"channel\":\"trades\",\"symbols\":[\"ETH/USD\",\"BTC-USD\"],"
                     + "\"id\":\"a\"}");
@@ -136,7 +139,6 @@ class WebSocketTest {
             assertThat(client.next("ticker").get("snapshot").asBoolean()).isTrue();
             client.next("subscribed");
 
-            order(1008, "sell", "1", "2050");
             order(1009, "buy", "1", "2050");
 
             final JsonNode trades = client.next("trades");

@@ -48,9 +48,9 @@ final class WsClient implements AutoCloseable, WebSocket.Listener {
         return this;
     }
 
-    /** The next message, whatever it is but a heartbeat of the server's. */
+    /** The next message but those that the server sends unasked at any time. */
     JsonNode next() {
-        return next(message -> !"heartbeat".equals(message.path("type").asText()));
+        return next(message -> !message.path("type").asText().matches("heartbeat|symbols"));
     }
 
     /** The next message of a type; others before it are dropped. */
