@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 /** When rows reach PostgreSQL, by a clock that the test moves. */
 class BatchPaceTest {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final String HELD_LOCKS = "SELECT 1 FROM pg_locks JOIN pg_database d ON d.oid = database"
+            + " WHERE locktype = 'advisory' AND datname = current_database()";
     private static final int BUSY_ROUNDS = 150;
 
     private final TestPostgres postgres = TestPostgres.shared();
@@ -60,6 +62,9 @@ class BatchPaceTest {
         assertThat(isWrittenAfter(50)).isTrue();
 
         ledger.close();
+        // PostgreSQL frees the lock a moment later, and a writer whose clock stands still does not ask twice.
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> postgres.query(database, HELD_LOCKS).isEmpty());
         start();
         market.trade(BUSY_ROUNDS);
         assertThat(isWrittenAfter(50)).isTrue();

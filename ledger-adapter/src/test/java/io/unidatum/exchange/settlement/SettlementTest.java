@@ -115,7 +115,10 @@ class SettlementTest {
     void shouldBridgeByClearingWhileFundsAreNotConfirmed() throws Exception {
         harness.deposit(3, 1_000);
         harness.deposit(1_000, 500);
-        harness.startAgent(SettlementHarness.fastContext());
+        final SettlementContext ctx = SettlementHarness.fastContext();
+        // No block comes for as long as the test takes, and no transfer may count as stuck meanwhile.
+        ctx.stuckAfterMs = 60_000;
+        harness.startAgent(ctx);
         harness.runUntilSettled();
         harness.node().faults().mining(false);
         harness.trade(1_000, 1_001, 400);

@@ -39,7 +39,8 @@ class EncryptedCopiesTest {
     @Test
     void shouldKeepTheNewestCopyAfterOneThatWasKilled() throws Exception {
         copies().add(1, backup("first"));
-        final Process killed = start("forget", "--keep-last", "1", "--prune");
+        // It takes the lock that pruning takes, and holds it while it waits for a new password.
+        final Process killed = start("key", "passwd");
         final File locks = repository.resolve("locks").toFile();
         Awaitility.await()
                 .atMost(TIMEOUT)

@@ -57,6 +57,7 @@ class SeedChangeTest {
         exchange.book(FIRST + 1, 10 * DEC);
         final String paid = harness.outsider();
         exchange.requestWithdrawal(FIRST, ScriptedExchange.DEC, DEC, FEE, paid);
+        harness.runUntil("the withdrawal has ended", () -> exchange.ends() == 1);
         harness.runUntil(
                 "all has moved", () -> harness.isAtRest() && isMoved(old) && harness.ledger(FIRST + 2) == 7 * DEC);
 

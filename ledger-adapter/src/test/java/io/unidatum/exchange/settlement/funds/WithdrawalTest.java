@@ -98,6 +98,8 @@ class WithdrawalTest {
         exchange.lagging(true);
         harness.runUntil("ended in the cluster", () -> exchange.ends() == 1);
         harness.runFor(300);
+        final Object stale = harness.health();
+        harness.runUntil("health is renewed", () -> harness.health() != stale);
         assertThat(harness.health())
                 .containsEntry("custodyDifference", 0L)
                 .containsEntry("unplannedDifference", 0L)
