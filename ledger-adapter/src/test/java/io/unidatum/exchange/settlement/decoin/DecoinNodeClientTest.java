@@ -37,8 +37,7 @@ class DecoinNodeClientTest {
         ctx.raisedStake = true;
         node = DecoinDevnet.launch(ctx);
         client = new DecoinNodeClient(URI.create(node.url() + "/"), DEADLINE);
-        // The timeout includes connecting. If it ends before that, a post was not sent and is rightly not in doubt.
-        impatient = new DecoinNodeClient(URI.create(node.url()), Duration.ofSeconds(2));
+        impatient = new DecoinNodeClient(URI.create(node.url()), Duration.ofMillis(200));
     }
 
     @AfterEach
