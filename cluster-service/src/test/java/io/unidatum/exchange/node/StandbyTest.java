@@ -110,11 +110,11 @@ class StandbyTest {
         awaitComplete(0);
         STANDBYS[0].close();
         trade(first);
+        first.awaitSameJournals();
         // The end of a session moves the cluster's time, without an event.
         await(
                 "the end of all sessions",
                 () -> first.node(first.awaitLeader()).facts().sessions() == 0);
-        first.awaitSameJournals();
         awaitComplete(1);
         final ServiceFacts before = first.node(first.awaitLeader()).facts();
         final List<TestJournal.Frame> journal = first.journal(0);

@@ -160,8 +160,8 @@ class FixFeedsTest {
 
     @Test
     void shouldNotFollowAnAccountWhoseKeyIsSwitchedOff() {
-        final long own = exchange.createApiKey(1003, false, true);
         final long other = exchange.createApiKey(1004, false, false);
+        final long own = exchange.createApiKey(1003, false, true);
         await().atMost(SOON)
                 .until(() -> rest.signed(own, "GET", "/api/v1/account/info", null, null)
                                 .status()

@@ -131,12 +131,12 @@ class PublishedClientsTest {
             final JsonNode replaced = json(trade.cancelReplace(replacement)).get("newOrderResponse");
             assertThat(json(trade.getOrder(named(replaced))).get("status").asText())
                     .isEqualTo("NEW");
-            followAndCompare(book, depth, client);
+            followAndCompare(book, depth, client, true);
             trade.cancelOrder(named(replaced));
             assertThatThrownBy(() -> trade.cancelOrder(named(replaced)))
                     .isInstanceOfSatisfying(BinanceClientException.class, ex -> assertThat(ex.getErrorCode())
                             .isEqualTo(-2011));
-            followAndCompare(book, depth, client);
+            followAndCompare(book, depth, client, false);
             // Until the ledger has written them the answer is 503.
             await().atMost(SOON)
                     .ignoreExceptionsInstanceOf(BinanceServerException.class)
@@ -164,11 +164,18 @@ class PublishedClientsTest {
                 Map.of("symbol", "DECUSD", "orderId", order.get("orderId").asLong()));
     }
 
+    /** Waits for the book's last change, to the replacement at 111: the stream may skip the books before it. */
     private static void followAndCompare(
-            final FollowedBook book, final BlockingQueue<JsonNode> depth, final SpotClientImpl client)
+            final FollowedBook book,
+            final BlockingQueue<JsonNode> depth,
+            final SpotClientImpl client,
+            final boolean isResting)
             throws InterruptedException {
-        final JsonNode now =
-                json(client.createMarket().depth(new LinkedHashMap<>(Map.of("symbol", "DECUSD", "limit", 1000))));
+        final Map<String, Object> query = Map.of("symbol", "DECUSD", "limit", 1000);
+        final JsonNode now = await().atMost(SOON)
+                .until(
+                        () -> json(client.createMarket().depth(new LinkedHashMap<>(query))),
+                        seen -> seen.get("asks").toString().contains("\"111.00000000\"") == isResting);
         while (book.sequence() < now.get("lastUpdateId").asLong()) {
             book.on(next(depth, "u"));
         }
@@ -218,7 +225,9 @@ class PublishedClientsTest {
                 .iterator()
                 .next();
         assertThat(found.getStatus()).isEqualTo(Order.OrderStatus.NEW);
-        final OrderBook book = client.getMarketDataService().getOrderBook((Instrument) market);
+        final OrderBook book = await().atMost(SOON)
+                .until(() -> client.getMarketDataService().getOrderBook((Instrument) market), seen -> !seen.getAsks()
+                        .isEmpty());
         assertThat(book.getAsks().get(0).getLimitPrice()).isEqualByComparingTo("61000");
         assertThat(trade.cancelOrder(new BinanceCancelOrderParams(market, id, null)))
                 .isTrue();

@@ -63,8 +63,7 @@ final class JournalRepair {
         while (true) {
             onState.accept("this node's journal ends before its snapshot: looking for a member that has it");
             for (final MemberEndpoints member : self.members()) {
-                // The archive of a member that is down takes 10 s to time out, and the quorum may need this node.
-                if (member.memberId() != self.memberId() && peers.ask(member) != null && repairFrom(member)) {
+                if (member.memberId() != self.memberId() && isUp(member, peers) && repairFrom(member)) {
                     onState.accept("");
                     return;
                 }
@@ -76,6 +75,18 @@ final class JournalRepair {
     /** Ends the waiting and the copying. Any thread. */
     void cancel() {
         isCancelled = true;
+    }
+
+    /** The archive of a member that is down takes 10 s to time out, and the quorum may need this node. */
+    private static boolean isUp(final MemberEndpoints member, final PeerStates peers) {
+        final boolean isUp = peers.ask(member) != null;
+        if (!isUp) {
+            LOGGER.warn(
+                    "the journal could not be copied from member {}: no answer at {}",
+                    member.memberId(),
+                    member.status());
+        }
+        return isUp;
     }
 
     private boolean repairFrom(final MemberEndpoints member) {
