@@ -31,6 +31,7 @@ import io.unidatum.exchange.gateway.spotapi.stream.StreamClients;
 import io.unidatum.exchange.gateway.spotapi.stream.Streams;
 import io.unidatum.exchange.gateway.spotapi.wsapi.ApiClients;
 import io.unidatum.exchange.gateway.spotapi.wsapi.SpotApiSockets;
+import io.unidatum.exchange.gateway.view.ReadModel;
 import io.unidatum.exchange.gateway.websocket.AccountStreams;
 import io.unidatum.exchange.gateway.websocket.Subscriptions;
 import io.unidatum.exchange.gateway.websocket.WebSocketVerticle;
@@ -58,6 +59,7 @@ public final class EdgeGateway implements AutoCloseable {
     private final GatewayContext ctx;
     private final StartedParts parts;
     private final FixPorts fix;
+    private Views views;
     private RestVerticle rest;
     private WebSocketVerticle webSocket;
     private BinaryVerticle binary;
@@ -109,6 +111,11 @@ public final class EdgeGateway implements AutoCloseable {
         parts.close();
     }
 
+    /** For tests that hold its view up. */
+    ReadModel readModel() {
+        return views.readModel();
+    }
+
     private void start() {
         warnOfOpenDoors();
         final Vertx vertx = parts.keep(vertx(), part -> StartedParts.await(part.close(), "closing Vert.x"));
@@ -120,7 +127,7 @@ public final class EdgeGateway implements AutoCloseable {
         final Metrics metrics = parts.keep(new Metrics("gateway"));
         final Tracing tracing = parts.keep(Tracing.launch("gateway", ctx.trace));
 
-        final Views views = Views.of(ctx, driver, client, parts);
+        views = Views.of(ctx, driver, client, parts);
         final Trading trading = Trading.of(ctx, client, views, new RoundTrips(metrics, tracing));
         final MarketHub hub = new MarketHub();
         final ExchangeHistory history = new ExchangeHistory(
@@ -152,6 +159,7 @@ public final class EdgeGateway implements AutoCloseable {
         api.openInside();
         rest = api.open(
                 trading,
+                views.readModel(),
                 api.endpoints(core, ledger, networks, views.apiKeys(), startSpotApi(core, views)),
                 load,
                 tracing,

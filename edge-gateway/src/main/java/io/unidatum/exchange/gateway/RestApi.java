@@ -18,6 +18,7 @@ import io.unidatum.exchange.gateway.rest.RestVerticle;
 import io.unidatum.exchange.gateway.rest.WebhookEndpoints;
 import io.unidatum.exchange.gateway.settings.Neighbours;
 import io.unidatum.exchange.gateway.status.PublicStatus;
+import io.unidatum.exchange.gateway.view.ReadModel;
 import io.unidatum.exchange.gateway.web.DocsPages;
 import io.unidatum.exchange.gateway.web.Pages;
 import io.unidatum.exchange.gateway.webhook.Deliveries;
@@ -115,6 +116,7 @@ final class RestApi {
     /** Opens REST's port on one event loop after the other, and returns the first loop's verticle. */
     RestVerticle open(
             final Trading trading,
+            final ReadModel readModel,
             final Endpoints endpoints,
             final RestLoad load,
             final Tracing tracing,
@@ -122,6 +124,8 @@ final class RestApi {
         final PeopleRoutes people = new PeopleRoutes(
                 new PeopleClient(vertx, ctx.neighbours.accounts),
                 trading.authenticator(),
+                readModel,
+                ctx.limits.readWait,
                 trading.sender()::knowsLists);
         final DocsPages docs = DocsPages.get();
         final Consumer<Router> besides = router -> {

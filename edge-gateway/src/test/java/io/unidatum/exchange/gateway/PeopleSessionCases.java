@@ -6,10 +6,13 @@ import static org.awaitility.Awaitility.await;
 import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.node.ExchangeTestCluster;
+import io.unidatum.exchange.runtime.Unchecked;
 import java.security.InvalidKeyException;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.crypto.spec.SecretKeySpec;
 import org.apache.commons.codec.binary.Base32;
@@ -142,6 +145,25 @@ abstract class PeopleSessionCases extends PeopleExchange {
                         .asBoolean())
                 .isFalse();
         await().until(() -> gus.here().get("/api/v1/account/info").status() == 401);
+    }
+
+    @Test
+    @Order(7)
+    void shouldKnowASessionAtOnceAlsoWhileTheViewIsLate() {
+        signUp("ron@example.com");
+        final CompletableFuture<Void> isHeld = new CompletableFuture<>();
+        gateway.readModel().ask(0, 0, Duration.ofSeconds(10), view -> {
+            isHeld.complete(null);
+            Unchecked.await(() -> Thread.sleep(500));
+            return view;
+        });
+        await().until(isHeld::isDone);
+
+        final RestClient.Answer answer = logIn("ron@example.com", PASSWORD);
+
+        final Person ron =
+                new Person(answer.text("account"), answer.header("Set-Cookie").replaceAll(";.*", ""));
+        assertThat(ron.here().get("/api/v1/people/session").text("logged_in")).isEqualTo("true");
     }
 
     /** What an authenticator app shows. */

@@ -7,6 +7,7 @@ import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.auth.Authenticator;
 import io.unidatum.exchange.gateway.auth.SessionTokens;
+import io.unidatum.exchange.gateway.view.ReadModel;
 import io.unidatum.exchange.gateway.web.OwnOrigin;
 import io.unidatum.exchange.runtime.Hmac;
 import io.vertx.core.Future;
@@ -16,6 +17,7 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.concurrent.TimeUnit;
@@ -33,10 +35,18 @@ public final class PeopleRoutes {
     private final PeopleClient people;
     private final SessionTokens sessions;
     private final Authenticator authenticator;
+    private final ReadModel readModel;
+    private final Duration readWait;
     private final BooleanSupplier hasSpendingLimits;
 
     public PeopleRoutes(
-            final PeopleClient people, final Authenticator authenticator, final BooleanSupplier hasSpendingLimits) {
+            final PeopleClient people,
+            final Authenticator authenticator,
+            final ReadModel readModel,
+            final Duration readWait,
+            final BooleanSupplier hasSpendingLimits) {
+        this.readModel = readModel;
+        this.readWait = readWait;
         this.hasSpendingLimits = hasSpendingLimits;
         this.people = people;
         this.sessions = authenticator.sessions();
@@ -167,7 +177,21 @@ public final class PeopleRoutes {
         if (ctx.pathParam("id") != null) {
             question.put("id", ctx.pathParam("id"));
         }
-        return people.ask(question).map(answer -> finish(ctx, route, answer));
+        return people.ask(question)
+                .compose(answer -> answer.has(KEY_ID) ? onceKnown(ctx, answer) : Future.succeededFuture(answer))
+                .map(answer -> finish(ctx, route, answer));
+    }
+
+    /**
+     * Holds a new session or key back until this gateway knows it, or its first use would be refused. The wait is
+     * bounded and never fails the answer: the key exists, and its secret is shown only once.
+     */
+    private Future<ObjectNode> onceKnown(final RoutingContext ctx, final ObjectNode answer) {
+        return Future.fromCompletionStage(
+                        readModel.journalEnd().thenCompose(end -> readModel.ask(0, end, readWait, view -> answer)),
+                        ctx.vertx().getOrCreateContext())
+                .timeout(readWait.toMillis(), TimeUnit.MILLISECONDS)
+                .otherwise(answer);
     }
 
     /** Makes what needs the gateways' secret: a session's cookie, or the secret of a key. */
