@@ -153,15 +153,16 @@ export class Session extends Source {
       // Another tab may have moved the session to another account.
       const { account = this.person } = await people('GET', '/session');
       await people('DELETE', '/session', undefined, account).catch(this.unlessEnded);
-      this.person = null;
     }
-    this.key = null;
-    this.account = null;
     await forget();
     const address = new URL(location.href);
     address.searchParams.delete('account');
     history.replaceState(null, '', address);
-    this.tell('change');
+    // The stream may have told of the end already: drawing the log-in form again would lose what is typed in it.
+    if (this.isOpen) {
+      this.person = this.key = this.account = null;
+      this.tell('change');
+    }
   }
 
   /** Headers that say who asks. */
