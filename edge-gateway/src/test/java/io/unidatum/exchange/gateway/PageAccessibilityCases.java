@@ -18,6 +18,7 @@ abstract class PageAccessibilityCases extends PageCases {
         browser.awaitText(".state", "Live");
         browser.type("#ticket-price", "50000");
         browser.type("#ticket-quantity", "0.01");
+        browser.awaitText(".sums", "Holds");
         browser.click("order-ticket form .submit");
         final Map<String, String> partsOfViews =
                 Map.of("chart", "chart,trades", "book", "book", "trade", "book,ticket", "orders", "orders");

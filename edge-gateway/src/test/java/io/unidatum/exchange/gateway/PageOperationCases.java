@@ -41,6 +41,7 @@ abstract class PageOperationCases extends PageCases {
         exchange.cluster().stop(leader);
 
         browser.click(".asks [role=option]:last-child");
+        browser.awaitText(".sums", "Holds");
         browser.click("order-ticket form .submit");
         browser.awaitText("dialog", "19 % above the market price 100.");
         browser.click("dialog .submit");
@@ -92,6 +93,7 @@ abstract class PageOperationCases extends PageCases {
         browser.click("#tab-open");
         browser.type("#ticket-price", "90");
         browser.type("#ticket-quantity", "1");
+        browser.awaitText(".sums", "Holds");
         browser.click("order-ticket form .submit");
         browser.awaitText("#panel-open", "90");
         assertThat(browser.run("return JSON.stringify({...localStorage, ...sessionStorage})")

@@ -13,6 +13,8 @@ import org.openqa.selenium.Keys;
 /** Placing orders, and hearing what became of them. The first case needs markets without trades. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class PageOrderCases extends PageCases {
+    private static final String SUBMIT = "order-ticket form .submit:enabled";
+
     @Test
     @Order(1)
     void shouldLetTwoPeopleTradeWithoutReadingAnything() {
@@ -73,10 +75,13 @@ abstract class PageOrderCases extends PageCases {
                 browser.type("#ticket-" + field.split("=")[0], field.split("=")[1]);
             }
             browser.type("#ticket-quantity", "2.5");
+            browser.awaitText(SUBMIT, "Buy 2.5 DEC");
             browser.awaitText(".sums", "Holds");
             final String said = browser.text(".sums div:nth-child(2) dd");
             browser.click("order-ticket form .submit");
             browser.awaitText("#tab-open", "Open orders (");
+            // The stream can be faster than the response, which clears the form.
+            browser.awaitText(SUBMIT, "Buy");
 
             final JsonNode usd = trader.get("/api/v1/account/balance").json().at("/balances/1");
             assertThat(said)
@@ -92,12 +97,16 @@ abstract class PageOrderCases extends PageCases {
     void shouldLetOnePlaceAndCancelByKeyboardAlone() {
         browser.open(url("?account=1003&market=ETH-USD"));
         browser.awaitText(".state", "Live");
+        browser.awaitText(".sums", "Available");
         browser.press("s");
         browser.press("p");
         browser.press("2000", Keys.ARROW_UP);
         browser.tab();
         browser.press("1.5", Keys.ENTER);
         browser.awaitText("#panel-open", "2,000.01");
+        browser.awaitText(".asks", "2,000.01");
+        browser.awaitText(SUBMIT, "Sell");
+        browser.type("#ticket-price", "1");
         browser.run("document.activeElement.blur()");
         browser.press("o", Keys.ARROW_DOWN);
         browser.press(Keys.ENTER);
@@ -138,8 +147,10 @@ abstract class PageOrderCases extends PageCases {
         browser.press(Keys.ENTER);
 
         browser.type("#ticket-price", "2100");
+        browser.awaitText(SUBMIT, "Sell 0.125 ETH at 2,100");
         browser.click("order-ticket form .submit");
         browser.awaitText("#panel-open", "Limit, GTC 2,100 – 0.125");
+        browser.awaitText(SUBMIT, "Sell");
         assertThat(browser.run("return document.querySelector('#ticket-quantity').value"))
                 .isEqualTo("");
     }

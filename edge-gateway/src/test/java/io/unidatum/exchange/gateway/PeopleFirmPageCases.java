@@ -40,6 +40,8 @@ abstract class PeopleFirmPageCases extends PeopleExchange {
         look("firm");
 
         browser.click("#firm button");
+        // The dialog grows, and moves, when its keys have loaded.
+        browser.awaitText("#sub-account", "Create an API key");
         browser.click("#rename summary");
         browser.type("#new-name", MARKUP + Keys.ENTER);
         browser.awaitText("dialog:last-of-type h2", MARKUP);

@@ -43,6 +43,7 @@ abstract class PeoplePageCases extends PeopleExchange {
         assertThat(browser.run(TYPED)).isEqualTo("");
         browser.type("#ticket-price", "90");
         browser.type("#ticket-quantity", "1");
+        browser.awaitText(".sums", "Holds");
         browser.click("order-ticket form .submit");
         browser.awaitText("#panel-open", "90");
         assertThat(browser.run("return document.cookie")).isEqualTo("");

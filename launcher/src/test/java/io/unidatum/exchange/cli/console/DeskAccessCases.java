@@ -34,6 +34,7 @@ abstract class DeskAccessCases extends DeskCases {
         browser.awaitText("#who", "ivy");
         browser.open(exchange.url("#invitation=" + token));
         browser.awaitText("#notices", "has been used or has expired");
+        browser.awaitText("#who", "ivy");
     }
 
     @Test

@@ -62,6 +62,8 @@ abstract class DeskCustomerCases extends DeskCases {
         browser.click("#tab-checks");
         browser.awaitText("#view", operator + ": asked for it");
         browser.click("#tab-orders");
+        // The open orders load apart, and push the button down.
+        awaitRow("Still open");
         browser.click("#older-orders");
         awaitRow("DEC/USD Sell limit 100 1 1 at 100 Filled");
 

@@ -6,6 +6,7 @@ import static io.unidatum.exchange.node.TestCommands.requestWithdrawal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.awaitility.Awaitility;
@@ -87,7 +88,8 @@ abstract class DeskMoneyCases extends DeskCases {
         confirm("paid", "of 59 USD of account 1005 is completed");
         browser.click("#to-overview");
         decide("#accept-withdrawal-" + (first + 1), "is accepted");
-        decide("#accept-withdrawal-" + (first + 2), "waiting for a second person");
+        browser.click("#accept-withdrawal-" + (first + 2));
+        confirm("checked", "waiting for a second person");
 
         visit("overview");
         approve("gil, ");
@@ -102,5 +104,9 @@ abstract class DeskMoneyCases extends DeskCases {
     private static void decide(final String button, final String result) {
         browser.click(button);
         confirm("checked", result);
+        // The list is drawn again without it, which moves the other buttons.
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(20))
+                .until(() -> browser.run("return document.querySelector('" + button + "')") == null);
     }
 }
