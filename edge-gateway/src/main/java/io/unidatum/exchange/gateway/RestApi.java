@@ -125,7 +125,6 @@ final class RestApi {
                 new PeopleClient(vertx, ctx.neighbours.accounts),
                 trading.authenticator(),
                 readModel,
-                ctx.limits.readWait,
                 trading.sender()::knowsLists);
         final DocsPages docs = DocsPages.get();
         final Consumer<Router> besides = router -> {

@@ -157,7 +157,7 @@ abstract class PeopleSessionCases extends PeopleExchange {
             Unchecked.await(() -> Thread.sleep(500));
             return view;
         });
-        await().until(isHeld::isDone);
+        await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(1)).until(isHeld::isDone);
 
         final RestClient.Answer answer = logIn("ron@example.com", PASSWORD);
 

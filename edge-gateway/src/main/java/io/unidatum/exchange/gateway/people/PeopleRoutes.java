@@ -32,21 +32,21 @@ public final class PeopleRoutes {
     private static final String KEY_ID = "key_id";
     private static final String GENERATION = "generation";
 
+    /** From the request on. Less than the page, a load balancer and a gateway that stops wait for an answer. */
+    private static final Duration MAX_HOLD = Duration.ofSeconds(2);
+
     private final PeopleClient people;
     private final SessionTokens sessions;
     private final Authenticator authenticator;
     private final ReadModel readModel;
-    private final Duration readWait;
     private final BooleanSupplier hasSpendingLimits;
 
     public PeopleRoutes(
             final PeopleClient people,
             final Authenticator authenticator,
             final ReadModel readModel,
-            final Duration readWait,
             final BooleanSupplier hasSpendingLimits) {
         this.readModel = readModel;
-        this.readWait = readWait;
         this.hasSpendingLimits = hasSpendingLimits;
         this.people = people;
         this.sessions = authenticator.sessions();
@@ -177,8 +177,10 @@ public final class PeopleRoutes {
         if (ctx.pathParam("id") != null) {
             question.put("id", ctx.pathParam("id"));
         }
+        final long startNs = System.nanoTime();
         return people.ask(question)
-                .compose(answer -> answer.has(KEY_ID) ? onceKnown(ctx, answer) : Future.succeededFuture(answer))
+                .compose(
+                        answer -> answer.has(KEY_ID) ? onceKnown(ctx, answer, startNs) : Future.succeededFuture(answer))
                 .map(answer -> finish(ctx, route, answer));
     }
 
@@ -186,11 +188,12 @@ public final class PeopleRoutes {
      * Holds a new session or key back until this gateway knows it, or its first use would be refused. The wait is
      * bounded and never fails the answer: the key exists, and its secret is shown only once.
      */
-    private Future<ObjectNode> onceKnown(final RoutingContext ctx, final ObjectNode answer) {
+    private Future<ObjectNode> onceKnown(final RoutingContext ctx, final ObjectNode answer, final long startNs) {
+        final Duration left = MAX_HOLD.minusNanos(System.nanoTime() - startNs);
         return Future.fromCompletionStage(
-                        readModel.journalEnd().thenCompose(end -> readModel.ask(0, end, readWait, view -> answer)),
+                        readModel.journalEnd().thenCompose(end -> readModel.ask(0, end, left, view -> answer)),
                         ctx.vertx().getOrCreateContext())
-                .timeout(readWait.toMillis(), TimeUnit.MILLISECONDS)
+                .timeout(Math.max(1, left.toMillis()), TimeUnit.MILLISECONDS)
                 .otherwise(answer);
     }
 
