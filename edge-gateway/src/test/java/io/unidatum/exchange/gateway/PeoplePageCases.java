@@ -9,6 +9,7 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.openqa.selenium.Keys;
 
 /** Signing up and logging in on the trading page. The first case signs up the first person. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -17,6 +18,20 @@ abstract class PeoplePageCases extends PeopleExchange {
             fetch('/api/v1/people/session', { method: 'DELETE',
               headers: { 'X-Session-Account': document.querySelector('account-menu').session.person } });
             """;
+    /** As behind a load balancer: REST refuses a new session once, and so does the stream. */
+    private static final String LATE_GATEWAYS = """
+            const [ask, send] = [fetch, WebSocket.prototype.send];
+            window.refusals = [];
+            const refuses = (door) => !refusals.includes(door) && refusals.push(door);
+            window.fetch = (url, request) => ask(url, String(url).endsWith('/session/signature') && refuses('REST')
+              ? { ...request, credentials: 'omit' } : request);
+            WebSocket.prototype.send = function (text) {
+              const message = JSON.parse(text);
+              send.call(this, message.type === 'auth' && refuses('stream')
+                ? JSON.stringify({ ...message, api_key: '1' }) : text);
+            };
+            """;
+
     private static final String TYPED =
             "return [...document.querySelectorAll('log-in input')].map((field) => field.value).join('')";
 
@@ -115,5 +130,21 @@ abstract class PeoplePageCases extends PeopleExchange {
         assertThat(browser.findings()).isEmpty();
         // The page learns from refusals, such as that a session has ended.
         assertThat(browser.errors()).allMatch(error -> error.contains("Failed to load resource"));
+    }
+
+    @Test
+    @Order(3)
+    void shouldStayLoggedInWhileOtherGatewaysHaveNotHeardOfTheSession() {
+        signUp("sam@example.com").receive(ExchangeTestCluster.USD, 321 * UNIT);
+        final Browser browser = browser();
+        browser.run(LOG_OUT_ELSEWHERE);
+        browser.awaitText("log-in", "Password");
+        browser.run(LATE_GATEWAYS);
+        browser.type("#log-in-email", "sam@example.com");
+        browser.type("#log-in-password", PASSWORD);
+        browser.press(Keys.ENTER);
+
+        browser.awaitText(".sums", "321");
+        assertThat(browser.run("return refusals.join()")).isEqualTo("REST,stream");
     }
 }

@@ -9,6 +9,9 @@ import { t } from './texts.js';
 /** Until the answer to a switch in another tab has replaced the cookie. */
 const SWITCH_MS = 2_000;
 
+/** Behind a load balancer, other gateways hear of a log-in later than the one that answered it. */
+const NEW_MS = 10_000;
+
 const encoder = new TextEncoder();
 
 export class Session extends Source {
@@ -57,6 +60,11 @@ export class Session extends Source {
     return this.account !== null || this.key !== null || this.person !== null;
   }
 
+  /** Whether a gateway may refuse the log-in only because it has not heard of it yet. */
+  get isNew() {
+    return this.person !== null && Date.now() - this.loggedInAt < NEW_MS;
+  }
+
   /** What its owner calls it. */
   get title() {
     return this.key ? t`API key ${this.key.id}` : this.person ? this.email ?? t`Account ${this.person}` : t`Test account ${this.account}`;
@@ -69,6 +77,7 @@ export class Session extends Source {
 
   logIn(account) {
     this.person = account;
+    this.loggedInAt = Date.now();
     this.email = null;
     this.tell('change');
     people('GET', '/profile', undefined, account).then(({ email }) => {
@@ -186,8 +195,8 @@ export class Session extends Source {
       if (signed) {
         return { type: 'auth', ...signed };
       }
-      if (this.isSwitching || this.person !== person) {
-        throw new Error('the session is being replaced');
+      if (this.isSwitching || this.person !== person || this.isNew) {
+        throw new Error('the session is being replaced, or is not known yet');
       }
       this.end();
       return null;

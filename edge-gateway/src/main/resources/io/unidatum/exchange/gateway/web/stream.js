@@ -6,6 +6,7 @@ const PING_MS = 2_000;
 const SILENCE_MS = 3_500;
 const MAX_SILENCE_MS = 30_000;
 const MAX_PAUSE_MS = 2_000;
+const GREETING = 'greeting';
 
 /** What an exchange answers that has not started yet, whole or in part. */
 const LATER = ['STARTING', 'MARKET_DATA_UNAVAILABLE', 'SEQUENCE_NOT_REACHED', 'INTERNAL'];
@@ -108,6 +109,9 @@ export class Stream extends Source {
       if (LATER.includes(message.code)) {
         setTimeout(() => this.again(message.id), PING_MS);
       }
+      if (message.id === GREETING && this.session.isNew) {
+        setTimeout(() => this.socket === socket && this.restart(), PING_MS);
+      }
       this.tell('error', message);
     } else if (message.channel) {
       this.tell(message.type, message);
@@ -128,7 +132,7 @@ export class Stream extends Source {
       }
       if (greeting) {
         this.isSigned = true;
-        this.send(greeting);
+        this.send({ id: GREETING, ...greeting });
       }
       this.isGreeted = true;
       this.pause = 0;
