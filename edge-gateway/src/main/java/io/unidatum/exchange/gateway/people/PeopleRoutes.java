@@ -32,7 +32,7 @@ public final class PeopleRoutes {
     private static final String KEY_ID = "key_id";
     private static final String GENERATION = "generation";
 
-    /** From the request on. Less than the page, a load balancer and a gateway that stops wait for an answer. */
+    /** Counted from the request. The page, a load balancer and a stopping gateway all wait longer for an answer. */
     private static final Duration MAX_HOLD = Duration.ofSeconds(2);
 
     private final PeopleClient people;
