@@ -13,7 +13,6 @@ import io.unidatum.exchange.runtime.RedisAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Two gateways, and two publishers that a gateway follows: what a client sees when it loses one of them. */
@@ -66,6 +65,10 @@ class SideBySideTest {
                 rest.as(1005).post("/api/v1/orders", ORDER.replace("0.001", "0.0009"));
                 final FollowedOrders orders = new FollowedOrders(level3, "DEC/BTC");
                 client.send("{\"type\":\"subscribe\",\"channels\":[\"orderbook\",\"trades\"],\"symbol\":\"DEC/BTC\"}");
+                // A trade before the snapshots would be in them, and never be an update.
+                final long bookSequence =
+                        client.next("orderbook").get("sequence").asLong();
+                assertThat(client.next("trades").get("snapshot").asBoolean()).isTrue();
                 trade(rest, 1, 10);
                 second.close();
                 trade(rest, 11, 20);
@@ -74,8 +77,7 @@ class SideBySideTest {
                 Exchange.shared().stopPublisher();
                 trade(rest, 21, 30);
 
-                assertThat(quantitiesSeen(client, 30))
-                        .isEqualTo(IntStream.rangeClosed(1, 30).boxed().toList());
+                assertToldInOrder(client, bookSequence, 30);
                 rest.as(1005).post("/api/v1/orders", ORDER.replace("0.001", "0.0008"));
                 orders.until(() -> orders.orders().stream().anyMatch(order -> order.price() == 80_000));
                 assertThat(orders.orders())
@@ -100,11 +102,11 @@ class SideBySideTest {
         }
     }
 
-    /** The trades' quantities as they were told, while the book's updates follow each other without a gap. */
-    private static List<Integer> quantitiesSeen(final WsClient client, final int count) {
-        final List<Integer> seen = new ArrayList<>();
-        long bookSequence = -1;
-        while (seen.size() < count) {
+    /** The trades' quantities count up from 1, while the book's updates follow each other without a gap. */
+    private static void assertToldInOrder(final WsClient client, final long snapshotSequence, final int count) {
+        int seen = 0;
+        long bookSequence = snapshotSequence;
+        while (seen < count) {
             final JsonNode message = client.next();
             final boolean snapshot = message.path("snapshot").asBoolean();
             if ("orderbook".equals(message.path("type").asText())) {
@@ -114,11 +116,12 @@ class SideBySideTest {
                 assertThat(message.get("sequence").asLong()).isGreaterThan(bookSequence);
                 bookSequence = message.get("sequence").asLong();
             } else if ("trades".equals(message.path("type").asText()) && !snapshot) {
-                message.get("trades")
-                        .forEach(trade -> seen.add(trade.get("quantity").asInt()));
+                for (final JsonNode trade : message.get("trades")) {
+                    assertThat(trade.get("quantity").asInt()).as("%s", message).isEqualTo(++seen);
+                }
             }
         }
-        return seen;
+        assertThat(seen).isEqualTo(count);
     }
 
     private static void trade(final RestClient rest, final int firstQuantity, final int lastQuantity) {
