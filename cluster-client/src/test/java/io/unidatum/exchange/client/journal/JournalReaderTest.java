@@ -134,14 +134,12 @@ class JournalReaderTest {
         final CollectedEvents events = new CollectedEvents(0);
         read(events, JournalPoint.START, 1);
         stepUntil(() -> events.point().equals(frames.point()));
-        stepUntil(() -> reader.status().memberIds().size() == 1);
-        // The first member, unless connecting to it took too long.
-        final int dying = reader.status().memberIds().get(0);
+        stepUntil(() -> reader.status().memberIds().equals(List.of(0)));
 
-        members.get(dying).freeze();
-        append(frames, 100, members.get(1 - dying));
+        first.freeze();
+        append(frames, 100, second);
         stepUntil(() -> events.point().equals(frames.point()));
-        stepUntil(() -> reader.status().memberIds().equals(List.of(1 - dying)));
+        stepUntil(() -> reader.status().memberIds().equals(List.of(1)));
     }
 
     @Test
