@@ -122,6 +122,10 @@ abstract class PeopleExchange {
 
     /** Somebody who is logged in, and what his browser would send. */
     record Person(String account, String cookie) {
+        static Person of(final RestClient.Answer logIn) {
+            return new Person(logIn.text("account"), logIn.header("Set-Cookie").replaceAll(";.*", ""));
+        }
+
         RestClient at(final int port) {
             return new RestClient(port).with("Cookie", cookie).with("X-Session-Account", account);
         }
@@ -163,8 +167,7 @@ abstract class PeopleExchange {
     static Person signUp(final String email) {
         final RestClient.Answer answer = choosePassword(email, PASSWORD);
         assertThat(answer.header("Set-Cookie")).containsIgnoringCase("HttpOnly").contains("SameSite=Strict");
-        final Person person =
-                new Person(answer.text("account"), answer.header("Set-Cookie").replaceAll(";.*", ""));
+        final Person person = Person.of(answer);
         for (final EdgeGateway each : new EdgeGateway[] {gateway, other}) {
             await().until(() ->
                     person.at(each.restPort()).get("/api/v1/account/info").status() == 200);

@@ -154,15 +154,14 @@ abstract class PeopleSessionCases extends PeopleExchange {
         final CompletableFuture<Void> isHeld = new CompletableFuture<>();
         gateway.readModel().ask(0, 0, Duration.ofSeconds(10), view -> {
             isHeld.complete(null);
+            // This is the fault itself. It must end unasked, since the log-in waits for the view.
             Unchecked.await(() -> Thread.sleep(500));
             return view;
         });
         await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(1)).until(isHeld::isDone);
 
-        final RestClient.Answer answer = logIn("ron@example.com", PASSWORD);
+        final Person ron = Person.of(logIn("ron@example.com", PASSWORD));
 
-        final Person ron =
-                new Person(answer.text("account"), answer.header("Set-Cookie").replaceAll(";.*", ""));
         assertThat(ron.here().get("/api/v1/people/session").text("logged_in")).isEqualTo("true");
     }
 
