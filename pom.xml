@@ -11,6 +11,7 @@
   <description>An open, fault-tolerant spot cryptocurrency exchange on Aeron Cluster</description>
 
   <modules>
+    <module>aeron-patch</module>
     <module>sbe-schemas</module>
     <module>runtime</module>
     <module>order-book</module>
@@ -328,14 +329,10 @@
       </dependency>
 
       <dependency>
-        <groupId>io.aeron</groupId>
-        <artifactId>aeron-cluster</artifactId>
-        <version>${aeron.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.aeron</groupId>
-        <artifactId>aeron-archive</artifactId>
-        <version>${aeron.version}</version>
+        <!-- Takes the place of aeron-cluster and aeron-archive, on which no other module may depend. -->
+        <groupId>io.unidatum.exchange</groupId>
+        <artifactId>aeron-patch</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.aeron</groupId>

@@ -26,12 +26,8 @@
       <artifactId>trader-client</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.aeron</groupId>
-      <artifactId>aeron-cluster</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.aeron</groupId>
-      <artifactId>aeron-archive</artifactId>
+      <groupId>io.unidatum.exchange</groupId>
+      <artifactId>aeron-patch</artifactId>
     </dependency>
     <dependency>
       <groupId>io.aeron</groupId>

@@ -25,12 +25,8 @@
       <artifactId>order-book</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.aeron</groupId>
-      <artifactId>aeron-cluster</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.aeron</groupId>
-      <artifactId>aeron-archive</artifactId>
+      <groupId>io.unidatum.exchange</groupId>
+      <artifactId>aeron-patch</artifactId>
     </dependency>
     <dependency>
       <groupId>io.aeron</groupId>

@@ -34,8 +34,8 @@
       <artifactId>ethereum-devnet</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.aeron</groupId>
-      <artifactId>aeron-cluster</artifactId>
+      <groupId>io.unidatum.exchange</groupId>
+      <artifactId>aeron-patch</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

@@ -9,12 +9,12 @@ import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.unidatum.exchange.node.archive.FrameChecksum;
-import io.unidatum.exchange.node.archive.UnflushedRecording;
 import io.unidatum.exchange.node.election.ClusterTime;
 import io.unidatum.exchange.node.election.LogInvitation;
 import io.unidatum.exchange.node.election.LogPace;
 import io.unidatum.exchange.node.election.LogReceiver;
 import io.unidatum.exchange.node.election.ServiceClient;
+import io.unidatum.exchange.node.journal.JournalFlush;
 import io.unidatum.exchange.node.service.OperatorAuthorisation;
 import io.unidatum.exchange.node.service.OperatorKeys;
 import io.unidatum.exchange.node.service.SessionAuthenticator;
@@ -91,7 +91,7 @@ final class ComponentContexts {
                 .segmentFileLength(ctx.archiveSegmentLength)
                 .fileSyncLevel(ctx.fileSyncLevel)
                 .catalogFileSyncLevel(ctx.fileSyncLevel)
-                .conductorDutyCycleTracker(new UnflushedRecording())
+                .fileSyncExemption(JournalFlush::covers)
                 .maxConcurrentRecordings(MAX_RECORDINGS)
                 .maxConcurrentReplays(MAX_REPLAYS)
                 .recordChecksum(ctx.recordChecksum)

@@ -7,16 +7,15 @@ import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
+import io.aeron.patch.AeronPatch;
 import io.unidatum.exchange.node.disk.Housekeeping;
 import io.unidatum.exchange.node.disk.HousekeepingFacts;
 import io.unidatum.exchange.node.election.ElectionTrace;
-import io.unidatum.exchange.node.election.LateLeader;
 import io.unidatum.exchange.node.election.LeaderChange;
 import io.unidatum.exchange.node.election.PeerWatch;
 import io.unidatum.exchange.node.election.StuckElection;
 import io.unidatum.exchange.node.journal.JournalFlush;
 import io.unidatum.exchange.node.membership.Admission;
-import io.unidatum.exchange.node.membership.JoinDecision;
 import io.unidatum.exchange.node.membership.LocalMember;
 import io.unidatum.exchange.node.membership.MemberStateEndpoint;
 import io.unidatum.exchange.node.membership.PeerStates;
@@ -56,9 +55,6 @@ import org.slf4j.LoggerFactory;
 public final class ExchangeNode implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(ExchangeNode.class);
     private static final long WATCH_INTERVAL_MS = 200;
-
-    /** Looks at an election before the others are asked about it: some 3 s, when most are over. */
-    private static final long PATIENT_LOOKS = 15;
 
     private static final long HOUSEKEEPING_STEP_MS = 20;
 
@@ -128,19 +124,11 @@ public final class ExchangeNode implements AutoCloseable {
     public Optional<Throwable> awaitTermination() throws InterruptedException {
         final StuckElection stuck =
                 new StuckElection(TimeUnit.NANOSECONDS.toMillis(ctx.serviceJoinTimeoutNs) / WATCH_INTERVAL_MS);
-        final PeerStates peers = PeerStates.ofOthers(ctx.members, ctx.memberId);
-        final LateLeader late = new LateLeader(
-                PATIENT_LOOKS,
-                () -> JoinDecision.of(peers.ask(), ctx.members.size()).leader() != null);
         while (!ended.await(WATCH_INTERVAL_MS, TimeUnit.MILLISECONDS)) {
             watch();
             if (stuck.look(electionTrace, health.facts().servicePosition())) {
                 onFailure(new IllegalStateException(
                         "this node's service cannot join the new leader's log: the node must be restarted"));
-            }
-            if (late.look(electionTrace)) {
-                onFailure(new IllegalStateException(
-                        "this node was elected, but the others follow another leader: it must be restarted"));
             }
         }
         return Optional.ofNullable(failure.get());
@@ -207,6 +195,7 @@ public final class ExchangeNode implements AutoCloseable {
     }
 
     private void start() throws IOException {
+        AeronPatch.verify();
         dataFolder = DataFolder.lock(ctx);
         if (Files.exists(ctx.dataDir.resolve(TakeOver.STANDBY_FILE))) {
             throw new NodeStartException(

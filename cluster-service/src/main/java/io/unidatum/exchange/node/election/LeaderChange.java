@@ -4,6 +4,7 @@ import io.aeron.AeronCounters;
 import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.FailoverControl;
 import io.aeron.driver.status.StreamCounter;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -31,7 +32,7 @@ public final class LeaderChange {
     private final Queue<Integer> ended = new ConcurrentLinkedQueue<>();
 
     private volatile CountDownLatch drained;
-    private volatile ModuleFields module;
+    private volatile FailoverControl module;
     private ConsensusModule.Context context;
     private long state = ElectionState.CLOSED.code();
     private long changedNs;
@@ -57,7 +58,7 @@ public final class LeaderChange {
 
     /** To be called before the module's service starts. */
     public void onStarted(final ConsensusModule started) {
-        module = new ModuleFields(started);
+        module = started.failoverControl();
     }
 
     /** If that member leads, an election begins without the wait for its heartbeats and for its vote. */
@@ -85,8 +86,8 @@ public final class LeaderChange {
             electIfLeaderEnded();
         }
         if (drained != null) {
-            module.ignoreIngress();
-            if (isCommittedEverywhere(module.writtenPosition())) {
+            module.suspendIngress();
+            if (isCommittedEverywhere(module.publishedPosition())) {
                 drained.countDown();
             }
         }
@@ -99,7 +100,7 @@ public final class LeaderChange {
         }
         if (isChanging) {
             // Several steps of an election wait for news that Aeron reads only every 10 ms.
-            module.tickSoon();
+            module.requestSlowTick();
             isChanging = System.nanoTime() - changedNs < AFTERMATH_NS;
         }
     }

@@ -6,7 +6,7 @@ import java.util.Set;
 /**
  * Finds an election that cannot end. Before a node takes part in a new term, the consensus module waits for its service
  * to join the leader's log, without a limit: also if the service failed to join it. The others then have one node less,
- * and nobody notices. A service that merely waits for the log gives up by itself ({@link LogJoin}).
+ * and nobody notices. A service that merely waits for the log gives up by itself.
  */
 public final class StuckElection {
     /** Each ends soon or moves the service on, unless the consensus module waits for its service. */

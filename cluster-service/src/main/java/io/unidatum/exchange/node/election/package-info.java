@@ -1,6 +1,6 @@
 /**
- * What makes elections safe, rare and short: no member follows a leader of an earlier term, a leader whose process has
- * ended is noticed at once, and one that is only slow stays in office.
+ * Makes elections rare and short: the end of a leader's process is noticed at once, and a leader that is only slow
+ * stays in office. Safety does not depend on this package; see {@link io.aeron.cluster.RaftRules}.
  *
  * <p>Start with {@link io.unidatum.exchange.node.election.PeerWatch} and
  * {@link io.unidatum.exchange.node.election.LeaderChange}.

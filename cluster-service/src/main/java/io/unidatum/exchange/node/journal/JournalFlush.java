@@ -1,8 +1,10 @@
 package io.unidatum.exchange.node.journal;
 
+import io.aeron.CommonContext;
+import io.aeron.Subscription;
 import io.aeron.archive.Archive;
 import io.unidatum.exchange.node.archive.RecordingExtent;
-import io.unidatum.exchange.node.archive.UnflushedRecording;
+import io.unidatum.exchange.protocol.JournalLayout;
 import io.unidatum.exchange.runtime.Daemons;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -58,11 +60,10 @@ public final class JournalFlush {
         flushed = position;
     }
 
-    /** To be called when the archive has begun to record the journal. */
-    void onRecording(final long recordingId) {
-        if (isWanted) {
-            UnflushedRecording.exempt(archive, recordingId);
-        }
+    /** Selects the journal that the service writes. A copy from another member is still flushed by the archive. */
+    public static boolean covers(final Subscription recorded) {
+        return recorded.streamId() == JournalLayout.STREAM_ID
+                && recorded.channel().startsWith(CommonContext.IPC_CHANNEL);
     }
 
     /** Whether a flush is under way, whose files must stay. */

@@ -203,7 +203,6 @@ public final class JournalWriter implements JournalSink, AutoCloseable {
                 flush.onCut(position);
             }
             publication = recording.resume();
-            flush.onRecording(recording.recordingId());
             LOGGER.info(
                     "journal recording: recordingId={} from sequence={} position={}",
                     recording.recordingId(),

@@ -14,8 +14,6 @@ import io.aeron.cluster.service.ClusterCounters;
 import io.aeron.driver.MediaDriver;
 import io.unidatum.exchange.node.archive.ReadOnlyArchiveProxy;
 import io.unidatum.exchange.node.election.ElectionTrace;
-import io.unidatum.exchange.node.election.GuardedModule;
-import io.unidatum.exchange.node.election.LogJoin;
 import io.unidatum.exchange.runtime.duty.DriverLoop;
 import io.unidatum.exchange.runtime.time.ProcessClock;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +37,6 @@ final class FewThreads implements NodeThreads {
     private final ElectionTrace electionTrace;
     private final boolean isArchiveInLoop;
     private final DriverLoop loop;
-    private final LogJoin logJoin = new LogJoin();
     private String aeronDirectoryName;
     private AgentInvoker archiveProxy;
     private volatile boolean isLeader;
@@ -99,7 +96,7 @@ final class FewThreads implements NodeThreads {
         final CompletableFuture<Void> isConcluded = new CompletableFuture<>();
         context.idleStrategySupplier(() -> {
             isConcluded.complete(null);
-            return logJoin.consensusModule(loop.waitInPlace());
+            return loop.waitInPlace();
         });
         final CompletableFuture<ConsensusModule> module = loop.submit(() -> inLoop(context));
         module.whenComplete((started, failure) -> {
@@ -114,7 +111,7 @@ final class FewThreads implements NodeThreads {
     @Override
     public IdleStrategy service() {
         // Nobody waits for what a follower's service does.
-        return logJoin.service(loop.group().newMember(() -> isLeader ? 0 : FOLLOWER_REST_NS, () -> commitPosition));
+        return loop.group().newMember(() -> isLeader ? 0 : FOLLOWER_REST_NS, () -> commitPosition);
     }
 
     @Override
@@ -151,7 +148,7 @@ final class FewThreads implements NodeThreads {
 
     private ConsensusModule inLoop(final ConsensusModule.Context context) {
         final Aeron aeron = client("consensus-module", errors.of("consensus-module"));
-        final ConsensusModule module = GuardedModule.launch(context.aeron(aeron)
+        final ConsensusModule module = ConsensusModule.launch(context.aeron(aeron)
                 .ownsAeronClient(true)
                 .archiveContext(archiveClient(context.clusterId()))
                 .errorCounter(ClusterCounters.allocate(

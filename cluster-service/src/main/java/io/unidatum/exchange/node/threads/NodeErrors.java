@@ -60,7 +60,7 @@ public final class NodeErrors {
             LOGGER.debug("while the node ends: component={}", component, error);
         } else if (error instanceof AgentTerminationException
                 || error instanceof Error
-                || isOutOfStep(error)
+                || isFatal(error)
                 || isUnrecorded(component, error)) {
             LOGGER.error("component ended: component={}", component, error);
             onFatal.accept(error.getCause() == null ? error : error.getCause());
@@ -74,13 +74,9 @@ public final class NodeErrors {
         }
     }
 
-    /**
-     * A leader that stepped down in its election skips a snapshot in the log of the term before, and its service does
-     * not. From then on the two count differently, and each election fails until the node starts again.
-     */
-    private static boolean isOutOfStep(final Throwable error) {
-        return error instanceof ClusterException
-                && String.valueOf(error.getMessage()).contains("ack out of sequence");
+    /** Aeron carries on after such an error, although every later election would fail until the node restarts. */
+    private static boolean isFatal(final Throwable error) {
+        return error instanceof ClusterException cluster && cluster.category() == AeronException.Category.FATAL;
     }
 
     /** A consensus module that cannot write down a term would try again at once, a thousand times a second. */

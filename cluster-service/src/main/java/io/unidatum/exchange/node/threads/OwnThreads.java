@@ -7,8 +7,6 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.unidatum.exchange.node.archive.ReadOnlyArchiveProxy;
 import io.unidatum.exchange.node.election.ElectionTrace;
-import io.unidatum.exchange.node.election.GuardedModule;
-import io.unidatum.exchange.node.election.LogJoin;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
@@ -19,7 +17,6 @@ final class OwnThreads implements NodeThreads {
     private final Supplier<IdleStrategy> idle;
     private final NodeErrors errors;
     private final ElectionTrace electionTrace;
-    private final LogJoin logJoin = new LogJoin();
     private AutoCloseable archiveProxy;
 
     OwnThreads(final Supplier<IdleStrategy> idle, final NodeErrors errors, final ElectionTrace electionTrace) {
@@ -47,14 +44,14 @@ final class OwnThreads implements NodeThreads {
 
     @Override
     public CompletableFuture<ConsensusModule> launch(final ConsensusModule.Context context) {
-        return CompletableFuture.completedFuture(GuardedModule.launch(
-                context.idleStrategySupplier(() -> electionTrace.around(logJoin.consensusModule(idle.get()), context))
+        return CompletableFuture.completedFuture(
+                ConsensusModule.launch(context.idleStrategySupplier(() -> electionTrace.around(idle.get(), context))
                         .threadFactory(errors.threads("consensus-module"))));
     }
 
     @Override
     public IdleStrategy service() {
-        return logJoin.service(idle.get());
+        return idle.get();
     }
 
     @Override

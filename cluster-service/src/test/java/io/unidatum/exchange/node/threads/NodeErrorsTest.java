@@ -28,7 +28,8 @@ class NodeErrorsTest {
 
     @Test
     void shouldEndTheNodeWhenItsServiceAndItsConsensusModuleCountDifferently() {
-        final ClusterException error = new ClusterException("ack out of sequence: expected [ackId=4]");
+        final ClusterException error =
+                new ClusterException("ack out of sequence: expected [ackId=4]", ClusterException.Category.FATAL);
 
         errors.of("consensus-module").onError(new ClusterException("failed to join"));
         errors.of("consensus-module").onError(error);
