@@ -29,7 +29,7 @@ final class DeadHostDrill {
     }
 
     private static void lose(final DrillSession session, final DrillTargets targets, final int silentPort) {
-        session.warmUp(FaultDrill.WARM_UP);
+        session.warmUp();
         final RunningExchange exchange = targets.exchange();
         final String silent = exchange.host() + ":" + silentPort;
         try (RedisSentinel sentinel =

@@ -36,6 +36,7 @@ final class DrillRun {
     private final Map<String, String> settings = new HashMap<>();
     private final Equipment equipment = new Equipment();
     private Consumer<RunningExchange> preparation = exchange -> {};
+    private Consumer<RunningExchange> onStarted = exchange -> {};
     private Path launcher;
     private volatile RunningExchange running;
 
@@ -52,6 +53,12 @@ final class DrillRun {
     /** Sets what is done to the exchange before it starts. */
     DrillRun prepare(final Consumer<RunningExchange> what) {
         preparation = what;
+        return this;
+    }
+
+    /** Sets what is done once the exchange is ready, before any load. */
+    DrillRun onStarted(final Consumer<RunningExchange> what) {
+        onStarted = what;
         return this;
     }
 
@@ -92,6 +99,7 @@ final class DrillRun {
             preparation.accept(exchange);
             exchange.start();
             equipment.onStarted(exchange);
+onStarted.accept(exchange);
             console.line("the exchange runs: REST port " + exchange.ports().rest(0) + ", SEED=" + seed);
             return play.run(equipment.targets(exchange, seed), folder, console);
         }
@@ -138,7 +146,7 @@ final class DrillRun {
             throws Exception {
         try {
             body.run(session, targets);
-            session.reach(DrillSettings.operations());
+            session.reach(DrillSettings.operations(session.rate()));
         } catch (final IllegalStateException ex) {
             session.verdict().check("the exchange is healthy again after each fault", List.of(ex.getMessage()));
         }

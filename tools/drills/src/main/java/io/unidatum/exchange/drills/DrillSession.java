@@ -45,6 +45,8 @@ public final class DrillSession implements AutoCloseable {
     private static final Duration FULL_LOAD = Duration.ofSeconds(10);
 
     private static final int ORDERS_BETWEEN = 100;
+    private static final long WARM_UP_REQUESTS = 3_000;
+    private static final long MAX_WARM_UP_S = 15;
 
     private final RunningExchange exchange;
     private final Console console;
@@ -67,13 +69,14 @@ public final class DrillSession implements AutoCloseable {
         this.exchange = exchange;
         this.folder = folder;
         this.console = console;
-        console.line("load: " + settings + ", SEED=" + settings.seed());
         load = new RacingLoad(exchange, settings, history());
-        fullLoad = new FullLoad(load);
         feed = new FeedWitness(exchange, TIMEOUT);
         guarded = new GuardedOrders(exchange);
-        startNs = System.nanoTime();
         load.start();
+        console.line(load.description());
+        fullLoad = new FullLoad(load);
+        requestsBeforeStart = load.counts().requests();
+        startNs = System.nanoTime();
     }
 
     /** Begins to load an exchange, telling on standard output how it goes on. */
@@ -155,13 +158,18 @@ public final class DrillSession implements AutoCloseable {
     }
 
     /**
-     * Goes on without a fault until the load has sent so many requests, which do not count for its rate: code that runs
-     * for the first time is slow, and no exchange stays that young.
+     * Runs the load without a fault for a while. These requests do not count towards the achieved rate, because code
+     * that runs for the first time is slow.
      */
-    void warmUp(final long requests) {
-        reach(requests);
+    void warmUp() {
+        reach(Math.min(WARM_UP_REQUESTS, MAX_WARM_UP_S * rate()));
         requestsBeforeStart = load.counts().requests();
         startNs = System.nanoTime();
+    }
+
+    /** The rate that was requested or chosen, in requests a second. */
+    int rate() {
+        return load.settings().rate();
     }
 
     /** Requests a second that the load sent while it ran, without its warm-up; 0 before it has stopped. */
@@ -253,13 +261,14 @@ public final class DrillSession implements AutoCloseable {
         return IntStream.range(0, exchange.copies("GATEWAYS")).mapToObj(exchange::health);
     }
 
-    /** Waits until some more orders are acknowledged. */
+    /** Waits until more orders are acknowledged than can have been in flight already. */
     void awaitOrders() {
-        final int before = load.acknowledgements().count();
+        final int inFlight = load.counts().inFlight();
+final int goal = load.acknowledgements().count() + inFlight + Math.min(ORDERS_BETWEEN, rate());
         Await.until(
                 "orders are acknowledged; " + load.counts(),
                 TIMEOUT,
-                () -> load.acknowledgements().count() >= before + ORDERS_BETWEEN);
+                () -> load.acknowledgements().count() >= goal);
     }
 
     private static void rest(final Duration time, final long sinceNs) {

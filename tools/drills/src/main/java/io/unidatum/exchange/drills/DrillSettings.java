@@ -9,18 +9,17 @@ import java.util.List;
 /** What a drill reads from the environment. */
 final class DrillSettings {
     static final String SERVICE_BACK_MS = "SERVICE_BACK_MS";
-    private static final int RATE = 1_100;
     private static final int ACCOUNTS = 20;
-    private static final long OPERATIONS = 20_000;
+    private static final long SECONDS_OF_LOAD = 20;
 
     private DrillSettings() {}
 
     /** The settings of a drill under load, with the drill's own before them. */
     static List<String> lines(final String... own) {
         final List<String> lines = new ArrayList<>(List.of(own));
-        lines.add("RATE        requests per second; default: " + RATE);
+        lines.add("RATE        requests per second; default: what this machine is measured to sustain");
         lines.add("ACCOUNTS    accounts that send them, with 3 clients each; default: " + ACCOUNTS);
-        lines.add("OPERATIONS  minimum number of requests; default: " + OPERATIONS);
+        lines.add("OPERATIONS  minimum number of requests; default: " + SECONDS_OF_LOAD + " times RATE");
         lines.add("SEED        seed of load and faults; default: random");
         lines.add(SERVICE_BACK_MS + "  longest outage allowed after a fault; default: no limit");
         lines.add("FOLDER      keep state, history and report there; default: a folder that is erased");
@@ -36,13 +35,14 @@ final class DrillSettings {
         return LoadSettings.of(
                         name.substring(0, 1),
                         Math.toIntExact(number("ACCOUNTS", ACCOUNTS, 1)),
-                        Math.toIntExact(number("RATE", RATE, 1)),
+                        Math.toIntExact(number("RATE", LoadSettings.MEASURED_RATE, 1)),
                         seed)
                 .withBinary();
     }
 
-    static long operations() {
-        return number("OPERATIONS", OPERATIONS, 0);
+    /** The minimum number of requests of a drill whose load has the given rate. */
+    static long operations(final int rate) {
+        return number("OPERATIONS", SECONDS_OF_LOAD * rate, 0);
     }
 
     /**

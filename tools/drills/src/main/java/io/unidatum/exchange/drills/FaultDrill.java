@@ -24,9 +24,6 @@ final class FaultDrill {
         }
     }
 
-    /** Requests before the first fault. */
-    static final long WARM_UP = 3_000;
-
     private static final long MOST_MINUTES = 30;
 
     private final String name;
@@ -90,7 +87,7 @@ final class FaultDrill {
         final DrillRun run = new DrillRun(drill, settings);
         needs.forEach(run.equipment()::need);
         return run.run((session, targets) -> {
-            session.warmUp(WARM_UP);
+            session.warmUp();
             final long startNs = System.nanoTime();
             for (int i = 0; i < count && System.nanoTime() - startNs < TimeUnit.MINUTES.toNanos(minutes); i++) {
                 session.awaitFullLoad();

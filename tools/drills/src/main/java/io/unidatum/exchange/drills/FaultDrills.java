@@ -131,7 +131,7 @@ public final class FaultDrills implements TaskCatalogue {
                 List.of("the settings of each drill apply")));
         drills.add(drill(
                 "false-elections",
-                "full load without a fault: counts elections, of which there must be none",
+                "steady load without a fault: counts elections, of which there must be none",
                 QuietDrill::run,
                 DrillSettings.lines("MINUTES     duration; default: " + QuietDrill.MINUTES)));
         drills.add(drill(

@@ -24,7 +24,7 @@ final class PowerCutDrill {
         final DrillRun run = new DrillRun(name, Map.of("SNAPSHOT_INTERVAL_S", "15"));
         run.equipment().need(Equipment.Part.POWER);
         return run.run((session, targets) -> LedgerDrill.withFunds(session, targets, () -> {
-            session.warmUp(FaultDrill.WARM_UP);
+            session.warmUp();
             final List<String> wrong = new ArrayList<>();
             long reports = 0;
             for (int cut = 0; cut < cuts; cut++) {

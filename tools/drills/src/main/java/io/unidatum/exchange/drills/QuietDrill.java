@@ -1,5 +1,6 @@
 package io.unidatum.exchange.drills;
 
+import java.util.concurrent.atomic.AtomicLong;
 import java.time.Duration;
 import java.util.Map;
 
@@ -12,8 +13,12 @@ final class QuietDrill {
 
     static int run(final String name) throws Exception {
         final long minutes = DrillSettings.number("MINUTES", MINUTES, 1);
-        return new DrillRun(name, Map.of()).run((session, targets) -> {
-            final long before = targets.exchange().cluster().elections();
+        // Elections during the first, slow requests count too, while the rate is still being chosen.
+final AtomicLong atStart = new AtomicLong();
+final DrillRun run = new DrillRun(name, Map.of());
+run.onStarted(exchange -> atStart.set(exchange.cluster().elections()));
+return run.run((session, targets) -> {
+            final long before = atStart.get();
             final long startNs = System.nanoTime();
             long elections = before;
             while (System.nanoTime() - startNs < Duration.ofMinutes(minutes).toNanos()) {

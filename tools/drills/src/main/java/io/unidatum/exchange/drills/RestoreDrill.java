@@ -14,17 +14,16 @@ final class RestoreDrill {
     private RestoreDrill() {}
 
     static int run(final String name) throws Exception {
-        final long operations = DrillSettings.operations();
         return new DrillRun(name, Map.of()).play((targets, folder, console) -> {
             final TotalLoss loss = new TotalLoss(targets.exchange(), folder, console);
-            loss.happen(DrillSettings.load("before", targets.seed()), operations / 2);
+            final int rate = loss.happen(DrillSettings.load("before", targets.seed()));
             loss.restore();
             final LoadSettings after =
-                    DrillSettings.load("after", targets.seed()).from(FIRST_ACCOUNT_AFTERWARDS);
+                    DrillSettings.load("after", targets.seed()).at(rate).from(FIRST_ACCOUNT_AFTERWARDS);
             try (DrillSession session = new DrillSession(targets.exchange(), after, folder, console)) {
                 session.withCustody();
                 loss.judge(session);
-                session.reach(operations / 2);
+                session.reach(DrillSettings.operations(rate) / 2);
                 loss.judgeFunds(session);
                 session.judge();
                 return Summary.print(name, session, console);

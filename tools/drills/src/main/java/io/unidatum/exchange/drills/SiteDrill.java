@@ -58,6 +58,7 @@ final class SiteDrill implements AutoCloseable {
     private FundsLoad funds;
     private ChainLoad payments;
     private long faultMs;
+private int rate;
 
     private SiteDrill(final boolean isCutOff) {
         this.isCutOff = isCutOff;
@@ -100,14 +101,14 @@ final class SiteDrill implements AutoCloseable {
         said.lines().filter(line -> !line.isBlank() && !line.startsWith("  ")).forEach(console::plain);
         final List<String> beside = isCutOff ? reconnectFirst() : List.of();
 
-        final LoadSettings after = DrillSettings.load("after", seed).from(FIRST_ACCOUNT_AFTERWARDS);
+        final LoadSettings after = DrillSettings.load("after", seed).at(rate).from(FIRST_ACCOUNT_AFTERWARDS);
         try (DrillSession session = new DrillSession(second, after, folder, console)) {
             session.withCustody();
             if (isCutOff) {
                 session.verdict().check("the first site stays down once it is connected again", beside);
             }
             judgeLoss(before, said, session);
-            session.reach(DrillSettings.operations() / 2);
+            session.reach(DrillSettings.operations(rate) / 2);
             new FundsJudge(second, TIMEOUT).judgeAfter(funds, session.verdict());
             if (payments != null) {
                 payments.goOnAt(second);
@@ -124,6 +125,8 @@ final class SiteDrill implements AutoCloseable {
     private List<Operation> loadAndLose(final long seed, final Path history) throws IOException, InterruptedException {
         try (RacingLoad load = new RacingLoad(first, DrillSettings.load("before", seed), history)) {
             load.start();
+console.line(load.description());
+rate = load.settings().rate();
             funds = FundsLoad.beside(first, seed);
             site.promote(1, false);
             final Kill leader =
@@ -133,7 +136,7 @@ final class SiteDrill implements AutoCloseable {
             first.cluster().awaitWhole(TIMEOUT);
             site.awaitFollowing();
             console.line("the second site has followed through an election");
-            final long requests = load.counts().requests() + DrillSettings.operations() / 2;
+            final long requests = load.counts().requests() + DrillSettings.operations(rate) / 2;
             do {
                 site.standbys()
                         .forEach(health ->

@@ -36,6 +36,7 @@ final class Summary {
             console.figure("service_back_worst_ms", worst(backMs), "ms");
         }
         session.figures().forEach(figure -> console.figure(figure.name(), figure.value(), figure.unit()));
+        console.figure("rate", session.rate(), "requests/s");
         console.figure("requests", session.load().counts().requests(), "requests");
         console.figure("requests_per_second", session.requestsPerSecond(), "requests/s");
         if (session.requestsPerSecondBefore() > 0) {

@@ -50,16 +50,18 @@ final class TotalLoss {
         history = folder.resolve("history-before.jsonl");
     }
 
-    /** Loads the exchange, has backups made on the way, and lets it happen under load. */
-    void happen(final LoadSettings settings, final long requests) throws IOException, SQLException {
+    /** Loads the exchange, has backups made on the way, and lets it happen under load. Returns the load's rate. */
+    int happen(final LoadSettings settings) throws IOException, SQLException {
         try (RacingLoad load = new RacingLoad(exchange, settings, history)) {
-            console.line("load: " + settings + ", SEED=" + settings.seed());
             load.start();
+console.line(load.description());
+final int rate = load.settings().rate();
+final long requests = DrillSettings.operations(rate) / 2;
             funds = FundsLoad.beside(exchange, settings.seed());
-            reach(load, requests / PARTS);
+            reach(load, load.counts().requests() + requests / PARTS);
             databaseBackup = DatabaseBackup.take(exchange, folder.resolve("postgres-backup"));
             console.line("PostgreSQL is backed up");
-            reach(load, 2 * requests / PARTS);
+            reach(load, load.counts().requests() + requests / PARTS);
             final String made =
                     exchange.run(0, "backup", "--to", folder.resolve("backups").toString());
             backup = Path.of(made.lines()
@@ -78,6 +80,7 @@ final class TotalLoss {
             load.stop();
             load.awaitAnswers(TIMEOUT);
             console.line("the load has stopped: " + load.counts());
+return rate;
         }
     }
 

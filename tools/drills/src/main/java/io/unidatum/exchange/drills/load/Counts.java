@@ -18,6 +18,7 @@ public final class Counts {
     private final Map<String, Integer> attempts = new ConcurrentHashMap<>();
     private final Map<String, Integer> refusals = new ConcurrentHashMap<>();
     private final Map<String, Integer> rejects = new ConcurrentHashMap<>();
+    private final Map<String, Integer> errors = new ConcurrentHashMap<>();
 
     Counts() {}
 
@@ -63,13 +64,18 @@ public final class Counts {
      * @return one line for each kind, with how often; empty if there was none.
      */
     public List<String> errors() {
-        final List<String> errors = new ArrayList<>();
-        attempts().forEach((code, count) -> errors.add(count + " requests had to be sent again after " + code));
-        refusals().forEach((code, count) -> errors.add(count + " requests were refused with " + code));
-        if (unknown() > 0) {
-            errors.add(unknown() + " requests have no certain answer");
-        }
-        return errors;
+        final List<String> lines = new ArrayList<>();
+        new TreeMap<>(errors).forEach((error, count) -> lines.add(count + " requests " + error));
+        return lines;
+    }
+
+    /** Forgets the {@link #errors()} so far, after a deliberate outage. All other counts remain. */
+    public void clearErrors() {
+        errors.clear();
+    }
+
+    long answered() {
+        return requests() - inFlight();
     }
 
     void sent() {
@@ -79,6 +85,7 @@ public final class Counts {
 
     void askedAgain(final String code) {
         attempts.merge(code, 1, Integer::sum);
+errors.merge("had to be sent again after " + code, 1, Integer::sum);
     }
 
     void holdBack() {
@@ -88,10 +95,14 @@ public final class Counts {
     void completed(final Reply reply, final boolean isUnknown) {
         if (isUnknown) {
             unknown.increment();
+errors.merge("have no certain answer", 1, Integer::sum);
         } else if (reply.result() == Reply.Result.ACCEPTED) {
             accepted.increment();
-        } else {
-            (reply.result() == Reply.Result.REJECTED ? rejects : refusals).merge(reply.code(), 1, Integer::sum);
+        } else if (reply.result() == Reply.Result.REJECTED) {
+rejects.merge(reply.code(), 1, Integer::sum);
+} else {
+refusals.merge(reply.code(), 1, Integer::sum);
+errors.merge("were refused with " + reply.code(), 1, Integer::sum);
         }
         inFlight.decrementAndGet();
     }

@@ -5,7 +5,7 @@ package io.unidatum.exchange.drills.load;
  *
  * @param name of the load, which begins the ids of its requests: two loads of one exchange have two names.
  * @param clientsPerAccount that race each other.
- * @param rate requests a second, reads included.
+ * @param rate requests a second, reads included; or {@link #MEASURED_RATE}.
  * @param inFlight most requests that one client has without an answer.
  * @param seed of what is sent; when, and who is first, the machine decides.
  */
@@ -20,6 +20,9 @@ public record LoadSettings(
         boolean binary) {
     /** First of the test accounts that {@code exchange run} sets up. */
     public static final int FIRST_TEST_ACCOUNT = 1001;
+
+    /** Stands for a rate that the load chooses when it starts, by measuring what the machine sustains. */
+    public static final int MEASURED_RATE = 0;
 
     /**
      * Accounts with three clients each, all over REST.
@@ -43,6 +46,11 @@ public record LoadSettings(
     /** The same load by other accounts, from the given one on. */
     public LoadSettings from(final int account) {
         return new LoadSettings(name, account, accounts, clientsPerAccount, rate, inFlight, seed, binary);
+    }
+
+    /** The same load at another rate. */
+    public LoadSettings at(final int newRate) {
+        return new LoadSettings(name, firstAccount, accounts, clientsPerAccount, newRate, inFlight, seed, binary);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.unidatum.exchange.drills.load;
 
+import com.sun.management.OperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.history.HistoryRecorder;
@@ -22,6 +24,7 @@ import java.util.concurrent.locks.LockSupport;
 public final class RacingLoad implements AutoCloseable {
     private static final long LOOK_MS = 150;
     private static final long HEALTH_MS = 500;
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final LoadSettings settings;
     private final List<Client> clients = new ArrayList<>();
@@ -35,10 +38,16 @@ public final class RacingLoad implements AutoCloseable {
     private final Thread pacer = new Thread(this::pace, "load");
     private volatile boolean running = true;
 
+    /** Requests a second at present; 0 while the load pauses. */
+    private volatile int rate;
+
+    private volatile String reasonForRate = "as requested";
+
     /** Creates it; nothing is sent yet. */
     public RacingLoad(final RunningExchange exchange, final LoadSettings settings, final Path historyFile)
             throws IOException {
         this.settings = settings;
+        rate = settings.rate();
         history = HistoryRecorder.create(historyFile);
         restarts = new GatewayRestarts(exchange);
         for (int i = 0; i < exchange.copies("GATEWAYS"); i++) {
@@ -58,12 +67,28 @@ public final class RacingLoad implements AutoCloseable {
         }
     }
 
-    /** Begins to send. */
+    /** Begins to send. If the rate is to be measured, returns once it has been chosen. */
     public void start() {
         looks.scheduleWithFixedDelay(this::look, LOOK_MS, LOOK_MS, TimeUnit.MILLISECONDS);
         looks.scheduleWithFixedDelay(restarts::lookWhoLeaves, HEALTH_MS, HEALTH_MS, TimeUnit.MILLISECONDS);
         pacer.setDaemon(true);
         pacer.start();
+        if (settings.rate() == LoadSettings.MEASURED_RATE) {
+            final RateSearch.Choice choice = RateSearch.choose(this::sampleAt);
+            rate = choice.rate();
+            reasonForRate = choice.reason();
+        }
+    }
+
+    /** Pauses until no request is in flight, so that no later response can be the consequence of an earlier fault. */
+    public void drain(final Duration atMost) {
+        final int before = rate;
+        rate = 0;
+        try {
+            Await.until("all requests are answered", atMost, () -> counts.inFlight() == 0);
+        } finally {
+            rate = before;
+        }
     }
 
     /** Stops sending; what is in flight is still answered. */
@@ -88,8 +113,14 @@ public final class RacingLoad implements AutoCloseable {
         return acknowledgements;
     }
 
+    /** The settings, with the rate in effect. */
     public LoadSettings settings() {
-        return settings;
+        return settings.at(rate);
+    }
+
+    /** Describes a load that has started, with the settings that repeat it. */
+    public String description() {
+        return "load: " + settings() + ", SEED=" + settings.seed() + " RATE=" + rate + " (" + reasonForRate + ")";
     }
 
     @Override
@@ -108,8 +139,19 @@ public final class RacingLoad implements AutoCloseable {
         }
     }
 
+    private RateSearch.Sample sampleAt(final int trialRate) {
+        final OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+        rate = trialRate;
+        // Each call reports the load since the previous one.
+        system.getCpuLoad();
+        final long startNs = System.nanoTime();
+        final long before = counts.answered();
+        Unchecked.run(() -> TimeUnit.SECONDS.sleep(1));
+        final double seconds = (System.nanoTime() - startNs) / 1e9;
+        return new RateSearch.Sample((counts.answered() - before) / seconds, system.getCpuLoad());
+    }
+
     private void pace() {
-        final long intervalNs = TimeUnit.SECONDS.toNanos(1) / settings.rate();
         long dueNs = System.nanoTime();
         int next = 0;
         while (running) {
@@ -118,7 +160,12 @@ public final class RacingLoad implements AutoCloseable {
                 LockSupport.parkNanos(waitNs);
                 continue;
             }
-            dueNs += intervalNs;
+            final int perSecond = rate;
+            if (perSecond == 0) {
+                dueNs += PAUSE_NS;
+                continue;
+            }
+            dueNs += TimeUnit.SECONDS.toNanos(1) / perSecond;
             next = sendOne(next);
         }
     }
