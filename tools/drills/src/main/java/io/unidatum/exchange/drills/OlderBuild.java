@@ -53,6 +53,8 @@ record OlderBuild(Path launcher, Path repository, Path checkout) implements Auto
                     "tools/cli",
                     "-am",
                     "package");
+            // Without its class cache, every process of that build takes several times as long to start.
+            run(checkout, build.launcher().toString(), "prepare");
             return build;
         } catch (final IOException | InterruptedException ex) {
             build.close();

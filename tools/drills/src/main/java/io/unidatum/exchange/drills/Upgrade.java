@@ -2,6 +2,7 @@ package io.unidatum.exchange.drills;
 
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.drills.fault.ForcedSuccession;
 import io.unidatum.exchange.drills.fault.Stop;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,14 +10,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/** The steps of a rolling upgrade, as docs/upgrade.md has them. */
+/** The steps of a rolling upgrade, as docs/upgrade.md has them, with leaders killed while the builds are mixed. */
 final class Upgrade {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration LEADER_DOWN = Duration.ofSeconds(2);
 
     private final DrillSession session;
     private final RunningExchange exchange;
     private final String prefix;
     private final Map<String, String> before;
+    private final List<String> clientErrors = new ArrayList<>();
 
     Upgrade(
             final DrillSession session,
@@ -49,23 +52,53 @@ final class Upgrade {
         }
         final String leader = targets.leader();
         final List<String> followers = exchange.cluster().followers(TIMEOUT);
+        final String first = followers.get(0);
+        forward("follower", first);
         if (withReturn) {
-            for (final String part : List.of("gateway", followers.get(0))) {
-                forward("one of two that will go back", part);
+            for (final String part : List.of("gateway", first)) {
                 exchange.processes().startBy(part, "", before);
                 session.inject(new Stop(exchange, "to go back to the old build", part), Duration.ZERO);
             }
             forward("a reader of the journal", "gateway");
+            forward("follower", first);
         }
-        followers.forEach(node -> forward("follower", node));
+        withOutage(() -> {
+            // An ordinary election first, which either build may win.
+            killLeader(targets);
+            makeLeader(targets, first, "a leader of the new build commits with only a follower of the old build");
+        });
+        forward("follower", followers.get(1));
+        withOutage(() ->
+                makeLeader(targets, leader, "a leader of the old build commits with only a follower of the new build"));
         forward("leader", leader);
         final int known = exchange.nodeHealth(0).path("knownEncodingVersion").asInt();
         for (int next = version + 1; next <= known; next++) {
             switchOn(next);
         }
         session.awaitOrders();
-        session.verdict()
-                .check("no client saw an error", session.load().counts().errors());
+        clientErrors.addAll(session.load().counts().errors());
+        session.verdict().check("no client saw an error, except while nodes were killed", clientErrors);
+    }
+
+    /** Runs faults that are no part of an upgrade, and that clients are bound to notice. */
+    private void withOutage(final Runnable faults) {
+        session.load().drain(TIMEOUT);
+        clientErrors.addAll(session.load().counts().errors());
+        faults.run();
+        session.load().drain(TIMEOUT);
+        session.load().counts().clearErrors();
+    }
+
+    /** Makes the only node of its build the leader, so that both other nodes have to catch up across builds. */
+    private void makeLeader(final DrillTargets targets, final String node, final String promise) {
+        if (targets.leader().equals(node)) {
+            killLeader(targets);
+        }
+        session.inject(new ForcedSuccession(exchange, node, promise, session::awaitOrders), Duration.ZERO);
+    }
+
+    private void killLeader(final DrillTargets targets) {
+        session.inject(targets.kill("leader of a mixed cluster", targets.leader()), LEADER_DOWN);
     }
 
     private void switchOn(final int version) {
