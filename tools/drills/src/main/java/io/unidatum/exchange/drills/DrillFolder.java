@@ -28,10 +28,14 @@ record DrillFolder(Path path, boolean temporary) implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        if (!temporary) {
-            return;
+        if (temporary) {
+            erase(path);
         }
-        try (Stream<Path> files = Files.walk(path)) {
+    }
+
+    /** Deletes a folder and its contents, without following links. */
+    static void erase(final Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
             for (final Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(file);
             }

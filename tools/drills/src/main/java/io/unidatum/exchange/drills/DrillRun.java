@@ -99,7 +99,7 @@ final class DrillRun {
             preparation.accept(exchange);
             exchange.start();
             equipment.onStarted(exchange);
-onStarted.accept(exchange);
+            onStarted.accept(exchange);
             console.line("the exchange runs: REST port " + exchange.ports().rest(0) + ", SEED=" + seed);
             return play.run(equipment.targets(exchange, seed), folder, console);
         }

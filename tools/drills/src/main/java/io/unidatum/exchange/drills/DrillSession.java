@@ -264,7 +264,7 @@ public final class DrillSession implements AutoCloseable {
     /** Waits until more orders are acknowledged than can have been in flight already. */
     void awaitOrders() {
         final int inFlight = load.counts().inFlight();
-final int goal = load.acknowledgements().count() + inFlight + Math.min(ORDERS_BETWEEN, rate());
+        final int goal = load.acknowledgements().count() + inFlight + Math.min(ORDERS_BETWEEN, rate());
         Await.until(
                 "orders are acknowledged; " + load.counts(),
                 TIMEOUT,

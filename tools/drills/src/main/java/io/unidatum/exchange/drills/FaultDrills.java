@@ -126,7 +126,7 @@ public final class FaultDrills implements TaskCatalogue {
         final List<Task> all = List.copyOf(drills);
         drills.add(drill(
                 "all",
-                "all drills but nemesis and false-elections, one after the other",
+                "all drills but consensus, years, nemesis, false-elections and release, one after the other",
                 name -> runAll(all),
                 List.of("the settings of each drill apply")));
         drills.add(drill(
@@ -139,6 +139,11 @@ public final class FaultDrills implements TaskCatalogue {
                 "random faults of all kinds, sometimes two at once",
                 NemesisDrill::run,
                 DrillSettings.lines("MINUTES     how long to inject faults; default: " + NemesisDrill.MINUTES)));
+        drills.add(drill(
+                "release",
+                "short forms of the drills that a release must pass, with one verdict",
+                ReleaseDrill::run,
+                ReleaseDrill.SETTINGS));
         return drills;
     }
 
@@ -236,8 +241,12 @@ public final class FaultDrills implements TaskCatalogue {
                         .lasts(SOME_TIME),
                 new FaultDrill(
                                 "damaged-file",
-                                "a bit of a node's log, journal or snapshot changes",
-                                MachineFaults::damagedFile)
+                                "a bit of a node's term table, log, journal or snapshot changes",
+                                FaultSource.inTurn(
+                                        MachineFaults::damagedTerm,
+                                        MachineFaults::damagedFile,
+                                        MachineFaults::damagedFile))
+                        .rounds(6)
                         .settings(Map.of("SNAPSHOT_INTERVAL_S", "90")),
                 new FaultDrill(
                                 "clock-step",

@@ -3,6 +3,7 @@ package io.unidatum.exchange.drills;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.ClockStep;
 import io.unidatum.exchange.drills.fault.DamagedFile;
+import io.unidatum.exchange.drills.fault.DamagedTerm;
 import io.unidatum.exchange.drills.fault.Fault;
 import io.unidatum.exchange.drills.fault.LowDisk;
 import io.unidatum.exchange.drills.fault.PowerCut;
@@ -76,6 +77,11 @@ final class MachineFaults {
                 node,
                 targets.dataOf(node),
                 targets.random().nextLong());
+    }
+
+    static Fault damagedTerm(final DrillTargets targets) {
+        final String node = targets.follower();
+        return new DamagedTerm(targets.exchange(), node, targets.dataOf(node));
     }
 
     static Fault clockOfLeader(final DrillTargets targets) {

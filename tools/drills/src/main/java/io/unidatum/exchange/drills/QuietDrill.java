@@ -1,8 +1,8 @@
 package io.unidatum.exchange.drills;
 
-import java.util.concurrent.atomic.AtomicLong;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** A loaded exchange to which nothing happens: counts elections that nobody needed. */
 final class QuietDrill {
@@ -14,10 +14,10 @@ final class QuietDrill {
     static int run(final String name) throws Exception {
         final long minutes = DrillSettings.number("MINUTES", MINUTES, 1);
         // Elections during the first, slow requests count too, while the rate is still being chosen.
-final AtomicLong atStart = new AtomicLong();
-final DrillRun run = new DrillRun(name, Map.of());
-run.onStarted(exchange -> atStart.set(exchange.cluster().elections()));
-return run.run((session, targets) -> {
+        final AtomicLong atStart = new AtomicLong();
+        final DrillRun run = new DrillRun(name, Map.of());
+        run.onStarted(exchange -> atStart.set(exchange.cluster().elections()));
+        return run.run((session, targets) -> {
             final long before = atStart.get();
             final long startNs = System.nanoTime();
             long elections = before;

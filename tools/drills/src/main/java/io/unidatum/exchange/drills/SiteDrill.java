@@ -58,7 +58,7 @@ final class SiteDrill implements AutoCloseable {
     private FundsLoad funds;
     private ChainLoad payments;
     private long faultMs;
-private int rate;
+    private int rate;
 
     private SiteDrill(final boolean isCutOff) {
         this.isCutOff = isCutOff;
@@ -125,8 +125,8 @@ private int rate;
     private List<Operation> loadAndLose(final long seed, final Path history) throws IOException, InterruptedException {
         try (RacingLoad load = new RacingLoad(first, DrillSettings.load("before", seed), history)) {
             load.start();
-console.line(load.description());
-rate = load.settings().rate();
+            console.line(load.description());
+            rate = load.settings().rate();
             funds = FundsLoad.beside(first, seed);
             site.promote(1, false);
             final Kill leader =

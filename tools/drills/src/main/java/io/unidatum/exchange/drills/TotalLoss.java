@@ -54,9 +54,9 @@ final class TotalLoss {
     int happen(final LoadSettings settings) throws IOException, SQLException {
         try (RacingLoad load = new RacingLoad(exchange, settings, history)) {
             load.start();
-console.line(load.description());
-final int rate = load.settings().rate();
-final long requests = DrillSettings.operations(rate) / 2;
+            console.line(load.description());
+            final int rate = load.settings().rate();
+            final long requests = DrillSettings.operations(rate) / 2;
             funds = FundsLoad.beside(exchange, settings.seed());
             reach(load, load.counts().requests() + requests / PARTS);
             databaseBackup = DatabaseBackup.take(exchange, folder.resolve("postgres-backup"));
@@ -80,7 +80,7 @@ final long requests = DrillSettings.operations(rate) / 2;
             load.stop();
             load.awaitAnswers(TIMEOUT);
             console.line("the load has stopped: " + load.counts());
-return rate;
+            return rate;
         }
     }
 

@@ -85,7 +85,7 @@ public final class Counts {
 
     void askedAgain(final String code) {
         attempts.merge(code, 1, Integer::sum);
-errors.merge("had to be sent again after " + code, 1, Integer::sum);
+        errors.merge("had to be sent again after " + code, 1, Integer::sum);
     }
 
     void holdBack() {
@@ -95,14 +95,14 @@ errors.merge("had to be sent again after " + code, 1, Integer::sum);
     void completed(final Reply reply, final boolean isUnknown) {
         if (isUnknown) {
             unknown.increment();
-errors.merge("have no certain answer", 1, Integer::sum);
+            errors.merge("have no certain answer", 1, Integer::sum);
         } else if (reply.result() == Reply.Result.ACCEPTED) {
             accepted.increment();
         } else if (reply.result() == Reply.Result.REJECTED) {
-rejects.merge(reply.code(), 1, Integer::sum);
-} else {
-refusals.merge(reply.code(), 1, Integer::sum);
-errors.merge("were refused with " + reply.code(), 1, Integer::sum);
+            rejects.merge(reply.code(), 1, Integer::sum);
+        } else {
+            refusals.merge(reply.code(), 1, Integer::sum);
+            errors.merge("were refused with " + reply.code(), 1, Integer::sum);
         }
         inFlight.decrementAndGet();
     }
