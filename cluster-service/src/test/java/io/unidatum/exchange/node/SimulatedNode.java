@@ -3,6 +3,7 @@ package io.unidatum.exchange.node;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.unidatum.exchange.node.service.ExchangeService;
+import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.simulation.Host;
 import io.unidatum.exchange.simulation.Machine;
 import io.unidatum.exchange.simulation.World;
@@ -61,6 +62,10 @@ public final class SimulatedNode {
         host.kill();
     }
 
+    public void cutPower() {
+        host.cutPower();
+    }
+
     /** As SIGTERM; it is started again some time after it has ended. */
     public void stop(final long downNs) {
         final Host stopped = host;
@@ -84,6 +89,18 @@ public final class SimulatedNode {
         IoUtil.delete(first.dataDir.toFile(), false);
     }
 
+    public MemberEndpoints endpoints() {
+        return first.endpoints();
+    }
+
+    public Path dataDir() {
+        return first.dataDir;
+    }
+
+    public Path clusterDir() {
+        return first.clusterDir();
+    }
+
     public Path archiveDir() {
         return first.archiveDir();
     }
@@ -98,6 +115,16 @@ public final class SimulatedNode {
 
     public Map<String, Object> health() {
         return isRunning() ? node.health() : Map.of("status", "DOWN");
+    }
+
+    /** Whether the name of its election state begins with a prefix. */
+    public boolean isAt(final String prefix) {
+        return electionState().startsWith(prefix);
+    }
+
+    @Override
+    public String toString() {
+        return machine.name;
     }
 
     private boolean isRunning() {

@@ -6,17 +6,25 @@ import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileStore;
+import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.util.Set;
 import org.agrona.BufferUtil;
 import org.agrona.IoUtil;
+import org.agrona.UnsafeApi;
 
-/** Files are real. These stand-ins let a disk hang or fill, and note what a process leaves open when it is killed. */
+/**
+ * Files are real. These stand-ins let a disk hang or fill, tell the {@link PageCache} of writes and flushes, and note
+ * what a process leaves open when it is killed.
+ */
 public final class Disks {
     private static final long FLUSH_NS = 300_000;
+    private static final long PATH_OFFSET = UnsafeApi.objectFieldOffset(RandomAccessFile.class, "path");
 
     private Disks() {}
 
@@ -34,29 +42,70 @@ public final class Disks {
         if (World.host().machine.freeBytes == 0) {
             throw new IOException("No space left on device");
         }
+        if (cached(file) != null) {
+            cached(file).beforeWrite(position, bytes.remaining());
+        }
         return file.write(bytes, position);
     }
 
     @Replaces(FileChannel.class)
-    public static void force(final FileChannel file, final boolean withMetadata) {
-        World.get().scheduler.sleep(FLUSH_NS);
+    public static int write(final FileChannel file, final ByteBuffer bytes) throws IOException {
+        if (cached(file) != null) {
+            cached(file).beforeWrite(file.position(), bytes.remaining());
+        }
+        return file.write(bytes);
+    }
+
+    /** A power cut may leave the file empty. */
+    @Replaces(Files.class)
+    public static Path write(final Path path, final byte[] bytes, final OpenOption... options) throws IOException {
+        final CachedFile cached = World.host().machine.pageCache.find(Files.write(path, new byte[0], options));
+        if (cached != null) {
+            cached.beforeWrite(Files.size(path), bytes.length);
+        }
+        return Files.write(path, bytes, StandardOpenOption.APPEND);
+    }
+
+    @Replaces(Files.class)
+    public static Path writeString(final Path path, final CharSequence text, final OpenOption... options)
+            throws IOException {
+        return write(path, text.toString().getBytes(StandardCharsets.UTF_8), options);
+    }
+
+    @Replaces(FileChannel.class)
+    public static FileChannel truncate(final FileChannel file, final long length) throws IOException {
+        if (cached(file) != null) {
+            cached(file).beforeTruncation(length);
+        }
+        return file.truncate(length);
+    }
+
+    @Replaces(FileChannel.class)
+    public static void force(final FileChannel file, final boolean withMetadata) throws IOException {
+        flush(cached(file));
+    }
+
+    @Replaces(MappedByteBuffer.class)
+    public static MappedByteBuffer force(final MappedByteBuffer mapping) throws IOException {
+        flush(cached(mapping));
+        return mapping;
     }
 
     @Replaces(FileChannel.class)
     public static FileChannel open(final Path path, final OpenOption... options) throws IOException {
-        return noted(FileChannel.open(path, options));
+        return noted(FileChannel.open(path, options), path);
     }
 
     @Replaces(FileChannel.class)
     public static FileChannel open(
             final Path path, final Set<? extends OpenOption> options, final FileAttribute<?>... attributes)
             throws IOException {
-        return noted(FileChannel.open(path, options, attributes));
+        return noted(FileChannel.open(path, options, attributes), path);
     }
 
     @Replaces(RandomAccessFile.class)
-    public static FileChannel getChannel(final RandomAccessFile file) {
-        return noted(file.getChannel());
+    public static FileChannel getChannel(final RandomAccessFile file) throws IOException {
+        return noted(file.getChannel(), Path.of((String) UnsafeApi.getReference(file, PATH_OFFSET)));
     }
 
     @Replaces(FileChannel.class)
@@ -65,6 +114,11 @@ public final class Disks {
             throws IOException {
         final MappedByteBuffer mapping = file.map(mode, position, length);
         World.host().mappings.add(mapping);
+        final CachedFile cached = cached(file);
+        if (cached != null && mode == FileChannel.MapMode.READ_WRITE) {
+            cached.onMapped();
+            World.host().cachedFiles.put(mapping, cached);
+        }
         return mapping;
     }
 
@@ -81,7 +135,24 @@ public final class Disks {
     @Replaces(BufferUtil.class)
     public static void free(final ByteBuffer buffer) {}
 
-    private static FileChannel noted(final FileChannel file) {
+    private static CachedFile cached(final Object channelOrMapping) {
+        return World.host().cachedFiles.get(channelOrMapping);
+    }
+
+    private static void flush(final CachedFile cached) throws IOException {
+        final long covered = cached == null ? 0 : cached.beginFlush();
+        World.host().machine.flushes++;
+        World.get().scheduler.sleep(FLUSH_NS);
+        if (cached != null) {
+            cached.endFlush(covered);
+        }
+    }
+
+    private static FileChannel noted(final FileChannel file, final Path path) throws IOException {
+        final CachedFile cached = World.host().machine.pageCache.find(path);
+        if (cached != null) {
+            World.host().cachedFiles.put(file, cached);
+        }
         World.host().files.removeIf(other -> !other.isOpen());
         World.host().files.add(file);
         return file;

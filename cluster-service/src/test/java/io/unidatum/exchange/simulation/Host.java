@@ -4,6 +4,7 @@ import java.nio.MappedByteBuffer;
 import java.nio.channels.Channel;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -18,6 +19,9 @@ public final class Host {
     final long startNs;
     final List<Channel> files = new ArrayList<>();
     final List<MappedByteBuffer> mappings = new ArrayList<>();
+
+    /** Maps its channels and mappings to their files, if the page cache tracks them. */
+    final Map<Object, CachedFile> cachedFiles = new IdentityHashMap<>();
 
     /** What it answers over HTTP, by path. */
     final Map<String, Callable<Object>> pages = new HashMap<>();
@@ -65,12 +69,20 @@ public final class Host {
         }
     }
 
+    /** Kills it without its peers noticing, and loses writes that its machine has not flushed. */
+    public void cutPower() {
+        onPeerEnded = null;
+        kill();
+        machine.pageCache.losePower(world.random);
+    }
+
     /** Its last thread has ended. */
     void release() {
         kill();
         CloseHelper.quietCloseAll(files);
         mappings.forEach(UnsafeApi::invokeCleaner);
         files.clear();
+        cachedFiles.clear();
         mappings.clear();
     }
 }

@@ -6,6 +6,7 @@ public final class Machine {
     public static final long AMPLE_BYTES = 1L << 40;
 
     public final String name;
+    public final PageCache pageCache = new PageCache();
 
     /** By how much its clock is set ahead. */
     public long clockOffsetNs;
@@ -15,6 +16,9 @@ public final class Machine {
 
     /** Until when writes to its files wait, by the scheduler's time. */
     public long diskHangsUntilNs;
+
+    /** The number of flushes that its disk has begun. */
+    public long flushes;
 
     public Machine(final String name) {
         this.name = name;

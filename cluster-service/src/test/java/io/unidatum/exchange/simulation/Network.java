@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
@@ -25,6 +26,8 @@ public final class Network {
     final Map<Integer, UdpSocket> sockets = new TreeMap<>();
 
     private final Map<Link, Long> cutUntilNs = new HashMap<>();
+    private final Map<Integer, Machine> owners = new HashMap<>();
+    private final List<Impairment> impairments = new ArrayList<>();
     private final World world;
     private final SplittableRandom random;
     private int portsGiven;
@@ -40,8 +43,16 @@ public final class Network {
         cutUntilNs.merge(new Link(from, to), world.scheduler.nowNs() + durationNs, Math::max);
     }
 
-    /** Ends all cuts. */
+    /** Loses a share of the packets that other machines send to some ports, and delays the rest. */
+    public Obstacle impair(final Set<Integer> ports, final double lostShare, final long delayNs) {
+        final Impairment impairment = new Impairment(ports, lostShare, delayNs);
+        impairments.add(impairment);
+        return () -> impairments.remove(impairment);
+    }
+
+    /** Ends all cuts and impairments. */
     public void heal() {
+        impairments.clear();
         cutUntilNs.clear();
     }
 
@@ -62,7 +73,13 @@ public final class Network {
         if (sockets.putIfAbsent(port, socket) != null) {
             throw new BindException("Address already in use");
         }
+        owners.put(port, socket.host.machine);
         return port;
+    }
+
+    /** The machine that last bound a port. */
+    Machine ownerOf(final int port) {
+        return owners.get(port);
     }
 
     void closeAll(final Host host) {
@@ -79,9 +96,18 @@ public final class Network {
         final UdpSocket target = sockets.get(toPort);
         if (target != null && reaches(from, target.host.machine)) {
             final boolean isLocal = from == target.host.machine;
+            long latencyNs = LATENCY_NS;
+            for (final Impairment impairment : impairments) {
+                if (!isLocal && impairment.ports().contains(toPort)) {
+                    if (random.nextDouble() < impairment.lostShare()) {
+                        return bytes.length;
+                    }
+                    latencyNs += impairment.delayNs();
+                }
+            }
             final double fate = isLocal ? 1 : random.nextDouble();
             for (int copies = fate < loss ? 0 : fate < 2 * loss ? 2 : 1; copies > 0; copies--) {
-                final long delayNs = isLocal ? 0 : LATENCY_NS + random.nextLong(jitterNs + 1);
+                final long delayNs = isLocal ? 0 : latencyNs + random.nextLong(jitterNs + 1);
                 world.scheduler.after(delayNs, () -> arrive(fromPort, toPort, bytes));
             }
         }
@@ -101,6 +127,8 @@ public final class Network {
             target.arrive(fromPort, bytes);
         }
     }
+
+    private record Impairment(Set<Integer> ports, double lostShare, long delayNs) {}
 
     private record Link(Machine from, Machine to) {}
 }

@@ -22,14 +22,22 @@ public final class Rewriter extends ClassLoader {
     private static final String HERE = "io/unidatum/exchange/simulation/";
     private static final List<String> SIMULATED = List.of("io.unidatum.", "io.aeron.", "org.agrona.");
     private static final List<String> STAND_INS =
-            List.of("Clocks", "Threads", "Disks", "Sockets", "Sockets$Selectors", "Surroundings");
+            List.of("Clocks", "Threads", "Disks", "Sockets", "Sockets$Selectors", "Surroundings", "ConsensusMessages");
     private static final Set<String> DUTY_CYCLES =
             Set.of("org/agrona/concurrent/AgentRunner.doWork", "io/unidatum/exchange/runtime/duty/DriverLoop.cycle");
 
     private final Map<String, String> standIns = new HashMap<>();
+    private final Map<String, Object> removable;
 
-    public Rewriter() {
+    /**
+     * Creates a loader.
+     *
+     * @param removable maps methods, as {@code package.Class.method}, to the boolean or long that each returns
+     *     while it is among {@link World#removedMethods}.
+     */
+    public Rewriter(final Map<String, Object> removable) {
         super(Rewriter.class.getClassLoader());
+        this.removable = removable;
         STAND_INS.forEach(name -> readStandIns(HERE + name));
     }
 
@@ -113,12 +121,14 @@ public final class Rewriter extends ClassLoader {
 
         private final Label start = new Label();
         private final Label end = new Label();
+        private final String method;
         private final boolean isDutyCycle;
         private final boolean isConstructor;
         private boolean hasHandlers;
 
         Redirection(final String owner, final String name, final MethodVisitor next) {
             super(Opcodes.ASM9, next);
+            method = owner.replace('/', '.') + '.' + name;
             isDutyCycle = DUTY_CYCLES.contains(owner + '.' + name);
             isConstructor = name.equals("<init>");
         }
@@ -127,6 +137,19 @@ public final class Rewriter extends ClassLoader {
         public void visitCode() {
             super.visitCode();
             super.visitLabel(start);
+            if (removable.containsKey(method)) {
+                final Label body = new Label();
+                super.visitLdcInsn(method);
+                super.visitMethodInsn(
+                        Opcodes.INVOKESTATIC, HERE + "World", "isRemoved", "(Ljava/lang/String;)Z", false);
+                super.visitJumpInsn(Opcodes.IFEQ, body);
+                super.visitLdcInsn(removable.get(method));
+                super.visitInsn(removable.get(method) instanceof Long ? Opcodes.LRETURN : Opcodes.IRETURN);
+                super.visitLabel(body);
+                super.visitFrame(Opcodes.F_SAME, 0, null, 0, null);
+                // The body may begin with a frame of its own, and two frames cannot share an offset.
+                super.visitInsn(Opcodes.NOP);
+            }
         }
 
         /** A killed process cleans nothing up: so its end passes by every catch and finally. */

@@ -2,7 +2,9 @@ package io.unidatum.exchange.simulation;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -13,6 +15,10 @@ public final class World {
 
     public final Scheduler scheduler;
     public final Network network;
+    public final ConsensusMessages messages = new ConsensusMessages();
+
+    /** Those of the {@link Rewriter}'s removable methods that return their constant in this run. */
+    public final Set<String> removedMethods = new HashSet<>();
 
     final SplittableRandom random;
     final List<Host> hosts = new ArrayList<>();
@@ -33,6 +39,11 @@ public final class World {
 
     static World get() {
         return running;
+    }
+
+    /** Called on entry to each removable method. */
+    public static boolean isRemoved(final String method) {
+        return running.removedMethods.contains(method);
     }
 
     /** The process of the calling thread. */

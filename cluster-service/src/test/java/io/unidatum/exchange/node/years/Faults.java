@@ -7,12 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Draws what goes wrong. Each fault heals by itself. */
 final class Faults {
-    private static final Logger LOGGER = LoggerFactory.getLogger(Faults.class);
     private static final long LOW_BYTES = 40L * 1024 * 1024;
 
     /** The steps of an election at which one may be broken off. */
@@ -29,41 +26,27 @@ final class Faults {
     private static final List<String> LEADERS_STEPS =
             List.of("LEADER_", "LEADER_REPLAY", "LEADER_INIT", "LEADER_READY");
 
-    /**
-     * As in that figure of the Raft paper: a second leader goes unheard, the first comes back with its tail and is cut
-     * off again, and the second stands with a later term and a shorter log.
-     */
-    private static final List<String> FIGURE_8 = List.of("LEADER_", "LEADER_INIT", "CLOSED");
-
     private final World world;
     private final Random random;
     private final List<SimulatedNode> nodes;
-    private final Machine client;
+    private final SimulatedCluster cluster;
     private long healedNs;
-    private long count;
 
-    Faults(final World world, final Random random, final List<SimulatedNode> nodes, final Machine client) {
-        this.world = world;
-        this.random = random;
-        this.nodes = nodes;
-        this.client = client;
-    }
-
-    long count() {
-        return count;
+    Faults(final SimulatedCluster cluster) {
+        this.cluster = cluster;
+        world = cluster.world;
+        random = cluster.random;
+        nodes = cluster.nodes;
     }
 
     /** Has one to three things go wrong in a cluster that is sound, and returns when their causes are gone. */
     void strike(final boolean areOnlyElections) {
-        if (areOnlyElections && count == 0) {
-            passIsolationOn(FIGURE_8);
-        } else if (areOnlyElections) {
+        if (areOnlyElections) {
             passIsolationOn();
-        } else if (random.nextInt(20) == 0) {
+        } else if (random.nextInt(20) == 0 && cluster.damaged.isEmpty()) {
             // Alone: a node that has forgotten its votes is all that a cluster can bear.
             final SimulatedNode node = anyNode();
-            node.wipe();
-            node.start(lasting("loses its data", node, 2_000));
+            cluster.wipe(node, lasting("loses its data", node, 2_000));
         } else {
             for (int more = random.nextInt(3); more >= 0; more--) {
                 one(anyNode());
@@ -107,7 +90,7 @@ final class Faults {
     }
 
     private void cutOneLink(final SimulatedNode node) {
-        final List<Machine> others = new ArrayList<>(List.of(client));
+        final List<Machine> others = new ArrayList<>(List.of(cluster.clientMachine));
         nodes.stream().filter(other -> other != node).forEach(other -> others.add(other.machine));
         final Machine other = others.get(random.nextInt(others.size()));
         final long durationNs = lasting("loses its link to " + other.name, node, 12_000);
@@ -145,7 +128,7 @@ final class Faults {
 
     /** Takes the leader away, and then again and again the first node that comes to some step of the election. */
     private void breakOffElections() {
-        takeAway(leader());
+        takeAway(cluster.leader());
         for (int more = random.nextInt(6); more >= 0; more--) {
             final String step = STEPS.get(random.nextInt(STEPS.size()));
             if (world.scheduler.await(() -> at(step, null) != null, TimeUnit.SECONDS.toNanos(2))) {
@@ -165,12 +148,11 @@ final class Faults {
     }
 
     private void passIsolationOn(final List<String> steps) {
-        SimulatedNode node = leader();
+        SimulatedNode node = cluster.leader();
         for (int i = 0; i < steps.size() && node != null; i++) {
             final SimulatedNode away = node;
             final String step = steps.get(i);
-            LOGGER.info("FAULT {} alone is cut off at {}", away.machine.name, away.electionState());
-            count++;
+            cluster.onFault(away + " alone is cut off");
             for (final SimulatedNode other : nodes) {
                 world.network.cut(away.machine, other.machine, Long.MAX_VALUE / 2);
                 world.network.cut(other.machine, away.machine, Long.MAX_VALUE / 2);
@@ -199,23 +181,18 @@ final class Faults {
     }
 
     private SimulatedNode anyNode() {
-        return random.nextBoolean() ? leader() : nodes.get(random.nextInt(nodes.size()));
-    }
-
-    private SimulatedNode leader() {
-        return nodes.stream().filter(SimulatedNode::isLeader).findFirst().orElse(nodes.get(0));
+        return random.nextBoolean() ? cluster.leader() : nodes.get(random.nextInt(nodes.size()));
     }
 
     private long lasting(final String what, final SimulatedNode node, final int mostMs) {
-        return lasting(node.machine.name + " " + what + " at " + node.electionState(), mostMs);
+        return lasting(node + " " + what, mostMs);
     }
 
     /** Draws how long a fault lasts. */
     private long lasting(final String what, final int mostMs) {
         final long durationNs = TimeUnit.MILLISECONDS.toNanos(10) + upTo(mostMs);
         healedNs = Math.max(healedNs, world.scheduler.nowNs() + durationNs);
-        count++;
-        LOGGER.info("FAULT {} for {} ms", what, TimeUnit.NANOSECONDS.toMillis(durationNs));
+        cluster.onFault(what + " for " + TimeUnit.NANOSECONDS.toMillis(durationNs) + " ms");
         return durationNs;
     }
 

@@ -37,8 +37,23 @@ final class Judge {
     final Reference reference = new Reference();
 
     private final NavigableMap<Long, Entry> history = new TreeMap<>();
+    private final Listener listener;
     private String violation;
     private long terms;
+
+    /** Is told when a member is the first to execute a part of the log. */
+    interface Listener {
+        void onExecuted(int memberId, long from, long to);
+    }
+
+    Judge(final Listener listener) {
+        this.listener = listener;
+    }
+
+    /** The position up to which any node has executed the log. */
+    long executedPosition() {
+        return history.lastKey();
+    }
 
     /** The first thing that went wrong; null if nothing has. */
     String violation() {
@@ -166,9 +181,11 @@ final class Judge {
             final Entry entry =
                     new Entry(cluster.logPosition(), kind, cluster.time(), sessionId, ByteBuffer.wrap(message));
             final Map.Entry<Long, Entry> known = history.higherEntry(position);
+            final long previous = position;
             position = entry.position();
             if (known == null) {
                 history.put(position, entry);
+                listener.onExecuted(cluster.memberId(), previous, position);
             } else if (!known.getValue().equals(entry)) {
                 report("node" + cluster.memberId() + " executes " + entry + " where the log had " + known.getValue());
             }

@@ -1,11 +1,8 @@
 package io.unidatum.exchange.node.years;
 
-import io.unidatum.exchange.node.TestFolders;
 import io.unidatum.exchange.runtime.task.Task;
 import io.unidatum.exchange.runtime.task.TaskCatalogue;
-import io.unidatum.exchange.simulation.Rewriter;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -13,13 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import org.agrona.IoUtil;
 
 /** {@code exchange drill years}. It lives among the tests, as the model does that it compares with. */
 public final class YearsDrill implements TaskCatalogue {
     private static final int DAYS = 366;
-
-    private ClassLoader simulated;
 
     @Override
     public String kind() {
@@ -28,36 +22,26 @@ public final class YearsDrill implements TaskCatalogue {
 
     @Override
     public List<Task> tasks() {
-        return List.of(new Task(
-                "years",
-                "three nodes in simulated time, with a fault every day, against the model; a seed repeats its run",
-                List.of(
-                        "SEED    seed of the first run; default: random",
-                        "DAYS    length of a run; default: " + DAYS,
-                        "RUNS    number of runs, each with the next seed; default: 1",
-                        "ONLY_ELECTIONS  1: no other faults than elections that are broken off; default: 0"),
-                arguments -> drill(
-                        setting("SEED", ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE)),
-                        (int) setting("DAYS", DAYS),
-                        setting("RUNS", 1))));
+        return List.of(
+                new Task(
+                        "years",
+                        "three nodes in simulated time, with a fault every day, against the model; a seed repeats its run",
+                        List.of(
+                                "SEED    seed of the first run; default: random",
+                                "DAYS    length of a run; default: " + DAYS,
+                                "RUNS    number of runs, each with the next seed; default: 1",
+                                "ONLY_ELECTIONS  1: no other faults than elections that are broken off; default: 0"),
+                        arguments -> drill(
+                                setting("SEED", ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE)),
+                                (int) setting("DAYS", DAYS),
+                                setting("RUNS", 1))),
+                ConsensusDrill.TASK);
     }
 
     /** Runs a seed, and returns what {@link Years#run} does. */
-    @SuppressWarnings("unchecked")
     Map<String, Object> run(final long seed, final int days, final boolean areOnlyElections, final Path logFile)
             throws IOException, ReflectiveOperationException {
-        if (simulated == null) {
-            simulated = new Rewriter();
-        }
-        final Path folder = TestFolders.create("exchange-years");
-        try (PrintWriter log = new PrintWriter(Files.newBufferedWriter(logFile))) {
-            return (Map<String, Object>) simulated
-                    .loadClass(Years.class.getName())
-                    .getMethod("run", long.class, int.class, boolean.class, Path.class, PrintWriter.class)
-                    .invoke(null, seed, days, areOnlyElections, folder, log);
-        } finally {
-            IoUtil.delete(folder.toFile(), true);
-        }
+        return Simulator.run(Years.class, logFile, seed, days, areOnlyElections);
     }
 
     private int drill(final long firstSeed, final int days, final long runs) throws Exception {
@@ -93,7 +77,8 @@ public final class YearsDrill implements TaskCatalogue {
         System.out.println("FIGURE drill.years." + name + " " + value + " " + unit);
     }
 
-    private static long setting(final String name, final long otherwise) {
+    /** Reads a whole number from the environment. */
+    static long setting(final String name, final long otherwise) {
         final String value = System.getenv().getOrDefault(name, "");
         if (!value.matches("[0-9]{0,18}")) {
             throw new IllegalArgumentException(name + ": '" + value + "' is not a whole number");

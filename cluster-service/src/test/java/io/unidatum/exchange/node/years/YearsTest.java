@@ -21,11 +21,4 @@ class YearsTest {
 
         assertThat(DRILL.run(3, 2, false, folder.resolve("second.log"))).isEqualTo(first);
     }
-
-    /** Without {@code TermStart}, two nodes execute commands here that the third then cuts off. */
-    @Test
-    void shouldKeepWhatWasExecutedThroughElectionsThatAreBrokenOff(
-            @TempDir(cleanup = CleanupMode.ON_SUCCESS) final Path folder) throws Exception {
-        assertThat(DRILL.run(101, 1, true, folder.resolve("run.log"))).doesNotContainKey("violation");
-    }
 }

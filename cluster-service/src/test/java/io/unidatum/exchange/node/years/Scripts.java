@@ -1,0 +1,262 @@
+package io.unidatum.exchange.node.years;
+
+import static io.unidatum.exchange.simulation.ConsensusMessage.Type.APPEND_POSITION;
+import static io.unidatum.exchange.simulation.ConsensusMessage.Type.CANVASS_POSITION;
+import static io.unidatum.exchange.simulation.ConsensusMessage.Type.COMMIT_POSITION;
+import static io.unidatum.exchange.simulation.ConsensusMessage.Type.NEW_LEADERSHIP_TERM;
+import static io.unidatum.exchange.simulation.ConsensusMessage.Type.REQUEST_VOTE;
+import static io.unidatum.exchange.simulation.ConsensusMessage.Type.VOTE;
+
+import io.unidatum.exchange.node.SimulatedNode;
+import io.unidatum.exchange.simulation.ConsensusMessage;
+import io.unidatum.exchange.simulation.Obstacle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/**
+ * The steps of each {@link Case}. A script waits for states and messages, and fails if one does not come. It ends once
+ * the rule has been put to the test; {@link RaftInvariants} decides whether it held.
+ */
+final class Scripts {
+    private static final long STEP_MS = 10_000;
+    private static final long POLL_MS = 5;
+
+    private final SimulatedCluster cluster;
+    private final Links links;
+    private final List<ConsensusMessage> delivered = new ArrayList<>();
+    private final List<SimulatedNode> all;
+
+    /** The leader when the script begins. */
+    private final SimulatedNode first;
+
+    private final List<SimulatedNode> followers;
+
+    /** Each half of the followers makes a majority with the leader. */
+    private final List<SimulatedNode> left;
+
+    private final List<SimulatedNode> right;
+
+    Scripts(final SimulatedCluster cluster) {
+        this.cluster = cluster;
+        links = new Links(cluster);
+        all = cluster.nodes;
+        first = cluster.leader();
+        followers = cluster.except(List.of(first));
+        left = followers.subList(0, cluster.minority());
+        right = followers.subList(cluster.minority(), followers.size());
+        cluster.world.messages.observe(delivered::add);
+    }
+
+    void run(final Case scripted) {
+        scripted.script.accept(this);
+        links.heal();
+        cluster.send(1);
+        cluster.awaitSound();
+    }
+
+    /** The followers elect a second leader, never hear of its victory, and then hear from the first one again. */
+    void earlierLeader() {
+        final long term = cluster.logOf(first).lastTerm();
+        final Obstacle silence = links.drop(List.of(first), followers);
+        final Obstacle secrecy = links.drop(followers, all, NEW_LEADERSHIP_TERM, COMMIT_POSITION);
+        final Obstacle ballots = links.drop(followers, List.of(first), REQUEST_VOTE);
+        final SimulatedNode second = awaitAny(followers, "LEADER_");
+        links.isolate(List.of(second));
+        links.drop(List.of(second), all);
+        final List<SimulatedNode> voters = cluster.except(List.of(first, second));
+        final Obstacle canvass = links.drop(voters, voters);
+        awaitAll(voters, "CANVASS");
+        silence.lift();
+        awaitMessage(
+                "the first leader announces itself",
+                message -> message.type() == NEW_LEADERSHIP_TERM && message.term() == term);
+        cluster.sleep(100);
+        List.of(secrecy, ballots, canvass).forEach(Obstacle::lift);
+        commit(1);
+    }
+
+    /** A minority canvasses with the tail of an earlier term, while the new leader alone has entries in that place. */
+    void foreignTail() {
+        final List<SimulatedNode> side = new ArrayList<>(left);
+        side.set(0, first);
+        final List<SimulatedNode> rest = cluster.except(side);
+        links.hold(rest, side);
+        links.drop(side, rest, APPEND_POSITION, COMMIT_POSITION, NEW_LEADERSHIP_TERM);
+        final Obstacle canvass = links.drop(side, rest, CANVASS_POSITION);
+        links.isolate(side);
+        appendUncommitted(side, 40);
+        final SimulatedNode second = awaitAny(rest, "LEADER_");
+        awaitAll(rest, "CLOSED");
+        links.reconnect();
+        links.stallLog(all);
+        awaitAll(side, "CANVASS");
+        appendUncommitted(List.of(second), 5);
+        canvass.lift();
+        awaitClaims(side, second, CANVASS_POSITION);
+    }
+
+    /**
+     * Figure 8 of the Raft paper. The first leader returns with a tail of its old term and copies it to a majority,
+     * while an absent second leader has a later term and a shorter log.
+     */
+    void unrecordedTerm() {
+        final long term = cluster.logOf(first).lastTerm();
+        links.isolate(List.of(first));
+        appendUncommitted(List.of(first), 20);
+        final long tailEnd = logEnd(first);
+        final Obstacle secrecy = links.drop(followers, all, NEW_LEADERSHIP_TERM, COMMIT_POSITION);
+        final SimulatedNode second = awaitAny(followers, "LEADER_");
+        links.drop(followers, followers);
+        links.drop(List.of(second), all);
+        secrecy.lift();
+        await("the second leader records its term", () -> cluster.logOf(second).lastTerm() > term);
+        links.reconnect();
+        links.isolate(List.of(second));
+        awaitAny(List.of(first), "LEADER_");
+        await("the old tail is executed", () -> cluster.judge.executedPosition() >= tailEnd);
+    }
+
+    /** Followers report more than their slow leader has recorded, and the reports arrive in its next term. */
+    void staleReport() {
+        final Obstacle reports = links.hold(left, List.of(first), APPEND_POSITION);
+        links.drop(left, all, CANVASS_POSITION, REQUEST_VOTE, VOTE);
+        links.drop(right, all, REQUEST_VOTE);
+        links.isolate(right);
+        cluster.hangDisk(first, 1_300);
+        appendUncommitted(left, 1);
+        appendUncommitted(left, 60);
+        awaitAny(List.of(first), "CANVASS");
+        links.reconnect();
+        links.isolate(left);
+        awaitAny(List.of(first), "CLOSED");
+        links.stallLog(all);
+        appendUncommitted(List.of(first), 5);
+        reports.lift();
+        awaitClaims(left, first, APPEND_POSITION);
+    }
+
+    /** Followers acknowledge entries of a new term, time out, and only then read an announcement of its beginning. */
+    void lateAnnouncement() {
+        first.kill();
+        final SimulatedNode second = awaitAny(followers, "LEADER_");
+        final List<SimulatedNode> rest = cluster.except(List.of(first, second));
+        final long base = logEnd(second);
+        final Predicate<ConsensusMessage> isLate = message -> message.type() == NEW_LEADERSHIP_TERM
+                && message.logTerm() == message.term()
+                && message.position() == base;
+        final Obstacle delay =
+                cluster.world.messages.hold(isLate.and(message -> !second.isAt("LEADER_LOG_REPLICATION")));
+        links.drop(rest, rest);
+        awaitAny(List.of(second), "CLOSED");
+        commit(5);
+        awaitAll(rest, "CANVASS");
+        delay.lift();
+        awaitMessage("the announcement arrives", isLate);
+        cluster.sleep(100);
+        first.start(0);
+    }
+
+    /** One flipped bit gives a follower with a short log the latest term, and then the leader restarts. */
+    void flippedTerm() {
+        final SimulatedNode victim = followers.get(0);
+        victim.kill();
+        final StoredLog log = cluster.logOf(victim);
+        Damage.FLIPPED_BIT.inflict(cluster, victim, log.termTable(), log.lastTermOffset(), 3);
+        commit(20);
+        victim.start(0);
+        await("the damaged node starts", () -> !victim.isAt("DOWN"));
+        first.kill();
+        first.start(TimeUnit.MILLISECONDS.toNanos(10));
+    }
+
+    /** A follower loses a sector of acknowledged entries, and then meets only members that never had them. */
+    void zeroedSector() {
+        left.forEach(SimulatedNode::kill);
+        final long position = cluster.judge.executedPosition() + Damage.SECTOR;
+        commit(40);
+        final SimulatedNode victim = right.get(0);
+        await(
+                "the victim executes the sector",
+                () -> (long) victim.health().get("commitPosition") > position + Damage.SECTOR);
+        all.forEach(SimulatedNode::kill);
+        final StoredLog log = cluster.logOf(victim);
+        Damage.ZEROED_SECTOR.inflict(cluster, victim, log.segmentOf(position), log.offsetOf(position), 0);
+        victim.start(0);
+        left.forEach(node -> node.start(0));
+        await(
+                "the victim finds the damage",
+                () -> Boolean.TRUE.equals(victim.health().get("damaged")));
+        // Long enough for an election without the absent members, had the victim voted.
+        cluster.sleep(7_000);
+        all.forEach(node -> node.start(0));
+    }
+
+    private void commit(final int commands) {
+        cluster.send(commands);
+        await("the commands are answered", cluster::isAllAnswered);
+    }
+
+    private void appendUncommitted(final List<SimulatedNode> group, final int commands) {
+        cluster.send(commands);
+        cluster.sleep(100);
+        await(group + " record uncommitted entries", () -> group.stream()
+                .allMatch(node -> logEnd(node) > cluster.judge.executedPosition()));
+    }
+
+    /** Waits until each sender has claimed to have the leader's first uncommitted entry, and the leader has acted. */
+    private void awaitClaims(
+            final List<SimulatedNode> senders, final SimulatedNode leader, final ConsensusMessage.Type type) {
+        final long executed = cluster.judge.executedPosition();
+        final long position =
+                cluster.logOf(leader).lastFrame(executed, executed).end();
+        delivered.clear();
+        for (final SimulatedNode sender : senders) {
+            final Predicate<ConsensusMessage> isClaim = message -> message.type() == type
+                    && message.from() == sender.machine
+                    && message.to() == leader.machine
+                    && message.position() >= position;
+            await(
+                    sender + " claims position " + position,
+                    () -> leader.isLeader() && delivered.stream().anyMatch(isClaim));
+        }
+        cluster.sleep(100);
+    }
+
+    /** The end of a node's log, or the executed position if that is later. */
+    private long logEnd(final SimulatedNode node) {
+        final long executed = cluster.judge.executedPosition();
+        final StoredLog.Frame last = cluster.logOf(node).lastFrame(executed, Long.MAX_VALUE);
+        return last == null ? executed : last.end();
+    }
+
+    private SimulatedNode awaitAny(final List<SimulatedNode> group, final String state) {
+        return cluster.firstToReach(group, List.of(state), STEP_MS)
+                .orElseThrow(() -> notReached("one of " + group + " at " + state));
+    }
+
+    private void awaitAll(final List<SimulatedNode> group, final String state) {
+        group.forEach(node -> awaitAny(List.of(node), state));
+    }
+
+    private void awaitMessage(final String step, final Predicate<ConsensusMessage> filter) {
+        delivered.clear();
+        await(step, () -> delivered.stream().anyMatch(filter));
+    }
+
+    private void await(final String step, final BooleanSupplier condition) {
+        for (long waitedMs = 0; !condition.getAsBoolean(); waitedMs += POLL_MS) {
+            if (waitedMs > STEP_MS) {
+                throw notReached(step);
+            }
+            cluster.sleep(POLL_MS);
+        }
+    }
+
+    private AssertionError notReached(final String step) {
+        return new AssertionError(
+                "the script did not reach its step: " + step + "; elections: " + cluster.electionStates());
+    }
+}

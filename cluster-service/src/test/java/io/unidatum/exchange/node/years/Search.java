@@ -1,0 +1,277 @@
+package io.unidatum.exchange.node.years;
+
+import static io.unidatum.exchange.simulation.ConsensusMessage.Type.COMMIT_POSITION;
+import static io.unidatum.exchange.simulation.ConsensusMessage.Type.NEW_LEADERSHIP_TERM;
+import static io.unidatum.exchange.simulation.ConsensusMessage.Type.REQUEST_VOTE;
+
+import io.unidatum.exchange.node.SimulatedNode;
+import io.unidatum.exchange.simulation.ConsensusMessage;
+import io.unidatum.exchange.simulation.Machine;
+import io.unidatum.exchange.simulation.Obstacle;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * One run of the random search: a few episodes of overlapping faults, after each of which the cluster must recover by
+ * itself. Faults begin and end at election states rather than at times, since the dangerous moments last milliseconds.
+ */
+final class Search {
+    private static final int EPISODES = 6;
+    private static final int UDP_PORTS = 6;
+    private static final long ELECTION_MS = 2_500;
+    private static final List<ConsensusMessage.Type> TYPES = List.of(ConsensusMessage.Type.values());
+    private static final List<String> LEADER_STATES = List.of("LEADER_", "LEADER_REPLAY", "LEADER_READY");
+    private static final List<String> STATES = List.of(
+            "CANVASS",
+            "NOMINATE",
+            "CANDIDATE_BALLOT",
+            "FOLLOWER_BALLOT",
+            "LEADER_LOG_REPLICATION",
+            "LEADER_REPLAY",
+            "LEADER_READY",
+            "FOLLOWER_LOG_REPLICATION",
+            "FOLLOWER_REPLAY",
+            "FOLLOWER_CATCHUP",
+            "FOLLOWER_LOG_AWAIT",
+            "FOLLOWER_READY");
+
+    private final SimulatedCluster cluster;
+    private final List<SimulatedNode> nodes;
+    private final Random random;
+    private final Links links;
+
+    Search(final SimulatedCluster cluster) {
+        this.cluster = cluster;
+        nodes = cluster.nodes;
+        random = cluster.random;
+        links = new Links(cluster);
+    }
+
+    void run() {
+        final List<Runnable> episodes = List.of(
+                this::mixFaults,
+                this::mixFaults,
+                this::passIsolationOn,
+                this::passIsolationOn,
+                this::delayMinority,
+                this::delayMinority,
+                this::cutPower);
+        for (int i = 0; i < EPISODES; i++) {
+            live(any(episodes));
+        }
+        cluster.compareWithModel();
+        // Damage comes last. It may stay unnoticed, so its victims count as faulty for the rest of the run.
+        live(this::damageMinority);
+    }
+
+    private void live(final Runnable episode) {
+        cluster.isTrading = random.nextInt(3) > 0;
+        cluster.sleep(upTo(200));
+        episode.run();
+        if (random.nextBoolean()) {
+            // Delayed messages do most harm while the leader has entries that nobody else has.
+            links.reconnect();
+            links.stallLog(nodes);
+            cluster.send(4);
+            cluster.sleep(upTo(200));
+            cluster.world.messages.heal();
+            cluster.sleep(200);
+        }
+        links.heal();
+        cluster.send(1);
+        cluster.awaitSound();
+    }
+
+    /** Strikes the leader, and then again and again the first node that reaches some election state. */
+    private void mixFaults() {
+        final List<Obstacle> obstacles = new ArrayList<>();
+        unseat(cluster.leader());
+        for (int steps = 3 + random.nextInt(6); steps > 0; steps--) {
+            final SimulatedNode node = awaitAny(nodes, List.of(any(STATES), any(STATES)), 1_300);
+            obstacles.stream().filter(obstacle -> random.nextInt(3) == 0).forEach(Obstacle::lift);
+            if (random.nextBoolean()) {
+                links.reconnect();
+            }
+            if (random.nextInt(3) == 0) {
+                unseat(node);
+            } else {
+                obstacles.add(obstruct(minorityWith(node)));
+            }
+            cluster.sleep(upTo(300));
+        }
+    }
+
+    /** Cuts off the leader with commands in flight, and then instead each node that is about to take its place. */
+    private void passIsolationOn() {
+        SimulatedNode node = cluster.leader();
+        for (int steps = 1 + random.nextInt(4); steps > 0; steps--) {
+            links.heal();
+            final List<SimulatedNode> side = minorityWith(node);
+            final List<SimulatedNode> rest = cluster.except(side);
+            if (random.nextInt(3) == 0) {
+                // It hears nothing of a later term, and goes on leading.
+                links.hold(side, rest);
+                links.drop(rest, side, REQUEST_VOTE, NEW_LEADERSHIP_TERM, COMMIT_POSITION);
+            } else {
+                links.isolate(side);
+            }
+            cluster.send(upTo(40));
+            node = awaitAny(rest, List.of(any(LEADER_STATES)), ELECTION_MS);
+            if (random.nextInt(steps == 1 ? 1 : 4) == 0) {
+                awaitAny(List.of(node), List.of("CLOSED"), ELECTION_MS);
+            }
+        }
+    }
+
+    /** Delays the messages from or to a minority for the length of an election, or from the midst of one. */
+    private void delayMinority() {
+        final SimulatedNode leader = cluster.leader();
+        final List<SimulatedNode> late = some(cluster.except(List.of(leader)), cluster.minority());
+        final List<SimulatedNode> rest = cluster.except(late);
+        if (random.nextBoolean()) {
+            unseat(leader);
+            awaitAny(nodes, List.of(any(LEADER_STATES)), ELECTION_MS);
+            links.hold(nodes, late, any(List.of(NEW_LEADERSHIP_TERM, COMMIT_POSITION)));
+            cluster.sleep(random.nextLong(ELECTION_MS));
+        } else {
+            links.hold(late, rest);
+            final Obstacle stall = links.stallLog(random.nextInt(3) == 0 ? late : rest);
+            hangDisk(leader);
+            for (int bursts = random.nextInt(30); bursts > 0; bursts--) {
+                cluster.send(2);
+                cluster.sleep(5);
+            }
+            awaitAny(rest, List.of("CANVASS"), ELECTION_MS);
+            final SimulatedNode next = awaitAny(rest, LEADER_STATES, ELECTION_MS);
+            stall.lift();
+            awaitAny(List.of(next), List.of("CLOSED"), ELECTION_MS);
+        }
+    }
+
+    /** Cuts the power of several nodes or all of them, in the midst of a flush or of an election. */
+    private void cutPower() {
+        cluster.isTrading = true;
+        if (random.nextBoolean()) {
+            unseat(cluster.leader());
+            awaitAny(nodes, List.of(any(STATES), any(STATES)), ELECTION_MS);
+            links.reconnect();
+        }
+        for (int cuts = 1 + random.nextInt(2); cuts > 0; cuts--) {
+            final List<SimulatedNode> victims =
+                    some(nodes, random.nextBoolean() ? nodes.size() : 1 + random.nextInt(nodes.size()));
+            final Machine machine = victims.get(0).machine;
+            final long flushes = machine.flushes + upTo(30);
+            cluster.within(1_000, () -> machine.flushes > flushes);
+            victims.forEach(this::cutPower);
+        }
+    }
+
+    /** Damages a file on each node of a minority, and gives those nodes the chance to outvote the healthy ones. */
+    private void damageMinority() {
+        final List<SimulatedNode> behind = some(cluster.except(List.of(cluster.leader())), cluster.minority());
+        final List<SimulatedNode> victims = some(
+                random.nextBoolean() ? nodes : cluster.except(behind),
+                Math.max(0, cluster.minority() - cluster.damaged.size()));
+        links.isolate(behind);
+        cluster.send(40);
+        cluster.sleep(500);
+        for (final SimulatedNode victim : victims) {
+            victim.kill();
+            Damage.atRandom(cluster, victim);
+            victim.start(nsUpTo(500));
+        }
+        links.reconnect();
+        if (random.nextBoolean()) {
+            links.isolate(cluster.except(
+                    Stream.concat(behind.stream(), victims.stream()).toList()));
+            // A node that has just started waits six seconds for absent members.
+            awaitAny(nodes, List.of("LEADER_READY"), 7_500);
+        } else {
+            cluster.sleep(random.nextLong(ELECTION_MS));
+            unseat(cluster.leader());
+        }
+        cluster.sleep(upTo(1_000));
+    }
+
+    private void unseat(final SimulatedNode node) {
+        switch (random.nextInt(8)) {
+            case 0 -> {
+                cluster.onFault(node + " is killed");
+                node.kill();
+                node.start(nsUpTo(1_500));
+            }
+            case 1 -> {
+                cluster.onFault(node + " is stopped");
+                node.stop(nsUpTo(1_500));
+            }
+            case 2 -> {
+                cluster.onFault(node + " is paused");
+                node.pause(TimeUnit.MILLISECONDS.toNanos(random.nextLong(ELECTION_MS)));
+            }
+            case 3 -> cutPower(node);
+            case 4 -> hangDisk(node);
+            default -> links.isolate(minorityWith(node));
+        }
+        cluster.send(upTo(20));
+    }
+
+    private Obstacle obstruct(final List<SimulatedNode> group) {
+        final boolean isInbound = random.nextBoolean();
+        final List<SimulatedNode> peers = random.nextBoolean() ? nodes : some(cluster.except(group), 1);
+        final List<SimulatedNode> from = isInbound ? peers : group;
+        final List<SimulatedNode> to = isInbound ? group : peers;
+        return switch (random.nextInt(6)) {
+            case 0 -> links.impair(to, Set.of(random.nextInt(UDP_PORTS)), random.nextBoolean() ? 1 : 0.3, 0);
+            case 1 -> links.impair(to, Set.of(random.nextInt(UDP_PORTS)), 0, upTo(1_500));
+            case 2, 3 -> links.hold(from, to, any(TYPES), any(TYPES));
+            default -> links.drop(from, to, any(TYPES), any(TYPES));
+        };
+    }
+
+    private void cutPower(final SimulatedNode node) {
+        cluster.onFault(node + " loses power");
+        cluster.count("power_cuts");
+        node.cutPower();
+        cluster.invariants.onPowerCut(node);
+        node.start(nsUpTo(1_000));
+    }
+
+    private void hangDisk(final SimulatedNode node) {
+        cluster.hangDisk(node, random.nextLong(ELECTION_MS));
+    }
+
+    /** Returns the first of some nodes to reach one of the states, or any of them if none does in time. */
+    private SimulatedNode awaitAny(final List<SimulatedNode> group, final List<String> states, final long timeoutMs) {
+        return cluster.firstToReach(group, states, timeoutMs).orElseGet(() -> any(group));
+    }
+
+    private List<SimulatedNode> minorityWith(final SimulatedNode node) {
+        final List<SimulatedNode> group = new ArrayList<>(List.of(node));
+        group.addAll(some(cluster.except(group), random.nextInt(cluster.minority())));
+        return group;
+    }
+
+    private List<SimulatedNode> some(final List<SimulatedNode> group, final int count) {
+        final List<SimulatedNode> shuffled = new ArrayList<>(group);
+        Collections.shuffle(shuffled, random);
+        return shuffled.subList(0, count);
+    }
+
+    private <T> T any(final List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    /** Small numbers come more often than large ones. */
+    private int upTo(final int most) {
+        return random.nextInt(1 + random.nextInt(most));
+    }
+
+    private long nsUpTo(final int mostMs) {
+        return TimeUnit.MILLISECONDS.toNanos(10 + upTo(mostMs));
+    }
+}

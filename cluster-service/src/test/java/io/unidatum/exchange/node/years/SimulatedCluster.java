@@ -1,0 +1,348 @@
+package io.unidatum.exchange.node.years;
+
+import static io.unidatum.exchange.simulation.ConsensusMessage.Type.APPEND_POSITION;
+import static io.unidatum.exchange.simulation.ConsensusMessage.Type.COMMIT_POSITION;
+
+import io.unidatum.exchange.engine.Reference;
+import io.unidatum.exchange.node.ExchangeNodeContext;
+import io.unidatum.exchange.node.SimulatedNode;
+import io.unidatum.exchange.protocol.JournalLayout;
+import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.Ed25519Key;
+import io.unidatum.exchange.simulation.ConsensusMessage;
+import io.unidatum.exchange.simulation.Machine;
+import io.unidatum.exchange.simulation.World;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The nodes of one run, a client that trades on them, and the checks that watch both. */
+final class SimulatedCluster {
+    private static final Logger LOGGER = LoggerFactory.getLogger(SimulatedCluster.class);
+
+    /** So that even a short run passes a leap day. */
+    private static final Instant START = Instant.parse("2028-02-27T23:59:45Z");
+
+    private static final long RECOVERY_NS = TimeUnit.MINUTES.toNanos(3);
+    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final int MOST_LINES = 20_000;
+    private static final int MOST_UNANSWERED = 100;
+    private static final int SMALL_TERM_LENGTH = 256 * 1024;
+    private static final List<String> DEFENSIVE_STOPS =
+            List.of("journal diverges", "refuses to discard what it has executed", "a file is damaged");
+
+    final List<SimulatedNode> nodes = new ArrayList<>();
+    final Machine clientMachine = new Machine("client");
+    final RaftInvariants invariants = new RaftInvariants(this);
+    final Judge judge = new Judge(invariants::onExecuted);
+    final Random random;
+    final World world;
+
+    /** The nodes whose files a fault has damaged. Only they may stop defensively. */
+    final Set<SimulatedNode> damaged = new HashSet<>();
+
+    boolean isTrading;
+
+    private final List<MemberEndpoints> members;
+    private final Ed25519Key nodeKey = Ed25519Key.generate();
+    private final Map<String, Long> counts = new TreeMap<>();
+    private final Map<List<Machine>, ConsensusMessage> lastMessages = new HashMap<>();
+    private final Shape shape;
+    private final Path folder;
+    private final PrintWriter log;
+    private Client client;
+    private int logTermLength;
+    private int linesSinceSound;
+
+    /**
+     * How the nodes are configured.
+     *
+     * @param isSmall whether the log is so small that it wraps, is snapshotted and is trimmed all the time.
+     */
+    record Shape(int members, int fileSyncLevel, boolean isSmall, boolean hasPowerCuts) {}
+
+    SimulatedCluster(final long seed, final Shape shape, final Path folder, final PrintWriter log) {
+        this.shape = shape;
+        this.folder = folder;
+        this.log = log;
+        members = MemberEndpoints.parse(String.join(",", Collections.nCopies(shape.members(), "127.0.0.1")), 9_000);
+        world = new World(seed, START, this::onLog);
+        world.messages.observe(this::onMessage);
+        // The first draws of neighbouring seeds would be alike.
+        random = new Random(new SplittableRandom(seed).nextLong());
+    }
+
+    /**
+     * Starts the cluster, lists the markets and runs a script.
+     *
+     * @return what was counted, by name, and under {@code violation} what went wrong first, if anything did.
+     */
+    Map<String, Object> run(final Runnable script) {
+        world.run(() -> {
+            try {
+                open();
+                script.run();
+            } catch (final AssertionError | RuntimeException ex) {
+                judge.report(ex instanceof AssertionError ? ex.getMessage() : ex.toString());
+                ex.printStackTrace(log);
+                nodes.forEach(node -> log.println(node.health()));
+            }
+        });
+        nodes.forEach(node -> node.machine.pageCache.flushAll());
+        return outcome();
+    }
+
+    /** The number of members that the cluster can do without. */
+    int minority() {
+        return nodes.size() / 2;
+    }
+
+    /** The first node that believes itself the leader, or else the first node. */
+    SimulatedNode leader() {
+        return nodes.stream().filter(SimulatedNode::isLeader).findFirst().orElse(nodes.get(0));
+    }
+
+    List<SimulatedNode> except(final List<SimulatedNode> some) {
+        return nodes.stream().filter(node -> !some.contains(node)).toList();
+    }
+
+    StoredLog logOf(final SimulatedNode node) {
+        return new StoredLog(node, logTermLength);
+    }
+
+    List<String> electionStates() {
+        return nodes.stream().map(SimulatedNode::electionState).toList();
+    }
+
+    void send(final int commands) {
+        for (int i = 0; i < commands; i++) {
+            client.send(judge.reference.draw(random, world.wallNs()));
+        }
+    }
+
+    boolean isAllAnswered() {
+        return client.unanswered() == 0;
+    }
+
+    /** Counts and logs a fault. */
+    void onFault(final String description) {
+        count("faults");
+        LOGGER.info("FAULT {}; elections: {}", description, electionStates());
+    }
+
+    void hangDisk(final SimulatedNode node, final long durationMs) {
+        onFault(node + " waits for its disk for " + durationMs + " ms");
+        node.machine.diskHangsUntilNs = world.scheduler.nowNs() + TimeUnit.MILLISECONDS.toNanos(durationMs);
+    }
+
+    /** Deletes a node's data, and starts it again after a time. */
+    void wipe(final SimulatedNode node, final long downNs) {
+        damaged.add(node);
+        node.wipe();
+        node.start(downNs);
+    }
+
+    /**
+     * Waits for a condition, which is tested after every step of any thread and must therefore be cheap.
+     *
+     * @return false if the time ran out.
+     * @throws AssertionError if there has been a violation.
+     */
+    boolean within(final long timeoutMs, final BooleanSupplier condition) {
+        final long deadlineNs = world.scheduler.nowNs() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        boolean isMet;
+        do {
+            isMet = world.scheduler.await(condition, Math.min(LOOK_NS, deadlineNs - world.scheduler.nowNs()));
+            invariants.check();
+            if (judge.violation() != null) {
+                throw new AssertionError(judge.violation());
+            }
+        } while (!isMet && world.scheduler.nowNs() < deadlineNs);
+        return isMet;
+    }
+
+    /** Waits for one of some nodes to reach an election state whose name begins with one of the prefixes. */
+    Optional<SimulatedNode> firstToReach(
+            final List<SimulatedNode> group, final List<String> prefixes, final long timeoutMs) {
+        within(timeoutMs, () -> firstAt(group, prefixes) != null);
+        return Optional.ofNullable(firstAt(group, prefixes));
+    }
+
+    void sleep(final long durationMs) {
+        within(durationMs, () -> false);
+    }
+
+    /** Stops trading, and waits for the cluster to recover by itself. */
+    void awaitSound() {
+        isTrading = false;
+        await("a sound cluster", this::isSound);
+        linesSinceSound = 0;
+    }
+
+    /** Compares the state and the journals of a sound cluster with the model. */
+    void compareWithModel() {
+        judge.reference.compareStates();
+        for (final SimulatedNode node : nodes) {
+            if (!damaged.contains(node)) {
+                judge.compareJournal(node, (long) node.health().get("journalStart"), judge.reference.journalEnd());
+            }
+        }
+    }
+
+    private static SimulatedNode firstAt(final List<SimulatedNode> group, final List<String> prefixes) {
+        for (int i = 0; i < group.size(); i++) {
+            for (int j = 0; j < prefixes.size(); j++) {
+                if (group.get(i).isAt(prefixes.get(j))) {
+                    return group.get(i);
+                }
+            }
+        }
+        return null;
+    }
+
+    private void open() {
+        logTermLength = shape.isSmall() ? SMALL_TERM_LENGTH : new ExchangeNodeContext().logTermLength;
+        for (final MemberEndpoints member : members) {
+            nodes.add(new SimulatedNode(world, () -> settings(member.memberId()), judge::witness, this::onNodeFailed));
+        }
+        if (shape.hasPowerCuts()) {
+            nodes.forEach(node -> node.machine.pageCache.track(node.dataDir()));
+        }
+        nodes.forEach(node -> node.start(0));
+        world.start(clientMachine, () -> client = new Client(members, folder.resolve("aeron-client"), judge));
+        await("a cluster", () -> client != null && isSound());
+        for (final Reference.Request request : Reference.opening(world.wallNs() + TimeUnit.SECONDS.toNanos(25))) {
+            client.send(request);
+            world.scheduler.await(() -> client.unanswered() == 0, RECOVERY_NS);
+        }
+        world.start(clientMachine, this::trade);
+    }
+
+    /** In bursts: a command after a pause costs the simulation as much as many. */
+    private void trade() {
+        while (true) {
+            world.scheduler.await(() -> isTrading && client.unanswered() < MOST_UNANSWERED, Long.MAX_VALUE);
+            send(1 + random.nextInt(8));
+            world.scheduler.sleep(random.nextLong(2 * LOOK_NS));
+        }
+    }
+
+    /** All commands are answered, all nodes take part and have recorded the whole journal, and no timer is late. */
+    private boolean isSound() {
+        if (client.unanswered() > 0
+                || nodes.stream().filter(SimulatedNode::isLeader).count() != 1) {
+            return false;
+        }
+        for (final SimulatedNode node : nodes) {
+            final Map<String, Object> health = node.health();
+            if (!health.get("status").equals("UP")
+                    || !node.electionState().equals("CLOSED")
+                    || !health.get("recordedPosition").equals(judge.reference.journalEnd())) {
+                return false;
+            }
+        }
+        return judge.reference.nextDeadline() > world.wallNs() - TimeUnit.HOURS.toNanos(3);
+    }
+
+    private void await(final String what, final BooleanSupplier condition) {
+        final long deadlineNs = world.scheduler.nowNs() + RECOVERY_NS;
+        while (!condition.getAsBoolean()) {
+            if (world.scheduler.nowNs() > deadlineNs) {
+                judge.report("waited 3 minutes in vain for " + what + "; elections: " + electionStates());
+            }
+            sleep(TimeUnit.NANOSECONDS.toMillis(LOOK_NS));
+        }
+    }
+
+    private ExchangeNodeContext settings(final int memberId) {
+        final ExchangeNodeContext ctx = new ExchangeNodeContext();
+        ctx.members = members;
+        ctx.memberId = memberId;
+        ctx.dataDir = folder.resolve("node" + memberId);
+        ctx.aeronDirectoryName = folder.resolve("aeron" + memberId).toString();
+        ctx.fileSyncLevel = shape.fileSyncLevel();
+        ctx.storageChecks = false;
+        ctx.archiveSegmentLength = JournalLayout.TERM_LENGTH;
+        ctx.housekeeping.key = nodeKey;
+        ctx.logTermLength = logTermLength;
+        if (shape.isSmall()) {
+            ctx.housekeeping.snapshotLogBytes = 32 * 1024;
+            ctx.housekeeping.intervalNs = TimeUnit.SECONDS.toNanos(2);
+        }
+        return ctx;
+    }
+
+    /** Logs the messages of elections, except those that repeat the sender's last one. */
+    private void onMessage(final ConsensusMessage message) {
+        invariants.onMessage(message);
+        if (message.type() != APPEND_POSITION
+                && message.type() != COMMIT_POSITION
+                && !message.equals(lastMessages.put(List.of(message.from(), message.to()), message))) {
+            LOGGER.info("receives {}", message);
+        }
+    }
+
+    private void onNodeFailed(final Throwable cause) {
+        count("node_exits");
+    }
+
+    private void onLog(final Machine machine, final String line) {
+        log.println(Instant.ofEpochSecond(0, world.wallNs()) + " " + machine.name + " " + line);
+        if (++linesSinceSound == MOST_LINES) {
+            judge.report("the process log is flooded: " + machine.name + " "
+                    + line.lines().findFirst().orElse(""));
+        } else if (DEFENSIVE_STOPS.stream().anyMatch(line::contains)) {
+            count("damage_reports");
+            if (damaged.stream().noneMatch(node -> node.machine == machine)) {
+                judge.report(machine.name + " stops defensively without a damaged file: "
+                        + line.lines().findFirst().orElse(""));
+            }
+        } else if (line.contains("node started:")) {
+            count("node_starts");
+        } else if (line.contains("snapshot written:")) {
+            count("snapshots");
+        } else if (line.contains("trimmed: what=")) {
+            count("trims");
+        } else if (line.contains("this node cannot catch up")) {
+            // As the line tells the operator to.
+            count("nodes_left_behind");
+            nodes.stream()
+                    .filter(node -> node.machine == machine)
+                    .forEach(node -> world.scheduler.after(0, () -> wipe(node, LOOK_NS)));
+        }
+    }
+
+    void count(final String what) {
+        counts.merge(what, 1L, Long::sum);
+    }
+
+    private Map<String, Object> outcome() {
+        final Map<String, Object> outcome = new LinkedHashMap<>();
+        outcome.put("lived_seconds", TimeUnit.NANOSECONDS.toSeconds(world.scheduler.nowNs()));
+        outcome.put("commands", client == null ? 0 : client.answered());
+        outcome.put("packets", world.network.packets());
+        outcome.put("terms", judge.terms());
+        outcome.putAll(counts);
+        outcome.put("hash", Long.toHexString(world.hash()));
+        if (judge.violation() != null) {
+            outcome.put("violation", judge.violation());
+        }
+        return outcome;
+    }
+}

@@ -1,0 +1,54 @@
+package io.unidatum.exchange.node.years;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.Map;
+
+/**
+ * Everything that decides one run of the consensus drill.
+ *
+ * @param name of a {@link Case}, or {@link #SEARCH}.
+ * @param without names of the rules to remove, separated by commas.
+ */
+public record Trial(String name, int members, long seed, String without) {
+    static final String SEARCH = "search";
+
+    /** Runs a trial; to be called through the {@link Simulator}. */
+    public static Map<String, Object> run(
+            final Path folder,
+            final PrintWriter log,
+            final String name,
+            final int members,
+            final long seed,
+            final String without)
+            throws ReflectiveOperationException {
+        final boolean isSearch = name.equals(SEARCH);
+        final SimulatedCluster cluster = new SimulatedCluster(
+                seed, new SimulatedCluster.Shape(members, 1, isSearch && seed % 4 == 0, isSearch), folder, log);
+        for (final Rule rule : Rule.parse(without)) {
+            rule.removeFrom(cluster.world);
+        }
+        return cluster.run(() -> {
+            cluster.awaitSound();
+            if (isSearch) {
+                new Search(cluster).run();
+            } else {
+                new Scripts(cluster).run(Names.parse("CASE", Case.values(), name));
+            }
+            cluster.compareWithModel();
+        });
+    }
+
+    /** Returns the outcome of {@link SimulatedCluster#run}. */
+    Map<String, Object> simulate(final Path logFile) throws IOException, ReflectiveOperationException {
+        return Simulator.run(Trial.class, logFile, name, members, seed, without);
+    }
+
+    /** The settings of the drill that repeat it. */
+    @Override
+    public String toString() {
+        return "CASE=" + name + " MEMBERS=" + members + " SEED=" + seed
+                + (without.isEmpty() ? "" : " WITHOUT=" + without);
+    }
+}

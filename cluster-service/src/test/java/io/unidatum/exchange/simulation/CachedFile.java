@@ -1,0 +1,97 @@
+package io.unidatum.exchange.simulation;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** Remembers what a file held before each change that has not been flushed, so that a power cut can undo it. */
+final class CachedFile implements AutoCloseable {
+    private static final int SECTOR = 512;
+
+    /** Writes to mapped memory cannot be intercepted, so the part of the file that a short run uses is copied. */
+    private static final int MAPPED_BYTES = 64 * 1024;
+
+    private static final int TRUNCATED_BYTES = 1024 * 1024;
+
+    private final FileChannel channel;
+    private final List<Change> changes = new ArrayList<>();
+    private long changeCount;
+    private boolean isMapped;
+
+    CachedFile(final Path path) throws IOException {
+        channel = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    }
+
+    void beforeWrite(final long position, final int length) throws IOException {
+        remember(position, length, false);
+    }
+
+    void beforeTruncation(final long length) throws IOException {
+        remember(length, TRUNCATED_BYTES, true);
+    }
+
+    void onMapped() throws IOException {
+        isMapped = true;
+        beforeWrite(0, MAPPED_BYTES);
+    }
+
+    /** Returns the argument for {@link #endFlush}: a flush does not cover what is written while it is under way. */
+    long beginFlush() throws IOException {
+        final long covered = changeCount;
+        if (isMapped) {
+            beforeWrite(0, MAPPED_BYTES);
+        }
+        return covered;
+    }
+
+    void endFlush(final long covered) {
+        changes.removeIf(change -> change.number() < covered);
+    }
+
+    /** Undoes the changes since some moment after the last flush, in all sectors or in some of them. */
+    void losePower(final SplittableRandom random) throws IOException {
+        final int kept = random.nextBoolean() ? 0 : random.nextInt(changes.size() + 1);
+        final boolean isTorn = random.nextBoolean() && changes.stream().noneMatch(Change::isTruncation);
+        final long lostSectors = isTorn ? random.nextLong() : -1L;
+        for (int i = changes.size() - 1; i >= kept; i--) {
+            undo(changes.get(i), lostSectors);
+        }
+        changes.clear();
+    }
+
+    @Override
+    public void close() throws IOException {
+        channel.close();
+    }
+
+    private void remember(final long position, final int length, final boolean isTruncation) throws IOException {
+        final ByteBuffer before = ByteBuffer.allocate(length);
+        channel.read(before, position);
+        changes.add(new Change(changeCount++, position, before.flip(), channel.size(), isTruncation));
+    }
+
+    /** The bits of {@code lostSectors} repeat every 64 sectors. */
+    private void undo(final Change change, final long lostSectors) throws IOException {
+        final ByteBuffer before = change.before();
+        int offset = 0;
+        while (offset < before.limit()) {
+            final long position = change.position() + offset;
+            final int length = (int) Math.min(SECTOR - position % SECTOR, before.limit() - offset);
+            if ((lostSectors >>> (position / SECTOR) & 1) != 0) {
+                channel.write(before.slice(offset, length), position);
+            }
+            offset += length;
+        }
+        channel.truncate(change.fileLength());
+        if (channel.size() < change.fileLength()) {
+            channel.write(ByteBuffer.allocate(1), change.fileLength() - 1);
+        }
+    }
+
+    private record Change(long number, long position, ByteBuffer before, long fileLength, boolean isTruncation) {}
+}
