@@ -980,6 +980,8 @@
               <directory>${project.basedir}</directory>
               <includes>
                 <include>.ci/*</include>
+                <include>aeron-patch/patches</include>
+                <include>aeron-patch/src/test/spin/check</include>
                 <include>clients/build</include>
                 <include>deploy/*</include>
                 <include>deploy/**/*.sh</include>

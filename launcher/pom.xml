@@ -204,6 +204,12 @@
                 <resource>
                   <directory>${project.basedir}/src/main/distribution</directory>
                 </resource>
+                <resource>
+                  <directory>${project.basedir}/..</directory>
+                  <includes>
+                    <include>NOTICE</include>
+                  </includes>
+                </resource>
               </resources>
             </configuration>
           </execution>

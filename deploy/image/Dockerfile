@@ -26,7 +26,7 @@ RUN apt-get update \
     && install --directory --owner=exchange --group=999 --mode=2750 /secrets/postgres /secrets/redis
 COPY --from=jars /libraries /opt/exchange/lib
 COPY launcher/target/exchange/bin /opt/exchange/bin
-COPY launcher/target/exchange/sbom.json /opt/exchange/
+COPY launcher/target/exchange/sbom.json launcher/target/exchange/NOTICE /opt/exchange/
 COPY --from=jars /exchange /opt/exchange/lib
 # Runs every process for a moment and keeps the classes that they load in a file that all JVMs share: a process starts
 # in half the time, which counts most when a whole deployment starts on few cores.

@@ -8,6 +8,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.util.Random;
 
 /** Which package may depend on which: the engine on no Aeron, clock or log. */
@@ -59,6 +61,15 @@ class ArchitectureTest {
             .onlyHaveDependentClassesThat()
             .resideInAnyPackage("io.unidatum.exchange.node..")
             .allowEmptyShould(true);
+
+    @ArchTest
+    static final ArchRule NODE_USES_NO_REFLECTION = noClasses()
+            .that()
+            .resideInAPackage("io.unidatum.exchange.node..")
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(Field.class, Method.class, StackWalker.class, StackTraceElement.class)
+            .because("whatever the node needs of Aeron's internals belongs in the module aeron-patch");
 
     @ArchTest
     static final ArchRule NO_CIRCLES_BETWEEN_PACKAGES =

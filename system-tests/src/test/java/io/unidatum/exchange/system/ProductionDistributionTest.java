@@ -37,6 +37,14 @@ class ProductionDistributionTest {
     }
 
     @Test
+    void shouldSayThatAeronIsModified() throws IOException {
+        assertThat(DISTRIBUTION.resolve("NOTICE")).content().contains("modified version of Aeron");
+        assertThat(DISTRIBUTION.resolve("sbom.json"))
+                .content()
+                .containsPattern("Modified copy of io.aeron:aeron-cluster:[0-9.]+ and io.aeron:aeron-archive:[0-9.]+");
+    }
+
+    @Test
     void shouldSayWhereTheLaboratorysCommandsAre() throws Exception {
         final Process process = new ProcessBuilder(
                         DISTRIBUTION.resolve("bin/exchange").toString(), "run", "--rest-port", "9000")
