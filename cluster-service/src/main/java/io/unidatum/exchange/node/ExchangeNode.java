@@ -8,6 +8,8 @@ import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.patch.AeronPatch;
+import io.unidatum.exchange.node.archive.PositionFile;
+import io.unidatum.exchange.node.archive.PositionFlush;
 import io.unidatum.exchange.node.disk.Housekeeping;
 import io.unidatum.exchange.node.disk.HousekeepingFacts;
 import io.unidatum.exchange.node.election.ElectionTrace;
@@ -78,6 +80,7 @@ public final class ExchangeNode implements AutoCloseable {
     private StatusServer statusServer;
     private Admission admission;
     private AgentRunner housekeeping;
+    private AgentRunner positionFlush;
     private PeerWatch peerWatch;
 
     private ExchangeNode(final ExchangeNodeContext ctx) {
@@ -155,7 +158,7 @@ public final class ExchangeNode implements AutoCloseable {
             // Without a watch the driver tells the others that the log has ended: with its next heartbeat, so later.
             LockSupport.parkNanos(ctx.election.closeLingerNs);
         }
-        CloseHelper.quietClose(container);
+        CloseHelper.quietCloseAll(container, positionFlush);
         closeOnItsThread(archive);
         closeOnItsThread(mediaDriver);
         CloseHelper.quietCloseAll(threads, peerWatch, dataFolder, metrics);
@@ -172,7 +175,7 @@ public final class ExchangeNode implements AutoCloseable {
             contexts.mute();
             CloseHelper.quietCloseAll(peerWatch, statusServer, admission, housekeeping);
             closeConsensusModule(() -> {});
-            CloseHelper.quietClose(container);
+            CloseHelper.quietCloseAll(container, positionFlush);
             closeOnItsThread(archive);
             closeOnItsThread(mediaDriver);
             CloseHelper.quietCloseAll(threads, dataFolder, metrics);
@@ -218,7 +221,12 @@ public final class ExchangeNode implements AutoCloseable {
         if (ctx.election.peerWatch && ctx.members.size() > 1) {
             peerWatch = PeerWatch.launch(ctx.endpoints(), ctx.members, leaderChange::onProcessEnded);
         }
-        statusServer.serve(PeerStates.PATH, new MemberStateEndpoint(self, this::health));
+        admission = new Admission(
+                self,
+                ctx.election.leaderHeartbeatTimeoutNs + ctx.election.electionTimeoutNs,
+                health::onJoining,
+                health::onDamage);
+        statusServer.serve(PeerStates.PATH, new MemberStateEndpoint(self, this::health, admission::isHistoryReliable));
         if (wasStandby) {
             statusServer.serve(
                     TakeOver.PATH,
@@ -226,8 +234,6 @@ public final class ExchangeNode implements AutoCloseable {
         }
         threads = NodeThreads.of(ctx.idleStrategy, ctx.fileSyncLevel > 0, errors, electionTrace);
         mediaDriver = threads.launch(contexts.mediaDriver());
-        admission = new Admission(
-                self, ctx.election.leaderHeartbeatTimeoutNs + ctx.election.electionTimeoutNs, health::onJoining);
         admission.admit(() -> archive = threads.launchArchive(contexts.archive()), this::startMember, this::onFailure);
     }
 
@@ -248,7 +254,15 @@ public final class ExchangeNode implements AutoCloseable {
         }
     }
 
-    private void startMember() {
+    private void startMember(final PositionFile positions) {
+        if (ctx.fileSyncLevel > 0) {
+            positionFlush = new AgentRunner(
+                    new SleepingMillisIdleStrategy(PositionFlush.INTERVAL_MS),
+                    errors.of("position-flush"),
+                    null,
+                    new PositionFlush(positions));
+            AgentRunner.startOnThread(positionFlush);
+        }
         final OperatorKeys operators = new OperatorKeys();
         final SnapshotPause pause = new SnapshotPause();
         final ClusteredService service = ctx.service.apply(new ServiceContext(
@@ -257,10 +271,13 @@ public final class ExchangeNode implements AutoCloseable {
                 pause,
                 health::onFacts,
                 this::onFailure,
+                positions,
                 new JournalFlush(archive),
                 ctx.journalAwaitTimeoutNs));
         consensusModule = threads.launch(leaderChange.prepare(contexts.consensusModule(
-                operators, pause, () -> health.housekeeping().snapshotRoom())));
+                        operators, pause, () -> health.housekeeping().snapshotRoom())
+                .truncationGuard(positions::beforeTruncation)
+                .appendPositionListener(positions::onReported)));
         consensusModule.thenAccept(leaderChange::onStarted).whenComplete((module, failure) -> {
             if (failure != null) {
                 onFailure(failure.getCause());

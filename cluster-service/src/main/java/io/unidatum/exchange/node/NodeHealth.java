@@ -5,6 +5,7 @@ import io.unidatum.exchange.node.election.ElectionTrace;
 import io.unidatum.exchange.node.service.RetentionFacts;
 import io.unidatum.exchange.node.service.ServiceFacts;
 import io.unidatum.exchange.protocol.EncodingVersions;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +19,7 @@ public final class NodeHealth {
     private final ElectionTrace elections;
     private volatile HousekeepingFacts housekeeping = HousekeepingFacts.NONE;
     private volatile String joining = "";
+    private volatile Path damagedAtStart;
     private volatile Reading reading = new Reading(ServiceFacts.NONE, System.nanoTime());
 
     NodeHealth(final int memberId, final String version, final ElectionTrace elections) {
@@ -33,6 +35,11 @@ public final class NodeHealth {
     /** What a node waits for, or copies, before it can start as a member; empty once it has. */
     void onJoining(final String state) {
         joining = state;
+    }
+
+    /** The damaged file that keeps the node from voting; null once none does. */
+    void onDamage(final Path file) {
+        damagedAtStart = file;
     }
 
     void onHousekeeping(final HousekeepingFacts facts) {
@@ -105,6 +112,12 @@ public final class NodeHealth {
                     "snapshotAgeSeconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - facts.snapshotNanoTime()));
         }
         putRetention(answer, facts.retention(), housekeeping);
+        final Path atStart = damagedAtStart;
+        final Path damaged = atStart != null ? atStart : housekeeping.damagedFile();
+        if (damaged != null) {
+            answer.put("damagedFile", damaged.toString());
+        }
+        answer.put("damaged", damaged != null);
         answer.put("factsAgeMs", TimeUnit.NANOSECONDS.toMillis(ageNs));
         return answer;
     }
@@ -129,10 +142,6 @@ public final class NodeHealth {
         answer.put("diskLimitBytes", disk.diskLimitBytes());
         answer.put("diskScarce", disk.scarce());
         answer.put("snapshotRoom", disk.snapshotRoom());
-        if (disk.damagedFile() != null) {
-            answer.put("damagedFile", disk.damagedFile().toString());
-        }
-        answer.put("damaged", disk.damagedFile() != null);
         answer.put("orderEntrySuspended", retention.orderEntrySuspended());
     }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.codecs.CatalogHeaderDecoder;
+import io.aeron.archive.codecs.RecordingDescriptorDecoder;
+import io.aeron.archive.codecs.RecordingDescriptorHeaderDecoder;
 import io.unidatum.exchange.node.archive.ArchiveCheck;
 import io.unidatum.exchange.node.archive.RecordingCopy;
 import io.unidatum.exchange.node.archive.SnapshotList;
@@ -179,7 +181,7 @@ class ArchiveCheckTest {
         final long frame = ends.get(4);
         // Length, version, both flags, type, place in the term, checksum, term, content.
         for (final int[] bit : new int[][] {
-            {1, 4}, {1, 16}, {3, 128}, {4, 1}, {5, 128}, {5, 64}, {6, 2}, {9, 1}, {12, 1}, {20, 1}, {100, 1}
+            {1, 4}, {1, 16}, {3, 128}, {4, 1}, {5, 128}, {5, 64}, {6, 1}, {6, 2}, {9, 1}, {12, 1}, {20, 1}, {100, 1}
         }) {
             saved.restore();
             flip(segment, frame + bit[0], bit[1]);
@@ -242,6 +244,56 @@ class ArchiveCheckTest {
         assertThat(fixture.frames()).hasSize(3);
     }
 
+    @Test
+    void shouldNotTakeALostSectorForATornWriteIfTheNodeHadUsedItsFrames() throws IOException {
+        final List<Long> ends = record(10);
+        final Path segment = segment(fixture.killAndCopy());
+        write(segment, 2 * SECTOR, new byte[SECTOR]);
+        final byte[] damaged = begin(segment, PAGE);
+
+        assertThat(check(segment, ends.get(9))).contains(segment);
+        assertThat(begin(segment, PAGE)).isEqualTo(damaged);
+        assertThat(check(segment, ends.get(0))).isEmpty();
+    }
+
+    @Test
+    void shouldFinishATruncationThatWasInterrupted() throws IOException {
+        final long end = record(10).get(4);
+        final Path segment = segment(fixture.killAndCopy());
+        final byte[] untruncated = begin(segment, PAGE);
+        write(segment, end, new byte[PAGE]);
+        final byte[] truncated = begin(segment, PAGE);
+        assertThat(check(segment, end)).isEmpty();
+        write(segment, 0, untruncated);
+
+        assertThat(check(segment, end)).isEmpty();
+
+        assertThat(begin(segment, PAGE)).isEqualTo(truncated);
+    }
+
+    @Test
+    void shouldFindEveryFlippedBitInTheCatalogsDescriptionOfTheLog() throws IOException {
+        final long end = record(10).get(9);
+        final Path segment = segment(fixture.killAndCopy());
+        final Path catalog = segment.resolveSibling("archive.catalog");
+        assertThat(check(segment, end)).isEmpty();
+        final int descriptor = CatalogHeaderDecoder.BLOCK_LENGTH + RecordingDescriptorHeaderDecoder.BLOCK_LENGTH;
+        final int first = descriptor + RecordingDescriptorDecoder.recordingIdEncodingOffset();
+        final int channelEnd =
+                descriptor + RecordingDescriptorDecoder.BLOCK_LENGTH + Integer.BYTES + "aeron:ipc".length();
+
+        for (int index = first; index < channelEnd; index++) {
+            for (int bit = 0; bit < Byte.SIZE; bit++) {
+                flip(catalog, index, 1 << bit);
+                assertThat(check(segment, end))
+                        .as("byte %d, bit %d", index, bit)
+                        .isPresent();
+                flip(catalog, index, 1 << bit);
+            }
+        }
+        assertThat(check(segment, end)).isEmpty();
+    }
+
     static void flip(final Path file, final long position, final int bits) throws IOException {
         try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "rw")) {
             bytes.seek(position);
@@ -281,6 +333,10 @@ class ArchiveCheckTest {
     /** As if the recording were the log. */
     private static Optional<Path> check(final Path segment) throws IOException {
         return ArchiveCheck.run(segment.getParent(), new SnapshotList(List.of(), 0, 0));
+    }
+
+    private static Optional<Path> check(final Path segment, final long leastLogEnd) throws IOException {
+        return ArchiveCheck.run(segment.getParent(), new SnapshotList(List.of(), 0, 0), leastLogEnd);
     }
 
     private static byte[] begin(final Path file, final int length) throws IOException {

@@ -7,18 +7,27 @@ import static io.unidatum.exchange.node.ExchangeTestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aeron.cluster.RecordingLog;
+import io.unidatum.exchange.node.archive.ArchiveCheck;
+import io.unidatum.exchange.node.archive.ExecutedHistoryException;
 import io.unidatum.exchange.node.archive.RecordingCopy;
 import io.unidatum.exchange.node.archive.SnapshotList;
+import io.unidatum.exchange.node.backup.BackupRestore;
+import io.unidatum.exchange.node.backup.NodeBackup;
 import io.unidatum.exchange.node.membership.MemberCopy;
+import io.unidatum.exchange.node.membership.MemberState;
+import io.unidatum.exchange.node.membership.PeerStates;
 import io.unidatum.exchange.sbe.common.Side;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A disk changes a byte: the node takes the others' copy, or says which file it cannot read. */
 @Timeout(120)
@@ -100,6 +109,86 @@ class DamagedFileTest {
 
         awaitBack(0);
         assertThat(cluster.journal(0)).startsWith(heard.toArray(TestJournal.Frame[]::new));
+    }
+
+    @Test
+    void shouldNotVoteWithAChangedTermUntilItHasCopiedTheOthers() throws IOException {
+        launch(3);
+        final List<TestJournal.Frame> acknowledged = cluster.journal(0);
+        cluster.stopAll();
+        final Path terms = flipTerm(0);
+        cluster.start(1);
+        cluster.start(0);
+        cluster.stop(0);
+        cluster.start(0);
+
+        await("the node to wait", () -> cluster.node(0).health().containsKey("joining"));
+        assertThat(cluster.node(0).health())
+                .containsEntry("status", "DEGRADED")
+                .containsEntry("damagedFile", terms.toString());
+        assertThat(new PeerStates(cluster.members()).ask())
+                .extracting(MemberState::memberId)
+                .containsExactly(1);
+
+        cluster.start(2);
+        awaitBack(0);
+        assertThat(cluster.node(0).health()).containsEntry("damaged", false);
+        assertThat(cluster.dataDir(0).resolve("replaced")).doesNotExist();
+        assertThat(cluster.journal(0)).startsWith(acknowledged.toArray(TestJournal.Frame[]::new));
+        assertThat(errors.expected()).hasSize(2).allMatch(line -> line.contains(terms.toString()));
+    }
+
+    @Test
+    void shouldFindAChangedTermWhileRunningAndRepairItWithOneOfFiveDown() throws Exception {
+        launch(5);
+        final int damaged = (cluster.awaitLeader() + 1) % 5;
+        final Path terms = flipTerm(damaged);
+        assertThat(cluster.node(damaged).awaitTermination().orElseThrow()).hasMessageContaining(terms.toString());
+        cluster.stop(damaged);
+        cluster.stop((damaged + 1) % 5);
+
+        cluster.start(damaged);
+
+        awaitBack(damaged);
+        assertThat(errors.expected()).isNotEmpty().allMatch(line -> line.contains(terms.toString()));
+    }
+
+    @Test
+    void shouldStopRatherThanFollowMembersThatLackWhatItHasExecuted(@TempDir final Path directory) throws Exception {
+        launch(3);
+        final Path backup = new NodeBackup(
+                        cluster.members(),
+                        directory,
+                        cluster.clientAeronDirectoryName() + "-backup",
+                        "127.0.0.1",
+                        () -> false)
+                .take();
+        trade();
+        cluster.awaitSameJournals();
+        final int ahead = (cluster.awaitLeader() + 1) % 3;
+        final long executed = cluster.node(ahead).facts().servicePosition();
+        cluster.stop(ahead);
+        cluster.stopAll();
+        for (final int restored : List.of((ahead + 1) % 3, (ahead + 2) % 3)) {
+            IoUtil.delete(cluster.dataDir(restored).toFile(), false);
+            new BackupRestore(backup).restore(cluster.dataDir(restored));
+            cluster.start(restored);
+        }
+        cluster.awaitLeader();
+
+        cluster.start(ahead);
+
+        assertThat(cluster.node(ahead).awaitTermination()).get().isInstanceOf(ExecutedHistoryException.class);
+        cluster.stop(ahead);
+        assertThat(ArchiveCheck.run(cluster.dataDir(ahead).resolve("archive"), snapshots(ahead), executed))
+                .isEmpty();
+        assertThat(errors.expected()).isNotEmpty().allMatch(line -> line.contains("refuses to discard"));
+    }
+
+    private Path flipTerm(final int memberId) throws IOException {
+        final Path file = cluster.dataDir(memberId).resolve("cluster").resolve(RecordingLog.RECORDING_LOG_FILE_NAME);
+        ArchiveCheckTest.flip(file, RecordingLog.LEADERSHIP_TERM_ID_OFFSET, 4);
+        return file;
     }
 
     private void launch(final int size) {

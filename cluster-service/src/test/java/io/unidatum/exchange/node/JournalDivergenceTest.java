@@ -4,8 +4,10 @@ import static io.unidatum.exchange.node.ExchangeTestCluster.DEC_USD;
 import static io.unidatum.exchange.node.ExchangeTestCluster.FIRST_ACCOUNT;
 import static io.unidatum.exchange.node.ExchangeTestCluster.accept;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aeron.archive.client.AeronArchive;
+import io.unidatum.exchange.node.archive.ExecutedHistoryException;
 import io.unidatum.exchange.node.journal.JournalException;
 import io.unidatum.exchange.node.journal.JournalWriter;
 import io.unidatum.exchange.protocol.JournalLayout;
@@ -24,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A member whose recording is not what the log gives repairs it by itself, and says so. */
+/** A member recomputes a journal that it cannot read, and stops if the journal contradicts the log. */
 @Timeout(120)
 class JournalDivergenceTest {
     private static final long ONE = 100_000_000L;
@@ -50,12 +52,19 @@ class JournalDivergenceTest {
     }
 
     @Test
-    void shouldCutOffFramesThatTheLogDoesNotGive() throws IOException {
+    void shouldKeepFramesThatTheLogDoesNotGiveUntilTheLossIsAccepted() throws Exception {
         cluster.stop(0);
         final TestJournal.Frame last = journal.get(journal.size() - 1);
         final TestJournal.Frame kept = journal.get(journal.size() - 6);
         final TestJournal.Frame next = journal.get(journal.size() - 5);
         appendForged(kept.position(), next.firstSequence(), next.chainHash(), 8);
+
+        cluster.start(0);
+        assertThat(cluster.node(0).awaitTermination()).get().isInstanceOf(ExecutedHistoryException.class);
+        cluster.stop(0);
+        assertThatThrownBy(() -> cluster.start(0)).hasMessageContaining("accept-loss");
+        assertThat(errors.expected()).noneMatch(line -> line.contains("journal diverges"));
+        Files.createFile(cluster.dataDir(0).resolve("accept-loss"));
 
         cluster.start(0);
         cluster.awaitLeader();

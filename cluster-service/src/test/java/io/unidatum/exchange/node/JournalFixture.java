@@ -100,7 +100,8 @@ final class JournalFixture implements AutoCloseable {
                 new JournalRecording(archiveContext(), YieldingIdleStrategy.INSTANCE, TimeUnit.SECONDS.toNanos(20)),
                 new JournalFlush(archive),
                 YieldingIdleStrategy.INSTANCE,
-                TimeUnit.SECONDS.toNanos(20));
+                TimeUnit.SECONDS.toNanos(20),
+                () -> {});
         writer.open(sequence, position, chainHash);
         return writer;
     }

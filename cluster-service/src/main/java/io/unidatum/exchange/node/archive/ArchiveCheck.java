@@ -4,19 +4,24 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Readies the archive's files for a start: checks the newest snapshot and the log and journal behind it, and ends each
- * recording that was not stopped in good order behind its last whole frame. The archive's own search for that end is
- * not enough: it looks at the last frame alone, takes some torn ones for whole, and refuses some whole ones.
+ * Readies the archive's files for a start: checks the catalog, the newest snapshot and the log and journal behind it,
+ * and ends each recording that was not stopped in good order behind its last whole frame. The archive's own search
+ * is not enough: it looks at the last frame alone, takes some torn ones for whole, and refuses some whole ones.
  */
 public final class ArchiveCheck {
     private static final Logger LOGGER = LoggerFactory.getLogger(ArchiveCheck.class);
+    private static final long UNKNOWN = -1;
 
     private final Path archiveDir;
     private final CatalogFile catalog;
@@ -28,19 +33,39 @@ public final class ArchiveCheck {
         frames = new RecordedFrames(archiveDir);
     }
 
+    /** Checks an archive that has no {@link PositionFile}. */
+    public static Optional<Path> run(final Path archiveDir, final SnapshotList snapshots) throws IOException {
+        return run(archiveDir, snapshots, UNKNOWN);
+    }
+
     /**
      * Checks an archive that does not run.
      *
+     * @param leastLogEnd up to which the log is known to have been written. A bad frame before it is no torn write.
      * @return a damaged file that the node cannot start without.
      * @throws IOException if a torn write cannot be erased.
      */
-    public static Optional<Path> run(final Path archiveDir, final SnapshotList snapshots) throws IOException {
-        if (!CatalogFile.exists(archiveDir)) {
+    public static Optional<Path> run(final Path archiveDir, final SnapshotList snapshots, final long leastLogEnd)
+            throws IOException {
+        final Set<Long> idsWithFiles = idsWithFiles(archiveDir);
+        final Set<Long> neededIds = neededIds(snapshots);
+        if (idsWithFiles.isEmpty() && neededIds.isEmpty()) {
+            // The archive does not flush a new catalog, so a crash may have left it without a header.
+            Files.deleteIfExists(archiveDir.resolve(CatalogFile.NAME));
             return Optional.empty();
+        }
+        if (!CatalogFile.exists(archiveDir)) {
+            return damagedCatalog(archiveDir);
         }
         final SnapshotList.Snapshot newest = snapshots.newest();
         final List<Path> damaged = new ArrayList<>();
         try (CatalogFile catalog = new CatalogFile(archiveDir)) {
+            // The least end of the log protects its stop position better than the catalog's checksum can.
+            final long guardedId = leastLogEnd == UNKNOWN ? UNKNOWN : snapshots.logRecordingId();
+            if (!catalog.isIntact(idsWithFiles, neededIds, recording -> recording.recordingId() == guardedId)) {
+                return damagedCatalog(archiveDir);
+            }
+            catalog.repairLastWrite();
             final ArchiveCheck check = new ArchiveCheck(archiveDir, catalog);
             final long flushed = catalog.recordings().stream()
                     .filter(recording -> newest != null && recording.recordingId() == newest.serviceRecordingId())
@@ -50,10 +75,10 @@ public final class ArchiveCheck {
             for (final RecordingExtent recording : catalog.recordings()) {
                 final long id = recording.recordingId();
                 if (id == snapshots.logRecordingId()) {
-                    check.needed(recording, newest == null ? 0 : newest.logPosition())
+                    check.needed(recording, newest == null ? 0 : newest.logPosition(), leastLogEnd)
                             .ifPresent(damaged::add);
-                } else if (newest != null && (id == newest.moduleRecordingId() || id == newest.serviceRecordingId())) {
-                    check.needed(recording, 0).ifPresent(damaged::add);
+                } else if (neededIds.contains(id)) {
+                    check.needed(recording, 0, UNKNOWN).ifPresent(damaged::add);
                 } else if (recording.isJournal()) {
                     check.journal(recording, flushed);
                 } else if (recording.isActive()) {
@@ -64,19 +89,75 @@ public final class ArchiveCheck {
         return damaged.stream().findFirst();
     }
 
-    /** Checks a recording that must be whole from a position on. */
-    private Optional<Path> needed(final RecordingExtent recording, final long position) throws IOException {
-        final long from = Math.max(recording.startPosition(), position - position % recording.termLength());
-        if (!recording.isActive()) {
-            final long end = frames.wholeUpTo(recording, from, recording.stopPosition());
-            return end >= recording.stopPosition() ? Optional.empty() : Optional.of(damaged(recording, end));
+    /** The ids of the recordings that have segment files. */
+    public static Set<Long> idsWithFiles(final Path archiveDir) throws IOException {
+        if (!Files.exists(archiveDir)) {
+            return Set.of();
         }
-        final long end = frames.wholeUpTo(recording, from, Long.MAX_VALUE);
-        if (end < position || !isEnd(recording, end, lastSegmentBase(recording))) {
+        try (Stream<Path> files = Files.list(archiveDir)) {
+            return files.map(file ->
+                            RecordingExtent.FILE_NAME.matcher(file.getFileName().toString()))
+                    .filter(Matcher::matches)
+                    .map(name -> Long.parseLong(name.group(1)))
+                    .collect(Collectors.toSet());
+        }
+    }
+
+    private static Set<Long> neededIds(final SnapshotList snapshots) {
+        final Set<Long> ids = new HashSet<>();
+        if (snapshots.logRecordingId() >= 0) {
+            ids.add(snapshots.logRecordingId());
+        }
+        if (snapshots.newest() != null) {
+            ids.add(snapshots.newest().moduleRecordingId());
+            ids.add(snapshots.newest().serviceRecordingId());
+        }
+        return ids;
+    }
+
+    private static Optional<Path> damagedCatalog(final Path archiveDir) {
+        final Path file = archiveDir.resolve(CatalogFile.NAME);
+        LOGGER.error("a file is damaged: file={} reason=\"entries are missing or have changed\"", file);
+        return Optional.of(file);
+    }
+
+    /** Checks a recording that must be whole from a position on, and must not end before another. */
+    private Optional<Path> needed(final RecordingExtent recording, final long position, final long leastEnd)
+            throws IOException {
+        if (recording.startPosition() > position) {
+            return damagedCatalog(archiveDir);
+        }
+        final long from = Math.max(recording.startPosition(), position - position % recording.termLength());
+        final long stop = recording.isActive() ? Long.MAX_VALUE : recording.stopPosition();
+        final long end = frames.wholeUpTo(recording, from, stop);
+        if (end < Math.max(position, leastEnd)) {
             return Optional.of(damaged(recording, end));
         }
-        catalog.stop(recording, end);
+        if (recording.isActive()) {
+            final long lastBase = lastSegmentBase(recording);
+            final boolean isUnwritten = leastEnd != UNKNOWN && lastBase < 0;
+            if (!isUnwritten && !isEnd(recording, end, lastBase)) {
+                return Optional.of(damaged(recording, end));
+            }
+            catalog.stop(recording, end);
+        } else if (end != stop) {
+            return Optional.of(damaged(recording, end));
+        } else if (leastEnd != UNKNOWN) {
+            // An interrupted truncation or a failed write leaves frames that would count again after the next crash.
+            final Path file = recording.file(archiveDir, end);
+            if (Files.exists(file)) {
+                TornWrite.cut(file, (int) (end - recording.segmentBase(end)), recording.segmentLength());
+            }
+            deleteFilesAfter(recording, end);
+        }
         return Optional.empty();
+    }
+
+    private void deleteFilesAfter(final RecordingExtent recording, final long position) throws IOException {
+        final long base = recording.segmentBase(position);
+        for (long last = lastSegmentBase(recording); last > base; last -= recording.segmentLength()) {
+            Files.deleteIfExists(recording.file(archiveDir, last));
+        }
     }
 
     /**
@@ -103,9 +184,7 @@ public final class ArchiveCheck {
                         file, (int) (end - base), recording.segmentLength(), frames.isHeaderPlausible())) {
             damaged(recording, end);
         }
-        for (long last = lastSegmentBase(recording); last > base; last -= recording.segmentLength()) {
-            Files.deleteIfExists(recording.file(archiveDir, last));
-        }
+        deleteFilesAfter(recording, end);
         if (end != stop) {
             catalog.stop(recording, end);
         }
@@ -142,8 +221,13 @@ public final class ArchiveCheck {
             // The last file is full, and the next was not created yet.
             return lastBase >= 0 && position == lastBase + recording.segmentLength();
         }
-        return frames.isHeaderPlausible()
-                && TornWrite.erase(recording.file(archiveDir, position), (int) (position - base));
+        final Path file = recording.file(archiveDir, position);
+        // The archive gives a file its length only after it has created or truncated it.
+        if (Files.size(file) == position - base) {
+            TornWrite.cut(file, (int) (position - base), recording.segmentLength());
+            return true;
+        }
+        return frames.isHeaderPlausible() && TornWrite.erase(file, (int) (position - base));
     }
 
     /** The position at which a recording's last file begins; -1 if it has none. */

@@ -1,85 +1,103 @@
 package io.unidatum.exchange.node.archive;
 
+import io.aeron.archive.ArchiveMarkFile;
 import io.aeron.archive.codecs.CatalogHeaderDecoder;
 import io.aeron.archive.codecs.CatalogHeaderEncoder;
-import io.aeron.archive.codecs.RecordingDescriptorDecoder;
-import io.aeron.archive.codecs.RecordingDescriptorEncoder;
-import io.aeron.archive.codecs.RecordingDescriptorHeaderDecoder;
-import io.aeron.archive.codecs.RecordingState;
 import java.nio.MappedByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
-import org.agrona.BitUtil;
+import java.util.function.Predicate;
 import org.agrona.IoUtil;
+import org.agrona.SemanticVersion;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** The archive's list of its recordings, opened while the archive does not run. Not thread safe. */
 final class CatalogFile implements AutoCloseable {
-    private static final String NAME = "archive.catalog";
-    private static final int ENTRY_HEADER = RecordingDescriptorHeaderDecoder.BLOCK_LENGTH;
-    private static final int VERSION = RecordingDescriptorDecoder.SCHEMA_VERSION;
+    static final String NAME = "archive.catalog";
 
+    private final Path archiveDir;
     private final MappedByteBuffer mapped;
     private final UnsafeBuffer buffer;
-    private final Map<RecordingExtent, Integer> offsets = new LinkedHashMap<>();
+    private final CatalogHeaderDecoder header = new CatalogHeaderDecoder();
+    private final Map<RecordingExtent, CatalogEntry> entries = new LinkedHashMap<>();
+    /** Includes the recordings that have been deleted. */
+    private final Set<Long> listedIds = new HashSet<>();
 
+    private long lastId = -1;
+    private int end = CatalogHeaderDecoder.BLOCK_LENGTH;
+
+    /** Reads the entries up to the first that is malformed or out of order. */
     CatalogFile(final Path archiveDir) {
+        this.archiveDir = archiveDir;
         mapped = IoUtil.mapExistingFile(archiveDir.resolve(NAME).toFile(), "the archive's catalog");
         buffer = new UnsafeBuffer(mapped);
-        final CatalogHeaderDecoder header =
-                new CatalogHeaderDecoder().wrap(buffer, 0, CatalogHeaderDecoder.BLOCK_LENGTH, VERSION);
-        final RecordingDescriptorHeaderDecoder entry = new RecordingDescriptorHeaderDecoder();
-        final RecordingDescriptorDecoder descriptor = new RecordingDescriptorDecoder();
-        int offset = CatalogHeaderDecoder.BLOCK_LENGTH;
-        while (offset + ENTRY_HEADER < buffer.capacity()
-                && entry.wrap(buffer, offset, ENTRY_HEADER, VERSION).length() > 0) {
-            descriptor.wrap(buffer, offset + ENTRY_HEADER, RecordingDescriptorDecoder.BLOCK_LENGTH, VERSION);
-            // A power cut may keep a new entry and lose the header that counts it. The archive would refuse to start.
-            if (descriptor.recordingId() >= header.nextRecordingId()) {
-                new CatalogHeaderEncoder().wrap(buffer, 0).nextRecordingId(descriptor.recordingId() + 1);
+        header.wrap(buffer, 0, CatalogHeaderDecoder.BLOCK_LENGTH, CatalogHeaderDecoder.SCHEMA_VERSION);
+        CatalogEntry entry = new CatalogEntry(buffer, end);
+        while (entry.isWellFormed() && entry.extent().recordingId() > lastId) {
+            lastId = entry.extent().recordingId();
+            listedIds.add(lastId);
+            if (entry.isInUse()) {
+                entries.put(entry.extent(), entry);
             }
-            if (entry.state() == RecordingState.VALID) {
-                offsets.put(extent(descriptor), offset + ENTRY_HEADER);
-            }
-            offset += BitUtil.align(ENTRY_HEADER + entry.length(), header.alignment());
+            end = entry.end();
+            entry = new CatalogEntry(buffer, end);
         }
     }
 
+    /** Whether the file exists and is long enough to be opened. */
     static boolean exists(final Path archiveDir) {
-        return Files.exists(archiveDir.resolve(NAME));
+        return archiveDir.resolve(NAME).toFile().length() >= CatalogHeaderDecoder.BLOCK_LENGTH;
+    }
+
+    /**
+     * Checks the catalog against its checksums and against the other files.
+     *
+     * @param idsWithFiles recordings that have segment files. The archive flushes an entry before it creates the first.
+     * @param neededIds recordings that the node starts from.
+     * @param mayBeTruncated whether a recording's stop position may be that of an interrupted truncation.
+     */
+    boolean isIntact(
+            final Set<Long> idsWithFiles, final Set<Long> neededIds, final Predicate<RecordingExtent> mayBeTruncated) {
+        return SemanticVersion.major(header.version()) == ArchiveMarkFile.MAJOR_VERSION
+                && header.alignment() == CatalogEntry.ALIGNMENT
+                && listedIds.containsAll(idsWithFiles)
+                && recordings().stream()
+                        .map(RecordingExtent::recordingId)
+                        .toList()
+                        .containsAll(neededIds)
+                && entries.values().stream()
+                        .noneMatch(entry -> entry.hasFlippedBit(archiveDir, mayBeTruncated.test(entry.extent())));
+    }
+
+    /** A power cut may keep part of a new entry, or lose the header that counts it. The archive would not start. */
+    void repairLastWrite() {
+        if (header.nextRecordingId() != lastId + 1) {
+            new CatalogHeaderEncoder().wrap(buffer, 0).nextRecordingId(lastId + 1);
+        }
+        for (int index = end; index < buffer.capacity(); index++) {
+            // The file is sparse, and the disk may be full.
+            if (buffer.getByte(index) != 0) {
+                buffer.putByte(index, (byte) 0);
+            }
+        }
     }
 
     /** As they were when the file was opened. */
     Set<RecordingExtent> recordings() {
-        return offsets.keySet();
+        return entries.keySet();
     }
 
     /** Enters where a recording ends that was not stopped in good order. */
     void stop(final RecordingExtent recording, final long position) {
-        new RecordingDescriptorEncoder()
-                .wrap(buffer, offsets.get(recording))
-                .stopTimestamp(System.currentTimeMillis())
-                .stopPosition(position);
+        entries.get(recording).stop(position);
     }
 
     @Override
     public void close() {
         mapped.force();
         IoUtil.unmap(mapped);
-    }
-
-    private static RecordingExtent extent(final RecordingDescriptorDecoder descriptor) {
-        return new RecordingExtent(
-                descriptor.recordingId(),
-                descriptor.streamId(),
-                descriptor.strippedChannel(),
-                descriptor.startPosition(),
-                descriptor.stopPosition(),
-                descriptor.initialTermId(),
-                descriptor.termBufferLength(),
-                descriptor.segmentFileLength());
     }
 }

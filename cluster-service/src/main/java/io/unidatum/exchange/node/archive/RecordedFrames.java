@@ -100,6 +100,9 @@ public final class RecordedFrames {
                 isHeaderPlausible = header.frameLength() == 0;
                 return;
             }
+            if (isPadding && mayBeData(offset, length)) {
+                return;
+            }
             // Of padding, nothing but the header is written.
             if (!isPadding) {
                 if (!hasItsChecksum(offset, length)) {
@@ -126,6 +129,12 @@ public final class RecordedFrames {
         return header.headerType() == HeaderFlyweight.HDR_TYPE_DATA
                 && (isInMessage || hasFlag(DataHeaderFlyweight.BEGIN_FLAG))
                 && (length >= MIN_FRAGMENT || hasFlag(DataHeaderFlyweight.END_FLAG));
+    }
+
+    /** One bit turns data into padding, which a replay would skip. A frame that was read in part is read again. */
+    private boolean mayBeData(final int offset, final int length) {
+        return length <= MAX_FRAME
+                && (offset > 0 && offset + length > bytes.position() || hasItsChecksum(offset, length));
     }
 
     private boolean hasFlag(final int flag) {

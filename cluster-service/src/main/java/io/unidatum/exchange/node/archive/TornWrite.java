@@ -15,7 +15,8 @@ import org.slf4j.LoggerFactory;
 /**
  * What a kill, a full disk or a power cut leaves of the archive's last write: any of its sectors may still hold the
  * zeros of a new file. Nobody was told that it is recorded, so it can go. A bad frame without such a sector, or one
- * that more follows than a write holds, was whole once: it is damaged, and may have been acknowledged.
+ * that more follows than a write holds, was whole once: it is damaged, and may have been acknowledged. So is any
+ * bad frame before the positions in the {@link PositionFile}, which the caller checks first.
  */
 final class TornWrite {
     private static final Logger LOGGER = LoggerFactory.getLogger(TornWrite.class);
@@ -72,10 +73,17 @@ final class TornWrite {
             if (isTorn && !isBlank) {
                 LOGGER.warn("erased a torn write: file={} offset={}", file, offset);
             }
+            cut(file, offset, fileLength);
+            return isBlank || isTorn;
+        }
+    }
+
+    /** Replaces everything from an offset on by zeros, and flushes the file. */
+    static void cut(final Path file, final int offset, final int fileLength) throws IOException {
+        try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "rw")) {
             bytes.setLength(offset);
             bytes.setLength(fileLength);
             bytes.getChannel().force(true);
-            return isBlank || isTorn;
         }
     }
 

@@ -9,13 +9,13 @@ import io.unidatum.exchange.node.archive.RecordingExtent;
 import io.unidatum.exchange.node.archive.SnapshotList;
 import io.unidatum.exchange.node.membership.DamageNote;
 import io.unidatum.exchange.node.membership.LocalMember;
+import io.unidatum.exchange.node.membership.RecordingLogCheck;
 import io.unidatum.exchange.node.service.RetentionFacts;
 import io.unidatum.exchange.node.service.ServiceFacts;
 import io.unidatum.exchange.protocol.JournalLayout;
+import io.unidatum.exchange.runtime.Unchecked;
 import io.unidatum.exchange.runtime.time.ProcessClock;
 import io.unidatum.exchange.sbe.order.RejectReason;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -71,6 +71,8 @@ public final class Housekeeping implements Agent {
     private SnapshotList.Snapshot requestedAfter;
 
     private long requestedNs = nextNs - REQUEST_AGAIN_NS;
+    private HousekeepingFacts published = HousekeepingFacts.NONE;
+    private boolean hasRepairRoom = true;
     private boolean isAway;
     private String problem = "";
 
@@ -138,6 +140,11 @@ public final class Housekeeping implements Agent {
     }
 
     private void round(final ServiceFacts facts) {
+        if (!Unchecked.get(() -> RecordingLogCheck.isStillIntact(self.clusterDir(), facts.lastSequence() > 0))) {
+            // Nothing may be trimmed on the word of a damaged list of snapshots.
+            onDamagedRecordingLog();
+            return;
+        }
         final SnapshotList snapshots = SnapshotList.read(self.clusterDir());
         List<RecordingExtent> recordings = trimmer.list();
         // While it elects or compares the journal with the log, a node may need whatever it has.
@@ -152,7 +159,7 @@ public final class Housekeeping implements Agent {
         final RecordingExtent log = trimmer.log(snapshots);
         final RecordingExtent journal = trimmer.journal();
         final SnapshotList.Snapshot newest = snapshots.newest();
-        onFacts.accept(new HousekeepingFacts(
+        publish(new HousekeepingFacts(
                 snapshots.snapshots().size(),
                 newest == null ? 0 : newest.time(),
                 log == null ? 0 : log.startPosition(),
@@ -175,15 +182,44 @@ public final class Housekeeping implements Agent {
         }
     }
 
-    /** The damage has been in this node's health for a round: of two nodes that find some, at most one leaves. */
+    private void publish(final HousekeepingFacts facts) {
+        published = facts;
+        onFacts.accept(facts);
+    }
+
+    private void onDamagedRecordingLog() {
+        final Path file = RecordingLogCheck.file(self.clusterDir());
+        if (file.equals(published.damagedFile())) {
+            leaveIfRepairable(file);
+        } else {
+            LOGGER.error("a file is damaged: file={}", file);
+            publish(published.withDamagedFile(file));
+        }
+    }
+
     private void scrub(final List<RecordingExtent> recordings) {
-        final Path damaged = scrubber.damaged();
-        if (damaged != null && peers.areAllSound()) {
+        if (scrubber.damaged() != null) {
+            leaveIfRepairable(scrubber.damaged());
+        }
+        scrubber.step(recordings, this::end);
+    }
+
+    /** The damage has been in this node's health for a round: of two nodes that find some, at most one leaves. */
+    private void leaveIfRepairable(final Path damaged) {
+        final boolean hadRoom = hasRepairRoom;
+        hasRepairRoom = usableBytes() >= diskWatch.usedBytes();
+        if (hadRoom && !hasRepairRoom) {
+            LOGGER.warn("there is no room to repair this node: add disk space; neededBytes={}", diskWatch.usedBytes());
+        }
+        if (hasRepairRoom && peers.areAllSound()) {
             DamageNote.write(self, damaged);
             throw new AgentTerminationException(new IllegalStateException("the file " + damaged
                     + " is damaged: start the node again, and it copies the data of another member"));
         }
-        scrubber.step(recordings, this::end);
+    }
+
+    private long usableBytes() {
+        return Unchecked.get(() -> Files.getFileStore(self.dataDir()).getUsableSpace());
     }
 
     private void measure(final List<RecordingExtent> recordings) {
@@ -191,12 +227,7 @@ public final class Housekeeping implements Agent {
         for (final RecordingExtent recording : recordings) {
             ends.put(recording.recordingId(), end(recording));
         }
-        final long usable;
-        try {
-            usable = Files.getFileStore(self.dataDir()).getUsableSpace();
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        final long usable = usableBytes();
         if (diskWatch.update(diskUse.bytes(ends), usable)) {
             if (diskWatch.isScarce()) {
                 LOGGER.warn(

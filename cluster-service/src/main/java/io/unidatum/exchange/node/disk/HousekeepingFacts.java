@@ -23,4 +23,17 @@ public record HousekeepingFacts(
         Path damagedFile) {
     /** Before the first look. */
     public static final HousekeepingFacts NONE = new HousekeepingFacts(0, 0, 0, 0, 0, 0, false, true, null);
+
+    HousekeepingFacts withDamagedFile(final Path file) {
+        return new HousekeepingFacts(
+                snapshots,
+                snapshotTime,
+                logStart,
+                journalStart,
+                diskUsedBytes,
+                diskLimitBytes,
+                scarce,
+                snapshotRoom,
+                file);
+    }
 }

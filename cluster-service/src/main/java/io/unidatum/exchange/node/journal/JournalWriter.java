@@ -15,9 +15,10 @@ import org.slf4j.LoggerFactory;
  * Writes the event journal, every frame exactly once.
  *
  * <p>After a restart the state machine goes through old commands again. As long as the recording holds what it
- * produces, each frame is compared with the recorded one and skipped. If they differ, the recording is cut back to the
- * last frame that agrees. Behind the end of the recording frames are published and the archive records them. Whatever
- * keeps a frame from being recorded, other than a moment's back pressure, throws: the node must stop then.
+ * produces, each frame is compared with the recorded one and skipped. If they differ, and the owner does not object,
+ * the recording is cut back to the last frame that agrees. Behind the end of the recording frames are published and the
+ * archive records them. Whatever keeps a frame from being recorded, other than a moment's back pressure, throws: the
+ * node must stop then.
  *
  * <p>Confined to the service's thread.
  */
@@ -30,6 +31,7 @@ public final class JournalWriter implements JournalSink, AutoCloseable {
     private final JournalFlush flush;
     private final IdleStrategy idleStrategy;
     private final long awaitTimeoutNs;
+    private final Runnable onDivergence;
     private RecordedTail tail;
     private ExclusivePublication publication;
     private long position;
@@ -39,15 +41,22 @@ public final class JournalWriter implements JournalSink, AutoCloseable {
     private long nextPollNs;
     private boolean isBusy;
 
+    /**
+     * Constructs a writer.
+     *
+     * @param onDivergence called before a readable frame is replaced by a different one; throws to prevent that.
+     */
     public JournalWriter(
             final JournalRecording recording,
             final JournalFlush flush,
             final IdleStrategy idleStrategy,
-            final long awaitTimeoutNs) {
+            final long awaitTimeoutNs,
+            final Runnable onDivergence) {
         this.recording = recording;
         this.flush = flush;
         this.idleStrategy = idleStrategy;
         this.awaitTimeoutNs = awaitTimeoutNs;
+        this.onDivergence = onDivergence;
         nextPollNs = System.nanoTime();
     }
 
@@ -173,10 +182,12 @@ public final class JournalWriter implements JournalSink, AutoCloseable {
     private boolean isRecorded(final long chainHashAfter, final long positionAfter) {
         isBusy = true;
         try {
-            if (tail.next()
-                    && tail.position() == positionAfter
-                    && ChainHash.extend(chainHash, tail.frame(), 0, tail.length()) == chainHashAfter) {
-                return true;
+            if (tail.next()) {
+                if (tail.position() == positionAfter
+                        && ChainHash.extend(chainHash, tail.frame(), 0, tail.length()) == chainHashAfter) {
+                    return true;
+                }
+                onDivergence.run();
             }
         } finally {
             isBusy = false;

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.node.membership;
 
-import io.unidatum.exchange.node.archive.ArchiveCheck;
-import io.unidatum.exchange.node.archive.SnapshotList;
+import io.unidatum.exchange.node.archive.PositionFile;
+import io.unidatum.exchange.runtime.Unchecked;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds the consensus module of a node back until the node has what it must have: see {@link ArchiveCheck},
+ * Holds the consensus module of a node back until the node has what it must have: see {@link FolderCheck},
  * {@link MemberJoining} and {@link JournalRepair}. Runs on a thread of its own if there is anything to wait for, so
  * that the node answers meanwhile.
  */
@@ -21,6 +21,11 @@ public final class Admission implements AutoCloseable {
     private final LocalMember self;
     private final MemberJoining joining;
     private final JournalRepair repair;
+    private final CopyFolder folder;
+    private final FolderCheck check;
+    private final Consumer<Path> onDamage;
+    private volatile boolean isChecked;
+    private volatile PositionFile positions;
     private Thread thread;
 
     /**
@@ -28,10 +33,18 @@ public final class Admission implements AutoCloseable {
      *
      * @param ballotNs after which no ballot is open any more that this node may have voted in before it started.
      * @param onState takes what it is doing, for people; empty once it is done.
+     * @param onDamage takes the damaged file that keeps the node from voting; null once none does.
      */
-    public Admission(final LocalMember self, final long ballotNs, final Consumer<String> onState) {
+    public Admission(
+            final LocalMember self,
+            final long ballotNs,
+            final Consumer<String> onState,
+            final Consumer<Path> onDamage) {
         this.self = self;
-        joining = new MemberJoining(self, ballotNs, onState);
+        this.onDamage = onDamage;
+        folder = new CopyFolder(self);
+        check = new FolderCheck(self);
+        joining = new MemberJoining(self, folder, ballotNs, onState);
         repair = new JournalRepair(self, onState);
     }
 
@@ -41,25 +54,48 @@ public final class Admission implements AutoCloseable {
      * @throws IOException if what a crash or an unfinished copy left cannot be deleted.
      * @throws JoinException if the only member of a cluster has a damaged file that it needs.
      */
-    public void admit(final Runnable startArchive, final Runnable start, final Consumer<Throwable> onFailure)
+    public void admit(
+            final Runnable startArchive, final Consumer<PositionFile> startMember, final Consumer<Throwable> onFailure)
             throws IOException {
-        joining.discardUnfinished();
-        final Optional<Path> noted = DamageNote.take(self);
-        final Optional<Path> needed = ArchiveCheck.run(self.archiveDir(), SnapshotList.read(self.clusterDir()));
+        folder.recover();
+        final Optional<Path> needed = check.run();
+        final Optional<Path> noted = DamageNote.damagedFile(self);
         final Optional<Path> damaged = needed.or(() -> noted);
+        final Runnable start = () -> {
+            positions = Unchecked.get(check::seal);
+            onDamage.accept(null);
+            startMember.accept(positions);
+        };
         if (damaged.isPresent() && self.members().size() > 1) {
+            onDamage.accept(damaged.get());
             run(() -> mend(damaged.get(), needed.isPresent(), startArchive), start, onFailure);
             return;
         }
         if (needed.isPresent()) {
-            throw new JoinException("the file " + needed.get() + " is damaged: restore a backup");
+            throw new JoinException("the file " + needed.get() + " is damaged: restore a backup, or see '"
+                    + FolderCheck.ACCEPT_LOSS + "' in 'exchange manual operations'");
+        }
+        if (folder.hasOldData()) {
+            onDamage.accept(folder.oldData());
+        } else {
+            isChecked = true;
         }
         startArchive.run();
         copying().ifPresentOrElse(copy -> run(copy, start, onFailure), start);
     }
 
+    /**
+     * Whether others may rely on this node's table of terms. They would copy a damaged one, or conclude from an empty
+     * one that the cluster is new. Any thread.
+     */
+    public boolean isHistoryReliable() {
+        return positions == null
+                ? isChecked
+                : Unchecked.get(() -> RecordingLogCheck.isStillIntact(self.clusterDir(), positions.executed() > 0));
+    }
+
     private void mend(final Path damaged, final boolean isNeeded, final Runnable startArchive) {
-        joining.discardDamaged(damaged, isNeeded);
+        joining.setDamagedAside(damaged, isNeeded);
         startArchive.run();
         copying().ifPresent(Runnable::run);
     }

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.node.membership;
 
+import io.unidatum.exchange.runtime.DurableFiles;
 import io.unidatum.exchange.runtime.Unchecked;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -7,26 +8,54 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** How a running node tells its next start of a damaged file that the start would not look at. */
+/**
+ * Tells a node's next start about a damaged file that the start would not look at.
+ *
+ * <p>The note is kept even while it names no file, because it also reveals a rollback: the previous release deletes it
+ * when it starts, and then writes to Aeron's files without updating our checksums.
+ */
 public final class DamageNote {
     private static final String NAME = "damaged";
+    private static final String HEADING = "# Keep this file. If the node finds a damaged file, it names it below.\n";
 
     private DamageNote() {}
 
-    /** Writes the note. If it is lost, the damage is found again. */
+    /** Names a damaged file. */
     public static void write(final LocalMember self, final Path file) {
-        Unchecked.run(() -> Files.writeString(self.dataDir().resolve(NAME), file.toString()));
+        Unchecked.run(() -> replace(self, HEADING + file));
     }
 
-    /** Reads the note and deletes it. */
-    static Optional<Path> take(final LocalMember self) throws IOException {
-        final Path note = self.dataDir().resolve(NAME);
-        if (!Files.exists(note)) {
-            return Optional.empty();
-        }
-        final String file = new String(Files.readAllBytes(note), StandardCharsets.UTF_8);
-        Files.delete(note);
-        // A power cut may have left anything in it.
+    /** The damaged segment file that the note names, if any. */
+    static Optional<Path> damagedFile(final LocalMember self) throws IOException {
+        final String file = read(self).replace(HEADING, "");
+        // A power cut may have left anything in an older build's note.
         return file.endsWith(".rec") && file.indexOf(0) < 0 ? Optional.of(Path.of(file)) : Optional.empty();
+    }
+
+    /** Whether only builds that maintain the checksums have run since {@link #seal}. */
+    static boolean isSealed(final LocalMember self) throws IOException {
+        return read(self).startsWith(HEADING);
+    }
+
+    /** Records that all files have their checksums, and that none is known to be damaged. */
+    static void seal(final LocalMember self) throws IOException {
+        if (!read(self).equals(HEADING)) {
+            replace(self, HEADING);
+        }
+    }
+
+    static void delete(final LocalMember self) throws IOException {
+        if (Files.deleteIfExists(self.dataDir().resolve(NAME))) {
+            DurableFiles.flush(self.dataDir());
+        }
+    }
+
+    private static String read(final LocalMember self) throws IOException {
+        final Path note = self.dataDir().resolve(NAME);
+        return Files.exists(note) ? new String(Files.readAllBytes(note), StandardCharsets.UTF_8) : "";
+    }
+
+    private static void replace(final LocalMember self, final String text) throws IOException {
+        DurableFiles.replace(self.dataDir().resolve(NAME), text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -9,7 +9,9 @@ import io.unidatum.exchange.node.archive.SnapshotList;
 import io.unidatum.exchange.node.journal.JournalCheck;
 import io.unidatum.exchange.node.journal.JournalException;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.Unchecked;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -20,7 +22,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Mends a node's journal that ends before the snapshot the node starts from, or has lost files: what is missing is
  * copied from another member before the service starts. Without a snapshot the log gives the whole journal anew, and
- * nothing is to be done. Confined to one thread but for {@link #cancel()}.
+ * nothing is to be done. The old journal is deleted only after its replacement has been checked. Confined to one thread
+ * but for {@link #cancel()}.
  */
 final class JournalRepair {
     private static final Logger LOGGER = LoggerFactory.getLogger(JournalRepair.class);
@@ -30,6 +33,7 @@ final class JournalRepair {
     private final LocalMember self;
     private final Consumer<String> onState;
     private volatile boolean isCancelled;
+    private boolean hasExtensionFailed;
 
     /**
      * Constructs it.
@@ -115,34 +119,51 @@ final class JournalRepair {
         if (end < point.position()) {
             throw new IllegalStateException("its journal ends at position " + end + ", before " + point.position());
         }
-        RecordingExtent own = MemberCopy.journalOf(RecordingCopy.list(local));
-        if (own != null && !isExtensible(own, source)) {
-            LOGGER.info("copying the whole journal again: start={} stop={}", own.startPosition(), own.stopPosition());
-            recordings.discard(own.recordingId());
-            own = null;
-        }
+        final List<RecordingExtent> journals = journals(local);
+        // Any journal but the first is an unfinished replacement.
+        journals.stream().skip(1).forEach(unfinished -> recordings.discard(unfinished.recordingId()));
+        final RecordingExtent own = MemberCopy.journalOf(journals);
+        final boolean isExtended = own != null && !hasExtensionFailed && isExtensible(own, source);
+        awaitRoom(end - (isExtended ? own.stopPosition() : source.startPosition()));
         final long copyId = recordings.copy(
-                member.archiveControl(),
-                source.recordingId(),
-                own == null ? RecordingCopy.NEW : own.recordingId(),
-                end);
-        check(recordings, copyId, point);
+                member.archiveControl(), source.recordingId(), isExtended ? own.recordingId() : RecordingCopy.NEW, end);
+        final RecordingExtent copy = journals(local).stream()
+                .filter(journal -> journal.recordingId() == copyId)
+                .findFirst()
+                .orElseThrow();
+        try {
+            JournalCheck.run(local, copy, point);
+        } catch (final JournalException ex) {
+            if (isExtended) {
+                // The two parts do not fit together, so the next attempt copies the whole journal.
+                hasExtensionFailed = true;
+                local.truncateRecording(copyId, own.stopPosition());
+            } else {
+                recordings.discard(copyId);
+            }
+            throw ex;
+        }
+        if (own != null && !isExtended) {
+            recordings.discard(own.recordingId());
+        }
         LOGGER.info(
                 "journal repaired: from=member-{} start={} end={} snapshotPosition={}",
                 member.memberId(),
-                own == null ? source.startPosition() : own.startPosition(),
+                copy.startPosition(),
                 end,
                 point.position());
     }
 
-    /** What does not fit together is deleted, so that the next attempt copies it whole. */
-    private static void check(
-            final RecordingCopy recordings, final long copyId, final SnapshotHeaderReader.Point point) {
-        try {
-            JournalCheck.run(recordings.local(), MemberCopy.journalOf(RecordingCopy.list(recordings.local())), point);
-        } catch (final JournalException ex) {
-            recordings.discard(copyId);
-            throw ex;
+    private static List<RecordingExtent> journals(final AeronArchive archive) {
+        return RecordingCopy.list(archive).stream()
+                .filter(RecordingExtent::isJournal)
+                .toList();
+    }
+
+    private void awaitRoom(final long bytes) {
+        while (Unchecked.get(() -> Files.getFileStore(self.dataDir()).getUsableSpace()) < bytes) {
+            onState.accept("there is no room to copy " + bytes + " bytes of the journal: add disk space");
+            pause();
         }
     }
 

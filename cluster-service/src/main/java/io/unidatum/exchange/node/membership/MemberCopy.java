@@ -3,6 +3,7 @@ package io.unidatum.exchange.node.membership;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.NodeStateFile;
 import io.aeron.cluster.RecordingLog;
+import io.unidatum.exchange.node.archive.RecordedFrames;
 import io.unidatum.exchange.node.archive.RecordingCopy;
 import io.unidatum.exchange.node.archive.RecordingExtent;
 import io.unidatum.exchange.node.archive.SnapshotHeaderReader;
@@ -117,6 +118,27 @@ public final class MemberCopy {
         }
         try (NodeStateFile state = new NodeStateFile(clusterDir.toFile(), true, FORCE_ALL)) {
             state.updateCandidateTermId(votedTerm, logPosition, System.currentTimeMillis());
+        }
+    }
+
+    /**
+     * Reads the log, the snapshot and the terms of a complete copy back from their files. The journal was checked when
+     * it was copied.
+     *
+     * @throws IllegalStateException if the copy is damaged.
+     */
+    void verify(final Path archiveDir, final Path clusterDir) throws IOException {
+        final RecordedFrames frames = new RecordedFrames(archiveDir);
+        for (final RecordingExtent recording : RecordingCopy.list(recordings.local())) {
+            if (!recording.isJournal()) {
+                final long end = frames.wholeUpTo(recording, recording.startPosition(), recording.stopPosition());
+                if (end != recording.stopPosition()) {
+                    throw new IllegalStateException("the copy has a bad frame in " + recording.file(archiveDir, end));
+                }
+            }
+        }
+        if (!RecordingLogCheck.isIntact(clusterDir, true, true)) {
+            throw new IllegalStateException("the copied table of terms is incomplete");
         }
     }
 

@@ -4,16 +4,15 @@ import io.aeron.cluster.NodeStateFile;
 import io.aeron.exceptions.AeronException;
 import io.unidatum.exchange.node.archive.RecordingCopy;
 import io.unidatum.exchange.protocol.MemberEndpoints;
-import io.unidatum.exchange.runtime.DurableFiles;
+import io.unidatum.exchange.runtime.Unchecked;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import org.agrona.IoUtil;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,12 +20,9 @@ import org.slf4j.LoggerFactory;
  * Lets a node without data join: as a founder of a new cluster, or with a copy of what the others have, which it takes
  * before its consensus module starts. {@link JoinDecision} says why it may not simply start. Confined to one thread but
  * for {@link #cancel()}.
- *
- * <p>A marker file says that a copy is being made. A node that finds one at its start makes the copy anew.
  */
 final class MemberJoining {
     private static final Logger LOGGER = LoggerFactory.getLogger(MemberJoining.class);
-    private static final String MARKER = "joining";
     private static final long ASK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long DAMAGE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
@@ -37,6 +33,7 @@ final class MemberJoining {
     private static final int MOST_ROUNDS = 20;
 
     private final LocalMember self;
+    private final CopyFolder folder;
     private final long ballotNs;
     private final Consumer<String> onState;
     private final PeerStates peers;
@@ -52,33 +49,23 @@ final class MemberJoining {
      * @param ballotNs after which no ballot is open any more that this node may have voted in before it started.
      * @param onState takes what it is doing, for people; empty once it is done.
      */
-    MemberJoining(final LocalMember self, final long ballotNs, final Consumer<String> onState) {
+    MemberJoining(
+            final LocalMember self, final CopyFolder folder, final long ballotNs, final Consumer<String> onState) {
         this.self = self;
+        this.folder = folder;
         this.ballotNs = ballotNs;
         this.onState = onState;
         peers = PeerStates.ofOthers(self.members(), self.memberId());
     }
 
     /**
-     * Deletes what an unfinished copy left. Call before the archive starts.
-     *
-     * @throws IOException if it cannot be deleted.
-     */
-    void discardUnfinished() throws IOException {
-        if (Files.exists(marker())) {
-            LOGGER.info("an earlier copy of another member's data was not finished: starting again");
-            discardAll();
-        }
-    }
-
-    /**
-     * Deletes all data, once the others have a leader without this node: then they have all that it acknowledged. For
-     * a file that the node can do without, it waits only a while, and keeps its data if they have none by then. Call
-     * before the archive starts.
+     * Sets all data aside, once the others have a leader without this node: then they have all that it acknowledged.
+     * For a file that the node can do without, it waits only a while, and keeps its data if they have none by then.
+     * Call before the archive starts.
      *
      * @throws CancellationException if it was cancelled.
      */
-    void discardDamaged(final Path file, final boolean isNeeded) {
+    void setDamagedAside(final Path file, final boolean isNeeded) {
         while (decide().action() != JoinDecision.Action.COPY) {
             if (!isNeeded && System.nanoTime() - startNs > DAMAGE_TIMEOUT_NS) {
                 onState.accept("");
@@ -89,32 +76,7 @@ final class MemberJoining {
             pause(ASK_INTERVAL_NS);
         }
         LOGGER.warn("replacing this node's data by a copy of another member's: damaged={}", file);
-        try {
-            mark();
-            discardAll();
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
-    }
-
-    private void discardAll() throws IOException {
-        IoUtil.delete(self.archiveDir().toFile(), false);
-        IoUtil.delete(self.clusterDir().toFile(), false);
-        Files.createDirectories(self.archiveDir());
-        Files.createDirectories(self.clusterDir());
-        unmark();
-    }
-
-    private void mark() throws IOException {
-        Files.writeString(marker(), "a copy of another member's data is being made\n");
-        DurableFiles.flush(self.dataDir());
-    }
-
-    /** A power cut must neither leave half a folder without the marker, nor bring the marker back. */
-    private void unmark() throws IOException {
-        DurableFiles.flush(self.archiveDir(), self.clusterDir(), self.dataDir());
-        Files.delete(marker());
-        DurableFiles.flush(self.dataDir());
+        Unchecked.run(folder::setAside);
     }
 
     /** Whether this node has never been a member, as far as it knows. */
@@ -128,22 +90,24 @@ final class MemberJoining {
      * Waits until this node may start its consensus module, having copied what it must have.
      *
      * @throws CancellationException if it was cancelled.
-     * @throws JoinException if its folder holds half of a node's data.
      */
     void join() {
         while (true) {
             final JoinDecision decision = decide();
-            if (decision.action() == JoinDecision.Action.FOUND) {
+            if (decision.action() == JoinDecision.Action.FOUND && folder.hasOldData()) {
+                say("no other member has data, and this node's data in " + folder.oldData()
+                        + " is damaged: restore a backup on all nodes");
+                pause(RETRY_NS);
+            } else if (decision.action() == JoinDecision.Action.FOUND) {
                 LOGGER.info("no member has data: this one joins in forming a new cluster");
                 onState.accept("");
                 return;
-            }
-            if (decision.action() == JoinDecision.Action.COPY && hasWaited()) {
+            } else if (decision.action() == JoinDecision.Action.COPY && hasWaited(System.nanoTime())) {
                 try {
                     copy(decision);
                     onState.accept("");
                     return;
-                } catch (final CancellationException | JoinException ex) {
+                } catch (final CancellationException ex) {
                     throw ex;
                 } catch (final IOException | AeronException | IllegalStateException ex) {
                     LOGGER.warn("the copy of another member's data failed and starts again: {}", ex.getMessage());
@@ -167,15 +131,18 @@ final class MemberJoining {
         isCancelled = true;
     }
 
-    /** Ballots that were open when this node last ran are over by then. */
-    private boolean hasWaited() {
-        return System.nanoTime() - startNs > ballotNs;
+    /** By then, ballots that this node voted in are over, and no leader counts a position that it reported. */
+    private boolean hasWaited(final long timeNs) {
+        return timeNs - startNs > ballotNs;
     }
 
     private JoinDecision decide() {
+        return decide(peers.ask());
+    }
+
+    private JoinDecision decide(final List<MemberState> others) {
         checkNotCancelled();
-        final JoinDecision decision =
-                JoinDecision.of(peers.ask(), self.members().size());
+        final JoinDecision decision = JoinDecision.of(others, self.members().size());
         return isLeaderSource ? decision.fromLeader() : decision;
     }
 
@@ -183,20 +150,19 @@ final class MemberJoining {
         final long beginNs = System.nanoTime();
         final MemberEndpoints own = self.endpoints();
         try (RecordingCopy recordings = new RecordingCopy(self.aeronDirectoryName(), () -> isCancelled)) {
-            final boolean isBegun = Files.exists(marker());
-            if (!isBegun && !RecordingCopy.list(recordings.local()).isEmpty()) {
-                throw new JoinException("the folder " + self.dataDir() + " has recordings, but what belongs to them in "
-                        + self.clusterDir() + " is missing: delete the whole folder and start the node "
-                        + "again: it then copies everything from the others");
-            }
-            mark();
+            folder.begin();
             recordings.discardAll();
+            awaitRoom(first.source());
             say("copying from member " + first.source().memberId());
             final MemberCopy copy = new MemberCopy(recordings, self.members(), own.host());
             copy.copyJournalAndSnapshot(() -> awaitLeader().source(), false);
             final JoinDecision last = copyLog(copy);
             final long votedTerm = last.leader().term() + (last.unanimous() ? 0 : 1);
+            // An earlier attempt may have got this far.
+            Files.deleteIfExists(RecordingLogCheck.file(self.clusterDir()));
+            Files.deleteIfExists(NodeStateCheck.file(self.clusterDir()));
             copy.complete(self.clusterDir(), last.source(), votedTerm);
+            copy.verify(self.archiveDir(), self.clusterDir());
             LOGGER.info(
                     "joining with a copy: from=member-{} leader={} term={} logPosition={} snapshot={} ms={}",
                     last.source().memberId(),
@@ -206,7 +172,15 @@ final class MemberJoining {
                     copy.snapshot() == null ? 0 : copy.snapshot().logPosition(),
                     TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs));
         }
-        unmark();
+        folder.finish();
+    }
+
+    private void awaitRoom(final MemberState source) throws IOException {
+        while (folder.hasOldData() && Files.getFileStore(self.dataDir()).getUsableSpace() < source.diskUsedBytes()) {
+            say("there is no room for a copy of " + source.diskUsedBytes() + " bytes beside this node's old data:"
+                    + " add disk space, or move " + folder.oldData() + " to another disk");
+            pause(RETRY_NS);
+        }
     }
 
     /**
@@ -226,13 +200,17 @@ final class MemberJoining {
         }
     }
 
+    /** Ignores states that were sampled too early to include all that was committed with this node's help. */
     private JoinDecision awaitLeader() {
         while (true) {
-            final JoinDecision decision = decide();
+            final long askedNs = System.nanoTime();
+            final JoinDecision decision = decide(peers.ask().stream()
+                    .filter(other -> hasWaited(askedNs - TimeUnit.MILLISECONDS.toNanos(other.ageMs())))
+                    .toList());
             if (decision.action() == JoinDecision.Action.COPY) {
                 return decision;
             }
-            say(decision.reason());
+            say("the copy waits for a leader that a majority of the members follows");
             pause(ASK_INTERVAL_NS);
         }
     }
@@ -259,9 +237,5 @@ final class MemberJoining {
         if (isCancelled) {
             throw new CancellationException("the node is being closed");
         }
-    }
-
-    private Path marker() {
-        return self.dataDir().resolve(MARKER);
     }
 }

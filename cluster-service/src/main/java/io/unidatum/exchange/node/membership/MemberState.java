@@ -13,6 +13,8 @@ import java.util.Map;
  * @param leaderId member that leads; -1 if it knows none.
  * @param term leadership term id; -1 before the first.
  * @param commitPosition of the log, bytes.
+ * @param ageMs since the fields above were sampled; 0 from a build that does not say.
+ * @param diskUsedBytes that its data takes; 0 if it does not say.
  * @param entries valid terms and snapshots of its recording log, in order; none if it has never been in a term.
  */
 public record MemberState(
@@ -22,6 +24,8 @@ public record MemberState(
         int leaderId,
         long term,
         long commitPosition,
+        long ageMs,
+        long diskUsedBytes,
         List<RecordingLog.Entry> entries) {
     private static final int FIELDS = 7;
 
@@ -45,6 +49,8 @@ public record MemberState(
                 (Integer) health.getOrDefault("leaderId", -1),
                 (Long) health.get("term"),
                 (Long) health.get("commitPosition"),
+                optionalNumber(health.get("factsAgeMs")),
+                optionalNumber(health.get("diskUsedBytes")),
                 List.copyOf(valid));
     }
 
@@ -73,6 +79,8 @@ public record MemberState(
         map.put("leaderId", leaderId);
         map.put("term", term);
         map.put("commitPosition", commitPosition);
+        map.put("ageMs", ageMs);
+        map.put("diskUsedBytes", diskUsedBytes);
         map.put("entries", rows);
         return map;
     }
@@ -112,7 +120,13 @@ public record MemberState(
                 (int) number(map.get("leaderId")),
                 number(map.get("term")),
                 number(map.get("commitPosition")),
+                optionalNumber(map.get("ageMs")),
+                optionalNumber(map.get("diskUsedBytes")),
                 List.copyOf(entries));
+    }
+
+    private static long optionalNumber(final Object value) {
+        return value == null ? 0 : number(value);
     }
 
     private static long number(final Object value) {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Tells other members, and backups, what this one has. Thread safe. */
@@ -15,20 +16,28 @@ public final class MemberStateEndpoint implements JsonEndpoint {
     private final int memberId;
     private final Path clusterDir;
     private final Supplier<Map<String, Object>> health;
+    private final BooleanSupplier isHistoryReliable;
 
     /**
      * Constructs it.
      *
      * @param health gives what the node answers at {@code /health}.
      */
-    public MemberStateEndpoint(final LocalMember self, final Supplier<Map<String, Object>> health) {
+    public MemberStateEndpoint(
+            final LocalMember self,
+            final Supplier<Map<String, Object>> health,
+            final BooleanSupplier isHistoryReliable) {
         memberId = self.memberId();
         clusterDir = self.clusterDir();
         this.health = health;
+        this.isHistoryReliable = isHistoryReliable;
     }
 
     @Override
     public JsonAnswer answer(final JsonRequest request) {
+        if (!isHistoryReliable.getAsBoolean()) {
+            return JsonAnswer.error(503, "UNAVAILABLE", "this node's files are damaged or have not been checked yet");
+        }
         return JsonAnswer.ok(
                 MemberState.of(memberId, health.get(), entries(clusterDir)).toMap());
     }

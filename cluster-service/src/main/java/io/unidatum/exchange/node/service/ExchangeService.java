@@ -12,6 +12,7 @@ import io.aeron.logbuffer.Header;
 import io.unidatum.exchange.engine.ExchangeStateMachine;
 import io.unidatum.exchange.engine.JournalRetention;
 import io.unidatum.exchange.engine.PrincipalKey;
+import io.unidatum.exchange.node.archive.ExecutedHistoryException;
 import io.unidatum.exchange.node.journal.JournalRecording;
 import io.unidatum.exchange.node.journal.JournalWriter;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
@@ -71,7 +72,8 @@ public final class ExchangeService implements ClusteredService {
                             cluster.context().archiveContext(), cluster.idleStrategy(), ctx.journalAwaitTimeoutNs()),
                     ctx.journalFlush(),
                     cluster.idleStrategy(),
-                    ctx.journalAwaitTimeoutNs());
+                    ctx.journalAwaitTimeoutNs(),
+                    this::onJournalDivergence);
             machine = new ExchangeStateMachine(journal, new SecureRandom().nextLong(), new SignatureCheck());
             lookahead = new LogLookahead(machine);
             timer = new DeadlineTimer(cluster, machine::nextDeadline);
@@ -96,6 +98,7 @@ public final class ExchangeService implements ClusteredService {
     @Override
     public void onSessionOpen(final ClientSession session, final long timestamp) {
         register(session);
+        recordExecuted();
     }
 
     @Override
@@ -105,6 +108,7 @@ public final class ExchangeService implements ClusteredService {
         egress.onSessionClose(session.id());
         try {
             machine.onSessionClosed(timestamp, session.id());
+            recordExecuted();
             timer.update();
         } catch (final RuntimeException | Error ex) {
             throw failed(ex);
@@ -132,6 +136,7 @@ public final class ExchangeService implements ClusteredService {
             final int answerLength = machine.onCommand(
                     timestamp, session.id(), principal == null ? PrincipalKey.NONE : principal, buffer, offset, length);
             versions.check(buffer, offset, length, machine.response(), answerLength);
+            recordExecuted();
             timer.update();
             if (changesRoles(buffer, offset, length)) {
                 ctx.operators().update(machine);
@@ -152,6 +157,7 @@ public final class ExchangeService implements ClusteredService {
         }
         try {
             machine.onTimer(timestamp);
+            recordExecuted();
             timer.onFired();
         } catch (final RuntimeException | Error ex) {
             throw failed(ex);
@@ -164,6 +170,7 @@ public final class ExchangeService implements ClusteredService {
         // In this order: whoever loads the snapshot finds the journal recorded up to it.
         final long beginNs = System.nanoTime();
         journal.awaitRecorded();
+        recordExecuted();
         machine.takeSnapshot((buffer, offset, length) -> offer(snapshotPublication, buffer, offset, length));
         snapshotNanoTime = System.nanoTime();
         LOGGER.info(
@@ -194,6 +201,7 @@ public final class ExchangeService implements ClusteredService {
         try {
             ctx.terms().onNewTerm(leadershipTermId, termBaseLogPosition, machine.lastSequence(), machine.time());
             machine.onNewTerm(timestamp);
+            recordExecuted();
             timer.renew();
         } catch (final RuntimeException | Error ex) {
             throw failed(ex);
@@ -220,6 +228,20 @@ public final class ExchangeService implements ClusteredService {
     public void onTerminate(final Cluster cluster) {
         if (journal != null) {
             journal.close();
+        }
+    }
+
+    private void recordExecuted() {
+        ctx.positions().onExecuted(cluster.logPosition());
+    }
+
+    /** A journal from a backup can be ahead of its log. This node has not executed that part, and may replace it. */
+    private void onJournalDivergence() {
+        if (ctx.positions().hasExecuted(cluster.logPosition())) {
+            ctx.positions().onDiverged(cluster.logPosition());
+            throw new ExecutedHistoryException("the entry at position " + cluster.logPosition()
+                    + " of its Raft log no longer produces the events in its journal. Start the node again, and it"
+                    + " copies the data of another member");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.node.service;
 
+import io.unidatum.exchange.node.archive.PositionFile;
 import io.unidatum.exchange.node.journal.JournalFlush;
 import java.util.function.Consumer;
 
@@ -15,5 +16,6 @@ public record ServiceContext(
         SnapshotPause snapshotPause,
         Consumer<ServiceFacts> onFacts,
         Consumer<Throwable> onFailure,
+        PositionFile positions,
         JournalFlush journalFlush,
         long journalAwaitTimeoutNs) {}

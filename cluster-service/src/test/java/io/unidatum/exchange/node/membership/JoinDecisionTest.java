@@ -52,6 +52,13 @@ class JoinDecisionTest {
     }
 
     @Test
+    void shouldNotCountItselfTowardsAMajorityOfFive() {
+        final List<MemberState> others = List.of(leader(0, 7), follower(1, 0, 7), follower(2, 0, 6), empty(3));
+
+        assertThat(JoinDecision.of(others, 5).action()).isEqualTo(JoinDecision.Action.WAIT);
+    }
+
+    @Test
     void shouldComeThroughJsonAsItWas() {
         final MemberState state = follower(2, 0, 7);
         final MemberState back = MemberState.fromMap(state.toMap());

@@ -1,0 +1,40 @@
+package io.unidatum.exchange.node.archive;
+
+import org.agrona.concurrent.Agent;
+
+/** Flushes the {@link PositionFile} when it has changed. Runs on its own thread, so that no command waits for it. */
+public final class PositionFlush implements Agent {
+    /** The pause between two flushes, and so the age of the positions after a power cut. */
+    public static final long INTERVAL_MS = 250;
+
+    private final PositionFile positions;
+    private long flushedExecuted;
+    private long flushedLogEnd;
+
+    public PositionFlush(final PositionFile positions) {
+        this.positions = positions;
+    }
+
+    /** Reports no work, so that the thread pauses after every flush. */
+    @Override
+    public int doWork() {
+        final long executed = positions.executed();
+        final long logEnd = positions.leastLogEnd();
+        if (executed != flushedExecuted || logEnd != flushedLogEnd) {
+            positions.flush();
+            flushedExecuted = executed;
+            flushedLogEnd = logEnd;
+        }
+        return 0;
+    }
+
+    @Override
+    public void onClose() {
+        doWork();
+    }
+
+    @Override
+    public String roleName() {
+        return "position-flush";
+    }
+}

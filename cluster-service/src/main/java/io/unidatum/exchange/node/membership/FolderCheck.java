@@ -1,0 +1,108 @@
+package io.unidatum.exchange.node.membership;
+
+import io.unidatum.exchange.node.archive.ArchiveCheck;
+import io.unidatum.exchange.node.archive.PositionFile;
+import io.unidatum.exchange.node.archive.SnapshotList;
+import io.unidatum.exchange.runtime.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks every file that influences a node's vote, before its archive starts. Damage is left as it is found, so every
+ * later start finds it again. Aeron's mark files need no check, because they are deleted before each start.
+ *
+ * <p>A folder is <em>sealed</em> once it has checksums and a {@link PositionFile}. One that comes from an older build,
+ * a backup or a standby is not: its files are only checked against each other, and then sealed.
+ */
+final class FolderCheck {
+    /** An operator creates this file to start a node that has lost the end of its log. */
+    static final String ACCEPT_LOSS = "accept-loss";
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(FolderCheck.class);
+
+    private final LocalMember self;
+    private final Path clusterDir;
+
+    FolderCheck(final LocalMember self) {
+        this.self = self;
+        clusterDir = self.clusterDir();
+    }
+
+    /** Removes what a crash has torn, and returns a damaged file that the node must not start with. */
+    Optional<Path> run() throws IOException {
+        acceptLossIfAsked();
+        final boolean hasRecordings =
+                !ArchiveCheck.idsWithFiles(self.archiveDir()).isEmpty();
+        if (!hasRecordings
+                && !Files.exists(RecordingLogCheck.file(clusterDir))
+                && !Files.exists(clusterDir.resolve(PositionFile.NAME))) {
+            // The consensus module has never run here. At most, a first start was interrupted.
+            DamageNote.delete(self);
+            Files.deleteIfExists(NodeStateCheck.file(clusterDir));
+            return ArchiveCheck.run(self.archiveDir(), SnapshotList.read(clusterDir));
+        }
+        final boolean isSealed = DamageNote.isSealed(self);
+        final PositionFile positions = PositionFile.open(clusterDir).orElse(null);
+        if (positions == null && isSealed) {
+            return damaged(clusterDir.resolve(PositionFile.NAME), "it is missing or fails its checksum");
+        }
+        if (positions != null && positions.hasDiverged()) {
+            return damaged(self.archiveDir(), "the Raft log and the event journal contradict each other");
+        }
+        if (!NodeStateCheck.isIntact(clusterDir, isSealed)) {
+            return damaged(NodeStateCheck.file(clusterDir), "the term of the last vote is missing or has changed");
+        }
+        if (!Files.exists(RecordingLogCheck.file(clusterDir))
+                || !RecordingLogCheck.isIntact(clusterDir, isSealed, positions != null && positions.executed() > 0)) {
+            return damaged(RecordingLogCheck.file(clusterDir), "entries are missing or have changed");
+        }
+        RecordingLogCheck.seal(clusterDir);
+        final SnapshotList snapshots = SnapshotList.read(clusterDir);
+        if (positions == null) {
+            return ArchiveCheck.run(self.archiveDir(), snapshots);
+        }
+        if (!isSealed || snapshots.logRecordingId() < 0) {
+            // An older build may have truncated what was reported. Without a term, Aeron begins a new recording.
+            positions.onReported(0);
+        }
+        return ArchiveCheck.run(self.archiveDir(), snapshots, positions.leastLogEnd());
+    }
+
+    /** Seals a folder that has passed the check, is new, or holds a verified copy. */
+    PositionFile seal() throws IOException {
+        NodeStateCheck.seal(clusterDir);
+        if (!Files.exists(RecordingLogCheck.file(clusterDir))) {
+            RecordingLogCheck.seal(clusterDir);
+            DurableFiles.flush(clusterDir);
+        }
+        final Optional<PositionFile> existing = PositionFile.open(clusterDir);
+        final PositionFile positions = existing.isPresent() ? existing.get() : PositionFile.create(clusterDir);
+        final SnapshotList.Snapshot snapshot = SnapshotList.read(clusterDir).newest();
+        if (snapshot != null) {
+            positions.onExecuted(snapshot.logPosition());
+        }
+        DamageNote.seal(self);
+        return positions;
+    }
+
+    private void acceptLossIfAsked() throws IOException {
+        final Path request = self.dataDir().resolve(ACCEPT_LOSS);
+        if (Files.exists(request)) {
+            LOGGER.warn("forgetting how far this node has executed the Raft log, as requested: file={}", request);
+            DamageNote.delete(self);
+            Files.deleteIfExists(clusterDir.resolve(PositionFile.NAME));
+            DurableFiles.flush(clusterDir);
+            Files.delete(request);
+            DurableFiles.flush(self.dataDir());
+        }
+    }
+
+    private static Optional<Path> damaged(final Path file, final String reason) {
+        LOGGER.error("a file is damaged: file={} reason=\"{}\"", file, reason);
+        return Optional.of(file);
+    }
+}

@@ -1,0 +1,118 @@
+package io.unidatum.exchange.node.membership;
+
+import io.aeron.Aeron;
+import io.aeron.cluster.RecordingLog;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+
+/**
+ * Checks {@code recording.log}, Aeron's table of terms and snapshots. Our patch gives each entry a checksum, and keeps
+ * the flushed length of the file in the first entry, so that lost entries can be told from a torn append.
+ */
+public final class RecordingLogCheck {
+    private static final int ENTRY_LENGTH = 64;
+
+    private RecordingLogCheck() {}
+
+    public static Path file(final Path clusterDir) {
+        return clusterDir.resolve(RecordingLog.RECORDING_LOG_FILE_NAME);
+    }
+
+    /** Checks the file of a running node. A read can overlap a write, so only a second failure counts. */
+    public static boolean isStillIntact(final Path clusterDir, final boolean needsTerm) throws IOException {
+        return isIntact(clusterDir, true, needsTerm) || isIntact(clusterDir, true, needsTerm);
+    }
+
+    /**
+     * Checks the file without changing it.
+     *
+     * @param hasChecksums false if an older build may have written to it.
+     * @param needsTerm whether other files prove that the node has been in a term.
+     */
+    static boolean isIntact(final Path clusterDir, final boolean hasChecksums, final boolean needsTerm)
+            throws IOException {
+        final byte[] content = read(clusterDir);
+        final List<ByteBuffer> entries = entries(content);
+        final boolean isComplete =
+                hasChecksums ? matchesChecksums(entries) : entries.size() * ENTRY_LENGTH == content.length;
+        return isComplete && hasEveryTermOnce(entries, needsTerm);
+    }
+
+    /** Cuts a torn append off an intact file, adds the checksums that it lacks, and flushes it. */
+    static void seal(final Path clusterDir) throws IOException {
+        final byte[] content = read(clusterDir);
+        final List<ByteBuffer> entries = entries(content);
+        final int length = entries.size() * ENTRY_LENGTH;
+        if (length > 0) {
+            entries.get(0).putLong(RecordingLog.FLUSHED_LENGTH_OFFSET, length);
+        }
+        for (final ByteBuffer entry : entries) {
+            entry.putInt(RecordingLog.CHECKSUM_OFFSET, RecordingLog.checksum(entry));
+        }
+        try (FileChannel channel =
+                FileChannel.open(file(clusterDir), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            // The entries must be on the disk before the first one says so.
+            channel.truncate(length).force(true);
+            final ByteBuffer sealed = ByteBuffer.wrap(content, 0, length);
+            while (sealed.hasRemaining()) {
+                channel.write(sealed, sealed.position());
+            }
+            channel.force(true);
+        }
+    }
+
+    private static boolean matchesChecksums(final List<ByteBuffer> entries) {
+        final long flushedLength = entries.isEmpty() ? 0 : entries.get(0).getLong(RecordingLog.FLUSHED_LENGTH_OFFSET);
+        return flushedLength <= (long) entries.size() * ENTRY_LENGTH
+                && entries.stream()
+                        .allMatch(entry -> entry.getInt(RecordingLog.CHECKSUM_OFFSET) == RecordingLog.checksum(entry));
+    }
+
+    /** Aeron also enters the terms that had no leader, so a changed term shows as a gap even without checksums. */
+    private static boolean hasEveryTermOnce(final List<ByteBuffer> entries, final boolean needsTerm) {
+        final TreeSet<Long> terms = new TreeSet<>();
+        final TreeSet<Long> recordingIds = new TreeSet<>();
+        for (final ByteBuffer entry : entries) {
+            final int type = entry.getInt(RecordingLog.ENTRY_TYPE_OFFSET);
+            if (type == RecordingLog.ENTRY_TYPE_TERM) {
+                recordingIds.add(entry.getLong(RecordingLog.RECORDING_ID_OFFSET));
+                if (!terms.add(entry.getLong(RecordingLog.LEADERSHIP_TERM_ID_OFFSET))) {
+                    return false;
+                }
+            } else if (type != Aeron.NULL_VALUE
+                    && (type & ~RecordingLog.ENTRY_TYPE_INVALID_FLAG) > RecordingLog.ENTRY_TYPE_SNAPSHOT) {
+                return false;
+            }
+        }
+        if (terms.isEmpty()) {
+            return !needsTerm;
+        }
+        return recordingIds.size() == 1 && terms.first() == 0 && terms.last() == terms.size() - 1;
+    }
+
+    /** Views of the entries before the first that is incomplete or all zeros. */
+    private static List<ByteBuffer> entries(final byte[] content) {
+        final ByteBuffer zeros = ByteBuffer.allocate(ENTRY_LENGTH);
+        final List<ByteBuffer> entries = new ArrayList<>();
+        for (int offset = 0; offset + ENTRY_LENGTH <= content.length; offset += ENTRY_LENGTH) {
+            final ByteBuffer entry = ByteBuffer.wrap(content).slice(offset, ENTRY_LENGTH);
+            if (entry.equals(zeros)) {
+                break;
+            }
+            entries.add(entry.order(ByteOrder.LITTLE_ENDIAN));
+        }
+        return entries;
+    }
+
+    private static byte[] read(final Path clusterDir) throws IOException {
+        return Files.exists(file(clusterDir)) ? Files.readAllBytes(file(clusterDir)) : new byte[0];
+    }
+}
