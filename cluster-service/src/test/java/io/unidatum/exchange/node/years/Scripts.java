@@ -107,12 +107,16 @@ final class Scripts {
         links.isolate(List.of(first));
         appendUncommitted(List.of(first), 20);
         final long tailEnd = logEnd(first);
-        final Obstacle secrecy = links.drop(followers, all, NEW_LEADERSHIP_TERM, COMMIT_POSITION);
+        links.drop(followers, all, COMMIT_POSITION);
+        final Obstacle delay = links.hold(followers, all, NEW_LEADERSHIP_TERM);
         final SimulatedNode second = awaitAny(followers, "LEADER_");
-        links.drop(followers, followers);
-        links.drop(List.of(second), all);
-        secrecy.lift();
-        await("the second leader records its term", () -> cluster.logOf(second).lastTerm() > term);
+        // The others hear of the second leader only for as long as it needs them to get its term recorded.
+        final BooleanSupplier isRecorded = () -> cluster.logOf(second).lastTerm() > term;
+        cluster.world.messages.drop(message -> message.from() == second.machine
+                && (!second.isAt("LEADER_LOG_REPLICATION") || isRecorded.getAsBoolean()));
+        links.drop(followers, all, REQUEST_VOTE);
+        delay.lift();
+        await("the second leader records its term", isRecorded);
         links.reconnect();
         links.isolate(List.of(second));
         awaitAny(List.of(first), "LEADER_");

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.node.years;
 
 import static io.unidatum.exchange.simulation.ConsensusMessage.Type.APPEND_POSITION;
+import static io.unidatum.exchange.simulation.ConsensusMessage.Type.CANVASS_POSITION;
 import static io.unidatum.exchange.simulation.ConsensusMessage.Type.COMMIT_POSITION;
 
 import io.unidatum.exchange.engine.Reference;
@@ -295,6 +296,10 @@ final class SimulatedCluster {
                 && message.type() != COMMIT_POSITION
                 && !message.equals(lastMessages.put(List.of(message.from(), message.to()), message))) {
             LOGGER.info("receives {}", message);
+            if (message.type() == CANVASS_POSITION) {
+                // The sender may have truncated its log, and would copy it again before the next periodic check.
+                invariants.check();
+            }
         }
     }
 

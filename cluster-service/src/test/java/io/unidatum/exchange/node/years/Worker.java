@@ -75,7 +75,6 @@ final class Worker implements AutoCloseable {
                         "-Xms512m",
                         "-Xmx1g",
                         "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
                         "-Daeron.counters.buffer.length=1m",
                         "-classpath",
                         System.getProperty("java.class.path"),

@@ -22,20 +22,19 @@ public final class YearsDrill implements TaskCatalogue {
 
     @Override
     public List<Task> tasks() {
-        return List.of(
-                new Task(
-                        "years",
-                        "three nodes in simulated time, with a fault every day, against the model; a seed repeats its run",
-                        List.of(
-                                "SEED    seed of the first run; default: random",
-                                "DAYS    length of a run; default: " + DAYS,
-                                "RUNS    number of runs, each with the next seed; default: 1",
-                                "ONLY_ELECTIONS  1: no other faults than elections that are broken off; default: 0"),
-                        arguments -> drill(
-                                setting("SEED", ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE)),
-                                (int) setting("DAYS", DAYS),
-                                setting("RUNS", 1))),
-                ConsensusDrill.TASK);
+        final Task years = new Task(
+                "years",
+                "three nodes in simulated time, with a fault every day, against the model; a seed repeats its run",
+                List.of(
+                        "SEED    seed of the first run; default: random",
+                        "DAYS    length of a run; default: " + DAYS,
+                        "RUNS    number of runs, each with the next seed; default: 1",
+                        "ONLY_ELECTIONS  1: no other faults than elections that are broken off; default: 0"),
+                arguments -> drill(
+                        setting("SEED", ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE)),
+                        (int) setting("DAYS", DAYS),
+                        setting("RUNS", 1)));
+        return List.of(years, ConsensusDrill.TASK);
     }
 
     /** Runs a seed, and returns what {@link Years#run} does. */
