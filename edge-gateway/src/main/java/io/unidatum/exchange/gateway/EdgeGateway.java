@@ -154,6 +154,10 @@ public final class EdgeGateway implements AutoCloseable {
 
         final RestLoad load = new RestLoad(ctx.limits.drainQuiet);
         final HealthMonitor monitor = startHealth(vertx, client, views, hub, load);
+        views.agent().historyLost().thenRun(() -> stopServing(load));
+        if (views.history() != null) {
+            views.history().refuseWhile(monitor::isLedgerHistoryLost);
+        }
         HealthMetrics.register(metrics, monitor);
         final RestApi api = new RestApi(ctx, vertx, parts, monitor, metrics);
         api.openInside();
@@ -173,6 +177,15 @@ public final class EdgeGateway implements AutoCloseable {
                 webSocketPort(),
                 binary == null ? "closed" : ctx.bindHost + ":" + binaryPort(),
                 ctx.testAccounts);
+    }
+
+    /** The process stays up to report the reason: a supervisor would restart it, and so hide the loss. */
+    private void stopServing(final RestLoad load) {
+        LOGGER.error(
+                "event=gateway_stopped_serving reason=\"{}\"",
+                views.readModel().status().problem());
+        load.onHistoryLost();
+        Daemons.start("gateway-stop-serving", parts::closeSessionPorts);
     }
 
     private void warnOfOpenDoors() {
@@ -217,7 +230,7 @@ public final class EdgeGateway implements AutoCloseable {
                 core,
                 new Subscriptions(
                         core, candles, streams, trading.connections(), ctx.limits.maxSubscriptionsPerConnection));
-        parts.deploy(vertx, webSocket, "WebSocket", ctx.webSocketPort, "WS_PORT");
+        parts.deploySessionPort(vertx, webSocket, "WebSocket", ctx.webSocketPort, "WS_PORT");
         views.feed().connectionSink(connection -> webSocket.loop().runOnContext(done -> trading.connections()
                 .onConnection(connection)));
     }
@@ -243,7 +256,7 @@ public final class EdgeGateway implements AutoCloseable {
                         webSocket::loop,
                         new MarketDataSessions.Parts(core.markets(), core.instruments(), ctx.limits),
                         metrics));
-        parts.deploy(vertx, binary, "the binary protocol", ctx.binary.port, "BINARY_PORT");
+        parts.deploySessionPort(vertx, binary, "the binary protocol", ctx.binary.port, "BINARY_PORT");
     }
 
     /** Serves the spot API on the same ports. */

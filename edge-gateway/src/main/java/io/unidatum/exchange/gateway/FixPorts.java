@@ -58,7 +58,7 @@ final class FixPorts {
         services(views, trading, core, marketLoop).forEach((purpose, service) -> {
             final FixVerticle port = new FixVerticle(ctx.bindHost, ctx.fix, purpose, service, shared);
             try {
-                parts.deploy(vertx, port, "FIX", ctx.fix.port + purpose.ordinal(), "FIX_PORT");
+                parts.deploySessionPort(vertx, port, "FIX", ctx.fix.port + purpose.ordinal(), "FIX_PORT");
                 ports.put(purpose, port);
             } catch (final StartedParts.PortTakenException ex) {
                 // Settings from before there was FIX give two gateways of one machine the same ports.

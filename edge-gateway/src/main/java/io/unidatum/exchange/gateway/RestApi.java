@@ -88,8 +88,10 @@ final class RestApi {
         }
         final WebhookSecrets secrets = new WebhookSecrets(ctx.apiMasterSecret, ctx.oldApiMasterSecret);
         // Apart, so that no flood of customers' requests holds up deliveries.
-        final WebhookDatabase customers = parts.keep(new WebhookDatabase(ctx.neighbours, "gateway-webhooks"));
-        final WebhookDatabase senders = parts.keep(new WebhookDatabase(ctx.neighbours, "gateway-deliveries"));
+        final WebhookDatabase customers =
+                parts.keep(new WebhookDatabase(ctx.neighbours, "gateway-webhooks", monitor::isLedgerHistoryLost));
+        final WebhookDatabase senders =
+                parts.keep(new WebhookDatabase(ctx.neighbours, "gateway-deliveries", monitor::isLedgerHistoryLost));
         return new WebhookEndpoints(
                 new Webhooks(customers, secrets),
                 new Deliveries(senders, secrets, keys, networks::now, ctx.testAccounts),
@@ -122,7 +124,7 @@ final class RestApi {
             final Tracing tracing,
             final WebSocketVerticle webSocket) {
         final PeopleRoutes people = new PeopleRoutes(
-                new PeopleClient(vertx, ctx.neighbours.accounts),
+                new PeopleClient(vertx, ctx.neighbours.accounts, monitor::isLedgerHistoryLost),
                 trading.authenticator(),
                 readModel,
                 trading.sender()::knowsLists);

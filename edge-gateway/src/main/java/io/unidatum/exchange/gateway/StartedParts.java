@@ -6,6 +6,7 @@ import io.vertx.core.Vertx;
 import java.net.BindException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -14,13 +15,14 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a gateway has started, closed in the opposite order. Only {@link #close()} may be called from any thread. */
+/** What a gateway has started, closed in the opposite order. Only the closing methods are thread safe. */
 final class StartedParts implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(StartedParts.class);
     private static final long START_SECONDS = 20;
 
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
     private final AtomicBoolean closed = new AtomicBoolean();
+    private final Deque<Runnable> sessionPorts = new ConcurrentLinkedDeque<>();
     private final String host;
 
     /** Another process listens there; the message says which port it is and what to set. */
@@ -49,15 +51,23 @@ final class StartedParts implements AutoCloseable {
     /**
      * Deploys a verticle that listens, and waits until it does.
      *
+     * @return closes the port ahead of the other parts; only the first call has an effect.
      * @throws PortTakenException if the port is taken.
      */
-    void deploy(final Vertx vertx, final Deployable verticle, final String name, final int port, final String setting) {
+    Runnable deploy(
+            final Vertx vertx, final Deployable verticle, final String name, final int port, final String setting) {
         try {
             final String id = vertx.deployVerticle(verticle)
                     .toCompletionStage()
                     .toCompletableFuture()
                     .get(START_SECONDS, TimeUnit.SECONDS);
-            keep(vertx, part -> await(part.undeploy(id), "closing " + name));
+            final AtomicBoolean isOpen = new AtomicBoolean(true);
+            final Runnable undeploy = () -> {
+                if (isOpen.getAndSet(false)) {
+                    await(vertx.undeploy(id), "closing " + name);
+                }
+            };
+            return keep(undeploy, Runnable::run);
         } catch (final ExecutionException ex) {
             if (ex.getCause() instanceof BindException) {
                 throw new PortTakenException(
@@ -73,6 +83,17 @@ final class StartedParts implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while starting " + name, ex);
         }
+    }
+
+    /** Like {@link #deploy}, for a port on which clients hold sessions. */
+    void deploySessionPort(
+            final Vertx vertx, final Deployable verticle, final String name, final int port, final String setting) {
+        sessionPorts.push(deploy(vertx, verticle, name, port, setting));
+    }
+
+    /** Ends all clients' sessions and closes their ports, as a shutdown does. Blocks until they are closed. */
+    void closeSessionPorts() {
+        sessionPorts.forEach(Runnable::run);
     }
 
     static void await(final Future<?> future, final String what) {

@@ -42,6 +42,10 @@ final class Books implements AutoCloseable {
         return postgres.url(database);
     }
 
+    int statusPort() {
+        return ledger.statusPort();
+    }
+
     void stopLedger() {
         ledger.close();
         ledger = null;

@@ -45,6 +45,8 @@ final class JournalFollower implements Agent, JournalHandler {
     private volatile JournalSource.Feed feed;
     private volatile JournalPoint received = JournalPoint.START;
     private volatile boolean verified;
+    private volatile boolean confirmed;
+    private volatile boolean historyLost;
     private volatile boolean paused;
 
     JournalFollower(
@@ -145,6 +147,21 @@ final class JournalFollower implements Agent, JournalHandler {
         }
     }
 
+    @Override
+    public JournalPoint storedPoint() {
+        return origin.stored();
+    }
+
+    /** Whether the database has been found, since the start, to hold the leader's history. Any thread may call this. */
+    boolean isConfirmed() {
+        return confirmed;
+    }
+
+    /** Whether reading has stopped because the cluster's history contradicts the ledger's. Any thread may call this. */
+    boolean isHistoryLost() {
+        return historyLost;
+    }
+
     /** How far the journal has been read: the end of the last frame. Any thread may call this. */
     JournalPoint received() {
         return received;
@@ -188,9 +205,15 @@ final class JournalFollower implements Agent, JournalHandler {
             open(received);
         }
         work += feed.poll();
-        final JournalFault fault = feed.status().fault();
+        final JournalReaderStatus status = feed.status();
+        final JournalFault fault = status.fault();
         if (fault != null) {
+            historyLost = fault.isHistoryLost();
             throw new LedgerFault(explain(fault));
+        }
+        if (!confirmed && verified) {
+            final long stored = origin.stored().sequence();
+            confirmed = stored == 0 || status.confirmed() && status.point().sequence() >= stored;
         }
         work += tryHandOver() ? 1 : 0;
         if (!verified) {
@@ -272,6 +295,7 @@ final class JournalFollower implements Agent, JournalHandler {
     }
 
     private LedgerFault otherJournal(final String finding) {
+        historyLost = true;
         final JournalPoint stored = origin.stored();
         final LedgerFault fault = new LedgerFault("The database belongs to another exchange. Its rows end at "
                 + "sequence " + stored.sequence() + " with hash " + Long.toHexString(stored.chainHash())
@@ -283,9 +307,8 @@ final class JournalFollower implements Agent, JournalHandler {
     }
 
     private String explain(final JournalFault fault) {
-        final JournalPoint stored = origin.stored();
         return "The journal cannot be read any further (" + fault.kind() + ", member " + fault.memberId() + "): "
-                + fault.message() + " The database has everything up to sequence " + stored.sequence()
+                + fault.message() + " The ledger has read up to sequence " + received.sequence()
                 + " of its journal. If that is another exchange's, point the ledger adapter at the right "
                 + "database, or give it an empty one, which it fills from the journal.";
     }

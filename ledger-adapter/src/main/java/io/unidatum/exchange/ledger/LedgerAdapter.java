@@ -94,6 +94,7 @@ public final class LedgerAdapter implements AutoCloseable {
                 faults,
                 terms,
                 context.takeOverMs,
+                follower::isConfirmed,
                 this::startCompanions,
                 this::tellCompanions,
                 SystemNanoClock.INSTANCE,

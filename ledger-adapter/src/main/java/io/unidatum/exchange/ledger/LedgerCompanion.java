@@ -8,7 +8,8 @@ import javax.sql.DataSource;
 
 /**
  * Something that works on the ledger's tables in the same process, as settlement does. Its section is part of
- * {@code /health} from the beginning; it is started when PostgreSQL is there and migrated, closed before the ledger is.
+ * {@code /health} from the beginning; it is started when PostgreSQL is migrated and known to hold the leader's history,
+ * and closed before the ledger is.
  */
 public interface LedgerCompanion extends HealthSection, AutoCloseable {
     /**

@@ -68,6 +68,7 @@ final class LedgerHealth {
         facts.put("lagMs", standsBy ? 0 : lagMs(state, received));
         facts.put("journal", journalUp ? UP : follower.isPaused() ? "PAUSED" : DOWN);
         facts.put("journalVerified", follower.isVerified());
+        facts.put("historyLost", follower.isHistoryLost());
         if (reader != null) {
             facts.put("journalMembers", reader.memberIds());
             facts.put("journalLagBytes", reader.lagBytes());
@@ -96,6 +97,12 @@ final class LedgerHealth {
         }
         if (fault != null) {
             facts.put("status", DOWN);
+        } else if (problem.isEmpty() && !standsBy && journalUp && !follower.isConfirmed()) {
+            facts.put("status", DEGRADED);
+            facts.put(
+                    "message",
+                    "settlement and payouts wait until the database is known to hold the leader's history: the "
+                            + "cluster needs a leader, and the nodes' status ports must be reachable");
         } else if (!problem.isEmpty() || !standsBy && (!unwell.isEmpty() || !journalUp)) {
             facts.put("status", DEGRADED);
             if (problem.isEmpty() && journalUp) {

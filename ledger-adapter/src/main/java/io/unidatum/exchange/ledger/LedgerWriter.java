@@ -5,6 +5,7 @@ import io.unidatum.exchange.ledger.fence.Term;
 import io.unidatum.exchange.ledger.fence.Terms;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.EpochClock;
@@ -30,6 +31,7 @@ final class LedgerWriter implements Agent {
     private final FaultListener faults;
     private final Terms terms;
     private final long takeOverMs;
+    private final BooleanSupplier isConfirmed;
     private final Runnable onActive;
     private final LongConsumer onCommitted;
     private final NanoClock clock;
@@ -41,6 +43,7 @@ final class LedgerWriter implements Agent {
     /** What is committed was written by another adapter, which is expected to go on. */
     private boolean readsAlong;
 
+    private boolean isAnnounced;
     private long pauseNs = FIRST_PAUSE_NS;
     private long notBeforeNs;
     private long lastAnswerNs;
@@ -51,7 +54,8 @@ final class LedgerWriter implements Agent {
      *
      * @param terms is told when this adapter has become the one that writes, and when it is no more.
      * @param takeOverMs how long another adapter that writes may be silent before this one takes its place.
-     * @param onActive is run each time this adapter has become the one that writes.
+     * @param isConfirmed whether the database is known to hold the leader's history.
+     * @param onActive is run each time this adapter has become the one that writes, but not before that is known.
      * @param onCommitted is told the sequence after each commit; returns at once.
      */
     LedgerWriter(
@@ -60,6 +64,7 @@ final class LedgerWriter implements Agent {
             final FaultListener faults,
             final Terms terms,
             final long takeOverMs,
+            final BooleanSupplier isConfirmed,
             final Runnable onActive,
             final LongConsumer onCommitted,
             final NanoClock clock,
@@ -69,6 +74,7 @@ final class LedgerWriter implements Agent {
         this.faults = faults;
         this.terms = terms;
         this.takeOverMs = takeOverMs;
+        this.isConfirmed = isConfirmed;
         this.onActive = onActive;
         this.onCommitted = onCommitted;
         this.clock = clock;
@@ -150,10 +156,19 @@ final class LedgerWriter implements Agent {
         pauseNs = FIRST_PAUSE_NS;
         answered();
         LOGGER.info("event=ledger_active token={} sequence={}", token, committed.sequence());
-        onActive.run();
-        // Whoever waits for what was committed before this start must not wait for the next commit.
-        onCommitted.accept(committed.sequence());
+        isAnnounced = false;
+        announceOnceConfirmed();
         return 1;
+    }
+
+    /** Settlement and payouts act on the tables, which after a start may hold withdrawals that the cluster has lost. */
+    private void announceOnceConfirmed() {
+        if (!isAnnounced && (committed.sequence() == 0 || isConfirmed.getAsBoolean())) {
+            isAnnounced = true;
+            onActive.run();
+            // Whoever waits for what was committed before this start must not wait for the next commit.
+            onCommitted.accept(committed.sequence());
+        }
     }
 
     private void onMigration(final String name) {
@@ -228,6 +243,7 @@ final class LedgerWriter implements Agent {
             stepDown();
             return 1;
         }
+        announceOnceConfirmed();
         final JournalBatch batch = exchange.peek();
         if (batch == null) {
             if (clock.nanoTime() - lastAnswerNs > PING_INTERVAL_NS) {

@@ -3,6 +3,7 @@ package io.unidatum.exchange.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.unidatum.exchange.node.ClusterRollback;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.node.TestSession;
@@ -11,7 +12,9 @@ import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import javax.sql.DataSource;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -76,8 +79,39 @@ class LedgerClusterTest {
         }
     }
 
-    private LedgerAdapter launch(final ExchangeTestCluster cluster, final String database) {
+    @Test
+    void shouldStartPayoutsOnlyIfTheLeaderHasWhatTheDatabaseHas() throws Exception {
+        final String database = postgres.createDatabase();
+        try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(1)) {
+            cluster.bootstrap(ACCOUNTS);
+            final ClusterRollback rollback = ClusterRollback.prepare(cluster);
+            // Losing a single frame is the hardest case: the ledger starts reading where the leader's journal ends.
+            try (TestSession gateway = cluster.connect(cluster.gatewayKey());
+                    LedgerAdapter adapter = launch(cluster, database)) {
+                awaitWritten(adapter, trade(gateway, 1));
+            }
+            final StartRecorder intact = new StartRecorder();
+            try (LedgerAdapter adapter = launch(cluster, database, intact)) {
+                await().atMost(DEADLINE).until(() -> intact.isStarted);
+                assertThat(adapter.fault()).isNull();
+            }
+
+            rollback.run();
+
+            final StartRecorder ahead = new StartRecorder();
+            try (LedgerAdapter adapter = launch(cluster, database, ahead)) {
+                await().atMost(DEADLINE).until(() -> ahead.isStarted || adapter.fault() != null);
+                assertThat(ahead.isStarted).isFalse();
+                assertThat(adapter.fault()).hasMessageContaining("is ahead of the leader's history");
+                assertThat(adapter.health()).containsEntry("status", "DOWN").containsEntry("historyLost", true);
+            }
+        }
+    }
+
+    private LedgerAdapter launch(
+            final ExchangeTestCluster cluster, final String database, final LedgerCompanion... companions) {
         final LedgerContext ctx = postgres.context(database);
+        ctx.companions.addAll(List.of(companions));
         ctx.members = cluster.members();
         return LedgerAdapter.launch(ctx);
     }
@@ -110,5 +144,27 @@ class LedgerClusterTest {
             journal.append(new UnsafeBuffer(bytes), 0, bytes.capacity());
         });
         return journal;
+    }
+
+    private static final class StartRecorder implements LedgerCompanion {
+        private volatile boolean isStarted;
+
+        @Override
+        public String name() {
+            return "payouts";
+        }
+
+        @Override
+        public Map<String, Object> health() {
+            return Map.of("status", "UP");
+        }
+
+        @Override
+        public void start(final DataSource dataSource) {
+            isStarted = true;
+        }
+
+        @Override
+        public void close() {}
     }
 }

@@ -44,6 +44,7 @@ final class StepwiseLedger implements AutoCloseable {
                 faults,
                 terms,
                 context.takeOverMs,
+                follower::isConfirmed,
                 () -> {},
                 sequence -> {},
                 clock,

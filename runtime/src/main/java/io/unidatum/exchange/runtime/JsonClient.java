@@ -1,5 +1,6 @@
 package io.unidatum.exchange.runtime;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -38,6 +39,22 @@ public final class JsonClient {
      */
     public JsonNode get(final String endpoint, final String path) throws IOException {
         return send(endpoint, request(endpoint, path), timeout);
+    }
+
+    /**
+     * Reads a response into a record, ignoring the fields that the record does not have.
+     *
+     * @throws IOException unless the response is 200 and has all of the record's fields.
+     */
+    public <T extends Record> T get(final String endpoint, final String path, final Class<T> type) throws IOException {
+        final JsonNode body = get(endpoint, path);
+        if (!body.isObject()) {
+            throw new IOException(endpoint + " does not respond with a JSON object");
+        }
+        return MAPPER.readerFor(type)
+                .with(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+                .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                .readValue(body);
     }
 
     /**

@@ -51,6 +51,7 @@ final class OpenWithdrawals implements Agent, JournalHandler {
     private long nextNs = System.nanoTime();
     private volatile long sequence = -1;
     private volatile boolean connected;
+    private volatile String stopReason = "";
 
     OpenWithdrawals(final List<MemberEndpoints> members, final String aeronDirectoryName, final String ownHost) {
         this.journal = new JournalAccess(members, aeronDirectoryName, ownHost);
@@ -70,6 +71,11 @@ final class OpenWithdrawals implements Agent, JournalHandler {
         return sequence;
     }
 
+    /** Why the journal is not read again until a restart; empty unless the cluster has lost events that were read. */
+    String stopReason() {
+        return stopReason;
+    }
+
     /** Whether the journal is being followed. */
     boolean isConnected() {
         return connected;
@@ -83,7 +89,7 @@ final class OpenWithdrawals implements Agent, JournalHandler {
     @Override
     public int doWork() {
         if (reader == null) {
-            return System.nanoTime() - nextNs < 0 ? 0 : load();
+            return !stopReason.isEmpty() || System.nanoTime() - nextNs < 0 ? 0 : load();
         }
         final int work = reader.doWork();
         final JournalReaderStatus status = reader.status();
@@ -91,6 +97,11 @@ final class OpenWithdrawals implements Agent, JournalHandler {
         if (status.fault() != null) {
             LOGGER.warn("event=journal_fault message=\"{}\"", status.fault());
             connected = false;
+            if (status.fault().isHistoryLost()) {
+                // Reloading would reopen withdrawals that have ended, and restore balances that were paid out.
+                stopReason = "the vault signs nothing until it is restarted: "
+                        + status.fault().message();
+            }
             reader.close();
             reader = null;
             nextNs = System.nanoTime() + RETRY_NS;

@@ -95,7 +95,8 @@ public final class VaultServer implements AutoCloseable {
     public Map<String, Object> health() {
         final Map<String, Object> facts = new LinkedHashMap<>();
         final boolean isReady = withdrawals.isConnected();
-        final String problem = endpoint.problem();
+        final String stopReason = withdrawals.stopReason();
+        final String problem = stopReason.isEmpty() ? endpoint.problem() : stopReason;
         facts.put("status", !problem.isEmpty() ? "DOWN" : isReady ? "UP" : "DEGRADED");
         if (!problem.isEmpty()) {
             facts.put("message", problem);

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
+import io.unidatum.exchange.node.ClusterRollback;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.node.TestSession;
@@ -63,6 +64,26 @@ class OpenWithdrawalsTest {
                 final long before = totals.at(Long.MAX_VALUE).get("DEC");
                 complete(cluster, second, 7);
                 await().atMost(DEADLINE).until(() -> totals.at(Long.MAX_VALUE).get("DEC") == before - ONE - 7);
+            }
+        }
+    }
+
+    @Test
+    void shouldStopWhenTheClusterHasLostAWithdrawal() throws Exception {
+        try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(1)) {
+            cluster.bootstrap(1);
+            try (TestSession operator = cluster.connect(cluster.operatorKey())) {
+                ExchangeTestCluster.accept(
+                        operator, TestCommands.withdrawalRules(ExchangeTestCluster.DEC, 10, ONE / 100));
+            }
+            final ClusterRollback rollback = ClusterRollback.prepare(cluster);
+            final long lost = request(cluster, ONE);
+            try (Reading reading = new Reading(cluster)) {
+                await().atMost(DEADLINE).until(() -> reading.withdrawals.all().containsKey(lost));
+                rollback.run();
+                await().atMost(DEADLINE).untilAsserted(() -> assertThat(reading.withdrawals.stopReason())
+                        .contains("is ahead of the leader's history"));
+                assertThat(reading.withdrawals.knows(0)).isFalse();
             }
         }
     }

@@ -26,4 +26,12 @@ public interface JournalHandler {
      * @param lastOfCommand true if the command that caused the events has no further frame.
      */
     void onFrameEnd(long lastSequence, long position, long chainHash, boolean lastOfCommand);
+
+    /**
+     * The end of what the handler has stored from earlier runs, which may lie beyond the point where reading starts.
+     * The reader asks once, and stops if the leader's history does not reach that far.
+     */
+    default JournalPoint storedPoint() {
+        return JournalPoint.START;
+    }
 }

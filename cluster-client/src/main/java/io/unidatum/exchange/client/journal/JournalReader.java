@@ -2,9 +2,12 @@ package io.unidatum.exchange.client.journal;
 
 import io.aeron.Aeron;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.time.ProcessClock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
@@ -14,7 +17,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Follows the event journal from a point on: replays it from a member's archive and goes on with what is recorded live.
  * When the member dies it goes on at another, with neither gap nor duplicate. Every frame's sequence and chained hash
- * are checked; what does not follow from what was read before stops the reader with a {@link JournalFault}.
+ * are checked; what does not follow from what was read before stops the reader with a {@link JournalFault}. So does a
+ * leader whose history lacks what was read: see {@link HistoryCheck}.
  *
  * <p>An agent: step it by {@link #doWork()} from one thread or run it with an agent runner. {@link #status()} may be
  * called from any thread.
@@ -34,6 +38,8 @@ public final class JournalReader implements Agent, AutoCloseable {
     private final MemberRotation rotation;
     private final MemberFeed[] feeds;
     private final long[] retryAtNs;
+    private final ExecutorService surveyThread = Daemons.pool("history-check", 1, 1);
+    private final HistoryCheck history;
     private Aeron aeron;
     private long nextAeronNs = System.nanoTime();
     private long nextStatusNs = nextAeronNs;
@@ -52,7 +58,12 @@ public final class JournalReader implements Agent, AutoCloseable {
         for (int i = 0; i < feeds.length; i++) {
             retryAtNs[i] = nextAeronNs;
         }
-        this.status = new JournalReaderStatus(false, List.of(), ctx.startAfter, 0, -1, null, "not started");
+        this.history = new HistoryCheck(
+                () -> CompletableFuture.supplyAsync(() -> ClusterSurvey.take(ctx.members), surveyThread),
+                merge.delivered(),
+                ctx.handler.storedPoint(),
+                nextAeronNs);
+        this.status = new JournalReaderStatus(false, false, List.of(), ctx.startAfter, 0, -1, null, "not started");
     }
 
     /**
@@ -75,8 +86,9 @@ public final class JournalReader implements Agent, AutoCloseable {
                 work += pollFeed(i, nowNs);
             }
         }
-        if (nowNs - nextStatusNs >= 0) {
+        if (fault == null && nowNs - nextStatusNs >= 0) {
             nextStatusNs = nowNs + STATUS_INTERVAL_NS;
+            checkHistory(nowNs);
             publishStatus();
         }
         return work;
@@ -102,9 +114,33 @@ public final class JournalReader implements Agent, AutoCloseable {
     public void close() {
         if (!isClosed) {
             isClosed = true;
+            surveyThread.shutdownNow();
             closeFeeds();
             CloseHelper.quietClose(aeron);
             publishStatus();
+        }
+    }
+
+    private void checkHistory(final long nowNs) {
+        final boolean isLeftBehind = history.poll(nowNs, status.memberIds());
+        if (history.fault() != null) {
+            stop(history.fault());
+        } else if (isLeftBehind) {
+            leaveStrandedMembers(nowNs);
+        }
+    }
+
+    /** A member that is cut off from the leader would never send the frame that shows whether the histories agree. */
+    private void leaveStrandedMembers(final long nowNs) {
+        for (int i = 0; i < feeds.length; i++) {
+            final MemberFeed feed = feeds[i];
+            if (feed != null
+                    && feed.isFollowing()
+                    && feed.recordedPosition() <= merge.delivered().position()
+                    && !history.followsLeader(feed.member().memberId())) {
+                feed.lose("it does not follow the leader, whose journal is longer");
+                onLost(i, true, nowNs);
+            }
         }
     }
 
@@ -262,6 +298,7 @@ public final class JournalReader implements Agent, AutoCloseable {
         }
         status = new JournalReaderStatus(
                 !following.isEmpty(),
+                fault == null && history.isConfirmed(following),
                 List.copyOf(following),
                 merge.delivered().point(),
                 merge.lastFrameTime(),

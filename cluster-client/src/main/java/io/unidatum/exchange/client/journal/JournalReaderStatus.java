@@ -6,6 +6,7 @@ import java.util.List;
  * How a reader stands.
  *
  * @param connected true if at least one feed is being read and the archive behind it is alive.
+ * @param confirmed true if the last check found that the reader reads the leader's history.
  * @param memberIds members that are being read from, empty if none.
  * @param lastFrameTime cluster time of the last frame passed on, ns; 0 if none.
  * @param lagBytes how far the reader is behind what its members have recorded, in bytes; -1 if not known.
@@ -14,6 +15,7 @@ import java.util.List;
  */
 public record JournalReaderStatus(
         boolean connected,
+        boolean confirmed,
         List<Integer> memberIds,
         JournalPoint point,
         long lastFrameTime,

@@ -406,7 +406,8 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
         deadlineNs = nowNs + ctx.connectTimeoutNs;
     }
 
-    private void lose(final String reason) {
+    /** Gives this member up. */
+    void lose(final String reason) {
         problem = reason;
         state = State.LOST;
     }

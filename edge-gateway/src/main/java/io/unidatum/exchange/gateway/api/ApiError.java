@@ -32,6 +32,13 @@ public record ApiError(int status, String code, String message, int retryAfterSe
         return new ApiException(new ApiError(503, code, message, 1, null));
     }
 
+    /** Refuses to serve data that the cluster's history contradicts. */
+    public static ApiException historyLost() {
+        return unavailable(
+                "HISTORY_LOST",
+                "this service has stopped because its data does not match the cluster's: try again later");
+    }
+
     /** A field or parameter must be there, and is not. */
     public static ApiException missing(final String name) {
         return badRequest("MISSING_FIELD", name + " is missing");

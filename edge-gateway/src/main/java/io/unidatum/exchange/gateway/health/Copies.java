@@ -35,6 +35,16 @@ final class Copies {
         return best;
     }
 
+    /** Whether an instance reports a flag as true, and no working active instance overrules it. */
+    boolean reports(final String flag) {
+        final ProbeResult best = result();
+        if (best.isReachable() && ACTIVE.equals(best.text("role"))) {
+            return best.facts().path(flag).asBoolean();
+        }
+        return probes.stream()
+                .anyMatch(probe -> probe.result().facts().path(flag).asBoolean());
+    }
+
     /** Adds how each copy is, and that not all are well; nothing if there is one only. */
     void describe(final ObjectNode json) {
         if (probes.size() == 1) {

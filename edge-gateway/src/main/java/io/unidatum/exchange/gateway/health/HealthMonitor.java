@@ -119,6 +119,11 @@ public final class HealthMonitor {
         return new HealthReport(obstacle.isAcceptingOrders(), obstacle.isServing(), json);
     }
 
+    /** Whether the ledger reports that the cluster's history contradicts PostgreSQL's. */
+    public boolean isLedgerHistoryLost() {
+        return probes.ledger().reports("historyLost");
+    }
+
     /** For operators only; -1 where nobody has answered. The disk is the fullest node's. */
     public record Figures(long ledgerLagMs, long diskPercent) {}
 
@@ -137,6 +142,9 @@ public final class HealthMonitor {
         final List<Instrument> instruments = sources.instruments().get();
         if (sources.stopping().getAsBoolean()) {
             return Obstacle.STOPPING;
+        }
+        if (view.historyLost()) {
+            return Obstacle.HISTORY_LOST;
         }
         if (!connected) {
             return Obstacle.NO_LEADER;
@@ -217,7 +225,7 @@ public final class HealthMonitor {
                 view.ready() && view.connected() && view.problem().isEmpty() && !viewLate;
         final ObjectNode json = Json.object();
         final boolean stranger = view.loaded() && !view.authorised();
-        json.put("status", !connected || stranger ? "DOWN" : viewWell ? "UP" : "DEGRADED");
+        json.put("status", !connected || stranger || view.historyLost() ? "DOWN" : viewWell ? "UP" : "DEGRADED");
         json.put("session", connected ? "connected" : "disconnected");
         if (!connected) {
             json.put("problem", session.problem().isEmpty() ? "no answer from the cluster" : session.problem());

@@ -7,6 +7,7 @@ package io.unidatum.exchange.gateway.health;
 enum Obstacle {
     NONE(true, true, ""),
     STOPPING(false, false, "this gateway is about to stop: use another one"),
+    HISTORY_LOST(false, false, "this gateway has stopped because it has seen events that the cluster does not have"),
     NO_LEADER(false, false, "no leader of the cluster answers"),
     NO_INSTRUMENTS(false, false, "the exchange has no instruments yet"),
     STARTING(true, false, "this gateway does not know all orders and balances yet: use another one"),

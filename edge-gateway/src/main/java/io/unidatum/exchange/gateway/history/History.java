@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +50,7 @@ public final class History implements AutoCloseable {
     private final HikariDataSource dataSource;
     private final ThreadPoolExecutor executor;
     private final OrderRows orderRows;
+    private volatile BooleanSupplier isHistoryLost = () -> false;
     private volatile long nextWarningNs = System.nanoTime();
 
     public History(final String url, final String user, final String password, final InstrumentDirectory instruments) {
@@ -72,6 +74,11 @@ public final class History implements AutoCloseable {
      * @param timeout how long that may take.
      */
     public record Need(long sequence, Duration timeout) {}
+
+    /** Refuses queries while the tables are known to hold events that the cluster does not have. */
+    public void refuseWhile(final BooleanSupplier condition) {
+        isHistoryLost = condition;
+    }
 
     /** Whether the database answers. Fails if it cannot be asked. */
     public CompletableFuture<Boolean> probe() {
@@ -180,6 +187,9 @@ public final class History implements AutoCloseable {
 
     /** Asks anything of the tables; fails with an {@link ApiException} 503 if there is no answer. */
     public <T> CompletableFuture<T> ask(final Need need, final Question<T> question) {
+        if (isHistoryLost.getAsBoolean()) {
+            return CompletableFuture.failedFuture(ApiError.historyLost());
+        }
         // How far the tables are is read first: the rows that follow are as new at least.
         final Question<Found<T>> onceWritten =
                 connection -> LedgerProgress.request(connection, need.sequence()) >= need.sequence()

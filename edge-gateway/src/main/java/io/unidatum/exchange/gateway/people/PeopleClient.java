@@ -16,6 +16,7 @@ import io.vertx.core.http.RequestOptions;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,10 +32,12 @@ public final class PeopleClient {
 
     private final HttpClient client;
     private final List<String> addresses;
+    private final BooleanSupplier isHistoryLost;
     private volatile int preferred;
 
     /** Connects to nothing yet. The addresses are host:port of each copy; none if the exchange serves no people. */
-    public PeopleClient(final Vertx vertx, final List<String> addresses) {
+    public PeopleClient(final Vertx vertx, final List<String> addresses, final BooleanSupplier isHistoryLost) {
+        this.isHistoryLost = isHistoryLost;
         this.addresses = List.copyOf(addresses);
         client = vertx.createHttpClient(
                 new HttpClientOptions().setConnectTimeout(CONNECT_TIMEOUT_MS),
@@ -51,6 +54,10 @@ public final class PeopleClient {
         if (!isServed()) {
             return Future.failedFuture(
                     new ApiException(404, "NO_PEOPLE", "accounts on this exchange are opened by its operator"));
+        }
+        if (isHistoryLost.getAsBoolean()) {
+            // New users would get the account numbers and deposit addresses of lost ones.
+            return Future.failedFuture(ApiError.historyLost());
         }
         return connect(preferred, addresses.size())
                 .compose(request -> request.send(Buffer.buffer(Json.text(question)))

@@ -23,6 +23,7 @@ public final class RestLoad {
     private final AtomicLong nextWarningNs = new AtomicLong(System.nanoTime());
     private final long quietNs;
     private volatile boolean isDraining;
+    private volatile boolean isHistoryLost;
     private volatile long lastRequestNs;
 
     /** Constructs with how long nobody must have asked until the gateway may stop. */
@@ -54,6 +55,15 @@ public final class RestLoad {
     boolean onRequest() {
         lastRequestNs = System.nanoTime();
         return isDraining;
+    }
+
+    /** Refuses all further requests, except for health and metrics. */
+    public void onHistoryLost() {
+        isHistoryLost = true;
+    }
+
+    boolean refuses(final String path) {
+        return isHistoryLost && !"/health".equals(path) && !"/metrics".equals(path);
     }
 
     /** Whether the gateway is about to stop. */

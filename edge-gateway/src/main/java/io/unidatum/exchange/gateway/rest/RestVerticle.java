@@ -202,7 +202,7 @@ public final class RestVerticle extends VerticleBase {
         if (origin == null
                 || new OwnOrigin(authenticator.isDevelopmentMode())
                         .isOwn(origin, ctx.request().authority())) {
-            ctx.next();
+            admit(ctx);
         } else if (Origins.allow(settings.origins(), origin)) {
             response.putHeader("Access-Control-Allow-Origin", origin)
                     .putHeader("Vary", "Origin")
@@ -217,12 +217,27 @@ public final class RestVerticle extends VerticleBase {
                         .setStatusCode(204)
                         .end();
             } else {
-                ctx.next();
+                admit(ctx);
             }
         } else {
             // A page in a browser must not act for whoever looks at it, which without credentials it could.
             fail(ctx, new ApiError(403, "ORIGIN_NOT_ALLOWED", "web pages of this origin may not call this API"));
         }
+    }
+
+    private void admit(final RoutingContext ctx) {
+        final String path = ctx.request().path();
+        if (!load.refuses(path)) {
+            ctx.next();
+            return;
+        }
+        // The clients of a mounted API expect errors in its own format.
+        final MountedApi mounted = endpoints.mounted();
+        if (mounted != null
+                && mounted.paths().stream().anyMatch(pattern -> path.startsWith(pattern.replace("*", "")))) {
+            ctx.put(MOUNTED_API, mounted);
+        }
+        fail(ctx, ApiError.historyLost().error());
     }
 
     private void serve(final RoutingContext ctx, final Function<byte[], CompletableFuture<Reply>> endpoint) {

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -56,6 +57,7 @@ public final class ReadModelAgent implements Agent {
     private final ViewAge age;
     private final ManyToOneConcurrentLinkedQueue<Runnable> tasks = new ManyToOneConcurrentLinkedQueue<>();
     private final ManyToOneConcurrentLinkedQueue<Query<?>> queue = new ManyToOneConcurrentLinkedQueue<>();
+    private final CompletableFuture<Void> historyLost = new CompletableFuture<>();
     private final AtomicInteger queries = new AtomicInteger();
     private final PriorityQueue<Query<?>> waiting =
             new PriorityQueue<>(Comparator.comparingLong((Query<?> query) -> query.minSequence()));
@@ -135,6 +137,11 @@ public final class ReadModelAgent implements Agent {
     /** How the read model stands, as of 50 ms ago at most. Any thread may ask. */
     public ReadModelStatus status() {
         return status;
+    }
+
+    /** Completes on the view's thread if the cluster's history turns out to contradict the view. */
+    public CompletionStage<Void> historyLost() {
+        return historyLost;
     }
 
     long sequence() {
@@ -232,7 +239,8 @@ public final class ReadModelAgent implements Agent {
                     now.lagBytes(),
                     now.problem().isEmpty() ? problem(isPast) : now.problem(),
                     caughtUp,
-                    isAuthorised());
+                    isAuthorised(),
+                    false);
             return;
         }
         closeReader();
@@ -243,7 +251,10 @@ public final class ReadModelAgent implements Agent {
         } else {
             stopped = true;
         }
-        status = ReadModelStatus.none(view.sequence(), view.time(), fault.kind() + ": " + fault.message());
+        status = ReadModelStatus.stopped(view.sequence(), view.time(), fault);
+        if (fault.isHistoryLost()) {
+            historyLost.complete(null);
+        }
     }
 
     private boolean isAuthorised() {
@@ -264,6 +275,12 @@ public final class ReadModelAgent implements Agent {
         while ((task = tasks.poll()) != null) {
             task.run();
             count++;
+        }
+        if (historyLost.isDone()) {
+            if (queries.get() > 0) {
+                answerAll(ApiError.historyLost());
+            }
+            return count;
         }
         Query<?> query;
         while (count < QUERIES_PER_STEP && (query = queue.poll()) != null) {

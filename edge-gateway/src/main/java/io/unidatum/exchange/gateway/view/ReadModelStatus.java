@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.view;
 
+import io.unidatum.exchange.client.journal.JournalFault;
 import java.util.List;
 
 /**
@@ -13,6 +14,7 @@ import java.util.List;
  * @param problem for an operator; empty if all is well.
  * @param loaded true if all accounts and orders are known, up to now or to some moment ago.
  * @param authorised true if the gateway's own key may send clients' commands.
+ * @param historyLost true if it has stopped for good because the cluster's history contradicts what it holds.
  */
 public record ReadModelStatus(
         boolean ready,
@@ -23,9 +25,17 @@ public record ReadModelStatus(
         long lagBytes,
         String problem,
         boolean loaded,
-        boolean authorised) {
+        boolean authorised,
+        boolean historyLost) {
     /** Of a view that has nothing to tell. */
     static ReadModelStatus none(final long sequence, final long timeNs, final String problem) {
-        return new ReadModelStatus(false, false, List.of(), sequence, timeNs, -1, problem, false, false);
+        return new ReadModelStatus(false, false, List.of(), sequence, timeNs, -1, problem, false, false, false);
+    }
+
+    /** The status of a view whose reader has stopped. */
+    static ReadModelStatus stopped(final long sequence, final long timeNs, final JournalFault fault) {
+        final String problem = fault.kind() + ": " + fault.message();
+        return new ReadModelStatus(
+                false, false, List.of(), sequence, timeNs, -1, problem, false, false, fault.isHistoryLost());
     }
 }

@@ -11,6 +11,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
@@ -27,6 +28,7 @@ public final class WebhookDatabase implements AutoCloseable {
     private final DataSource direct;
     private final HikariDataSource pool;
     private final ThreadPoolExecutor threads;
+    private final BooleanSupplier isHistoryLost;
     private volatile boolean isMigrated;
     private volatile boolean isFailing;
 
@@ -36,8 +38,14 @@ public final class WebhookDatabase implements AutoCloseable {
         T run(Connection connection) throws SQLException;
     }
 
-    /** The name is that of its threads and connections. */
-    public WebhookDatabase(final Neighbours where, final String name) {
+    /**
+     * Creates the pool.
+     *
+     * @param name of its threads and connections.
+     * @param isHistoryLost whether the ledger's tables hold events that the cluster does not have.
+     */
+    public WebhookDatabase(final Neighbours where, final String name, final BooleanSupplier isHistoryLost) {
+        this.isHistoryLost = isHistoryLost;
         direct = GatewayPostgres.connectTo(where.postgresUrl, where.postgresUser, where.postgresPassword, name);
         final HikariConfig config = GatewayPostgres.pool(name, direct, THREADS);
         config.setConnectionInitSql("SET plan_cache_mode = force_custom_plan; SET statement_timeout = '3s'");
@@ -51,6 +59,9 @@ public final class WebhookDatabase implements AutoCloseable {
     }
 
     <T> CompletableFuture<T> run(final Work<T> work) {
+        if (isHistoryLost.getAsBoolean()) {
+            return CompletableFuture.failedFuture(ApiError.historyLost());
+        }
         return CompletableFuture.supplyAsync(() -> runNow(work), threads);
     }
 

@@ -101,7 +101,7 @@ final class LiveView implements AutoCloseable {
         }
     }
 
-    /** Until there is a fault: then everything is read anew, and what was known stays visible meanwhile. */
+    /** Reads until a fault. The old state stays visible while it is reloaded, unless the cluster has lost it. */
     private void follow() {
         final long target = ViewLoader.lastSequence(members);
         final ExchangeView next = new ExchangeView(1, 1, 1);
@@ -111,9 +111,21 @@ final class LiveView implements AutoCloseable {
                 idle.idle(step(reader, next, target));
                 problem = reader.status().problem();
                 if (reader.status().fault() != null) {
+                    if (reader.status().fault().isHistoryLost()) {
+                        discardView();
+                    }
                     throw new IllegalStateException(problem);
                 }
             }
+        }
+    }
+
+    private void discardView() {
+        lock.lock();
+        try {
+            view = null;
+        } finally {
+            lock.unlock();
         }
     }
 

@@ -1,0 +1,168 @@
+package io.unidatum.exchange.client.journal;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compares what a reader holds with the end of the leader's journal.
+ *
+ * <p>While frames arrive, their chained hash proves that the history continues. A reader that is ahead of the cluster
+ * receives nothing, and cannot tell that from an idle cluster or a lagging member. So it surveys the members every
+ * second while it receives nothing. All that it has read was committed before the survey began. A leader that a
+ * majority still follows, and that has executed its committed log, must therefore have it too. No timeout ever decides:
+ * without such a leader there is no verdict.
+ *
+ * <p>Confined to the reader's thread; never blocks.
+ */
+final class HistoryCheck {
+    static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final Logger LOG = LoggerFactory.getLogger(HistoryCheck.class);
+
+    /** A node samples its facts periodically and not atomically, so one report may predate the reader's last frame. */
+    private static final int CONTRADICTIONS_TO_STOP = 3;
+
+    private static final int LEADERLESS_SURVEYS_TO_WARN = 30;
+
+    private final Supplier<CompletableFuture<ClusterSurvey>> surveys;
+    private final FrameChain delivered;
+    private final JournalPoint stored;
+    private CompletableFuture<ClusterSurvey> pending;
+    private long nextSurveyNs;
+    private long lastSequence;
+    private int contradictions;
+    private int leaderlessSurveys;
+    private ClusterSurvey survey;
+    private MemberReport leader;
+    private JournalFault fault;
+
+    /**
+     * Creates the check.
+     *
+     * @param surveys starts a survey in the background.
+     * @param delivered how far the reader has read; the reader advances it.
+     * @param stored see {@link JournalHandler#storedPoint()}.
+     */
+    HistoryCheck(
+            final Supplier<CompletableFuture<ClusterSurvey>> surveys,
+            final FrameChain delivered,
+            final JournalPoint stored,
+            final long nowNs) {
+        this.surveys = surveys;
+        this.delivered = delivered;
+        this.stored = stored;
+        lastSequence = delivered.sequence();
+        // A consumer with stored data waits for the first result. Most command-line readers end before they need one.
+        nextSurveyNs = stored.sequence() > 0 ? nowNs : nowNs + INTERVAL_NS;
+    }
+
+    /**
+     * Starts a survey if one is due, or evaluates one that has finished.
+     *
+     * @param memberIds the members that are being read.
+     * @return true if a survey has just shown that the reader receives nothing although the leader has more.
+     */
+    boolean poll(final long nowNs, final List<Integer> memberIds) {
+        if (pending == null) {
+            if (nowNs - nextSurveyNs >= 0 && delivered.isPositionKnown()) {
+                nextSurveyNs = nowNs + INTERVAL_NS;
+                if (!noteProgress() || !isConfirmed(memberIds)) {
+                    pending = surveys.get();
+                }
+            }
+            return false;
+        }
+        if (!pending.isDone()) {
+            return false;
+        }
+        final CompletableFuture<ClusterSurvey> finished = pending;
+        pending = null;
+        nextSurveyNs = nowNs + INTERVAL_NS;
+        onSurvey(finished.join());
+        if (noteProgress() || leader == null) {
+            return false;
+        }
+        compareWithLeader();
+        return leader.lastSequence() > delivered.sequence();
+    }
+
+    /** Why the reader must stop; null unless the leader's history is proved to lack what the reader holds. */
+    JournalFault fault() {
+        return fault;
+    }
+
+    /** Whether the last survey found the reader at the leader's end, or found its members following the leader. */
+    boolean isConfirmed(final List<Integer> memberIds) {
+        if (leader == null || contradictions > 0) {
+            return false;
+        }
+        boolean areFollowing = !memberIds.isEmpty();
+        for (int i = 0; i < memberIds.size(); i++) {
+            areFollowing &= followsLeader(memberIds.get(i));
+        }
+        return areFollowing || held().equals(leader.journalEnd());
+    }
+
+    /** Whether the last survey found that a member's journal is part of the leader's history. */
+    boolean followsLeader(final int memberId) {
+        return leader != null && survey.sharesHistory(memberId, leader.term());
+    }
+
+    /** Returns whether frames have arrived since the last call. Earlier reports say nothing about those. */
+    private boolean noteProgress() {
+        if (delivered.sequence() == lastSequence) {
+            return false;
+        }
+        lastSequence = delivered.sequence();
+        contradictions = 0;
+        return true;
+    }
+
+    private void onSurvey(final ClusterSurvey latest) {
+        final MemberReport previous = leader;
+        survey = latest;
+        leader = latest.leader();
+        if (leader == null || previous == null || leader.term() != previous.term()) {
+            contradictions = 0;
+        }
+        leaderlessSurveys = leader == null ? leaderlessSurveys + 1 : 0;
+        if (leaderlessSurveys == LEADERLESS_SURVEYS_TO_WARN) {
+            LOG.warn(
+                    "action=history-check reason=\"cannot compare with the leader's history: {} of {} nodes respond on"
+                            + " their status ports, and no leader has a majority among them\"",
+                    latest.reports().size(),
+                    latest.clusterSize());
+        }
+    }
+
+    private void compareWithLeader() {
+        final JournalPoint held = held();
+        final JournalPoint end = leader.journalEnd();
+        if (end.equals(held) || end.sequence() > held.sequence() && end.position() > held.position()) {
+            // If the leader has more, the hash in its next frame decides.
+            contradictions = 0;
+        } else if (leader.isSettled() && ++contradictions >= CONTRADICTIONS_TO_STOP) {
+            final boolean isAhead = held.sequence() > end.sequence();
+            fault = new JournalFault(
+                    isAhead ? JournalFault.Kind.AHEAD : JournalFault.Kind.DIVERGED,
+                    leader.memberId(),
+                    "this reader " + (isAhead ? "is ahead of" : "diverges from") + " the leader's history: it holds "
+                            + describe(held) + ", but the journal of member " + leader.memberId() + ", leader of term "
+                            + leader.term() + ", ends at " + describe(end)
+                            + ". The cluster has lost events or was restored: see "
+                            + "'exchange manual database#lost-history'.");
+        }
+    }
+
+    private JournalPoint held() {
+        return stored.sequence() > delivered.sequence() ? stored : delivered.point();
+    }
+
+    private static String describe(final JournalPoint point) {
+        return "sequence " + point.sequence() + " (hash " + Long.toHexString(point.chainHash()) + ")";
+    }
+}

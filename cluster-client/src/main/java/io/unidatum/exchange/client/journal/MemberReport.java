@@ -1,0 +1,37 @@
+package io.unidatum.exchange.client.journal;
+
+/** The fields of a node's {@code /health} that describe its role and its journal. */
+record MemberReport(
+        int memberId,
+        String role,
+        boolean election,
+        long term,
+        long commitPosition,
+        long servicePosition,
+        long lastSequence,
+        String chainHash,
+        long journalPosition,
+        long recordedPosition,
+        boolean journalLive,
+        long factsAgeMs) {
+    /** Well below the interval between two surveys, so that each survey sees newer facts than the one before. */
+    private static final long MAX_AGE_MS = 500;
+
+    /** Whether the member has recently been a leader or a follower in the given term. */
+    boolean isActiveIn(final long leadershipTerm) {
+        return !election && term == leadershipTerm && factsAgeMs <= MAX_AGE_MS;
+    }
+
+    boolean claimsLeadership() {
+        return "LEADER".equals(role) && isActiveIn(term);
+    }
+
+    /** Whether it has executed all that it knows to be committed, and is not waiting for its disk within a command. */
+    boolean isSettled() {
+        return servicePosition >= commitPosition && recordedPosition >= journalPosition;
+    }
+
+    JournalPoint journalEnd() {
+        return new JournalPoint(lastSequence, journalPosition, Long.parseUnsignedLong(chainHash, 16));
+    }
+}
