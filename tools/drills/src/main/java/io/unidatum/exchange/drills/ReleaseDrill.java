@@ -42,7 +42,10 @@ final class ReleaseDrill {
 
     static List<ReleasePart> parts(final String from) {
         return List.of(
-                new ReleasePart("consensus", LIMIT, Map.of("RUNS", "20")),
+                new ReleasePart(
+                        "consensus",
+                        LIMIT,
+                        Map.of("MINUTES", "2", "RUNS", "", "CASE", "", "MEMBERS", "", "WITHOUT", "")),
                 new ReleasePart("leader-kill", LIMIT, Map.of("DRILLS", "5")),
                 new ReleasePart("leader-handover", LIMIT, Map.of("DRILLS", "3")),
                 new ReleasePart("false-elections", LIMIT, Map.of("MINUTES", "2")),
