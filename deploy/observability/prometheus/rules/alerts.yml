@@ -277,6 +277,13 @@ groups:
         annotations:
           summary: 'The second site is more than a second behind, or a standby or the witness does not run'
           runbook: docs/runbook.md#every-process
+      - alert: LeaseAtRisk
+        expr: exchange_lease_renewed == 0 or exchange_lease_standbys_missing > 0 or exchange_witness_enrolled == 0
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: '{{ $labels.job }} {{ $labels.instance }}: {{ or $labels.grantor "a grantor" }} does not renew the lease of the first site'
+          runbook: docs/runbook.md#every-process
       - alert: LongCollections
         expr: sum by (instance, job) (rate(jvm_gc_pause_seconds_sum[1m])) > 0.1
         for: 5m

@@ -319,3 +319,28 @@ tests:
             exp_annotations:
               summary: Backups at a have not succeeded for two hours, or do not run
               runbook: docs/runbook.md#every-process
+
+  - name: each grantor that does not renew a lease is reported
+    interval: 15s
+    input_series:
+      - {series: 'exchange_lease_renewed{job="node", instance="a", grantor="w:9101"}', values: '0x20'}
+      - {series: 'exchange_lease_renewed{job="node", instance="a", grantor="s:9006"}', values: '1x20'}
+      - {series: 'exchange_lease_standbys_missing{job="node", instance="a"}', values: '0x20'}
+      - {series: 'exchange_lease_standbys_missing{job="vault", instance="v"}', values: '2x20'}
+      - {series: 'exchange_witness_enrolled{job="witness", instance="w"}', values: '0x20'}
+    alert_rule_test:
+      - alertname: LeaseAtRisk
+        eval_time: 90s
+        exp_alerts:
+          - exp_labels: {job: node, instance: a, grantor: 'w:9101', severity: ticket}
+            exp_annotations:
+              summary: 'node a: w:9101 does not renew the lease of the first site'
+              runbook: docs/runbook.md#every-process
+          - exp_labels: {job: vault, instance: v, severity: ticket}
+            exp_annotations:
+              summary: 'vault v: a grantor does not renew the lease of the first site'
+              runbook: docs/runbook.md#every-process
+          - exp_labels: {job: witness, instance: w, severity: ticket}
+            exp_annotations:
+              summary: 'witness w: a grantor does not renew the lease of the first site'
+              runbook: docs/runbook.md#every-process

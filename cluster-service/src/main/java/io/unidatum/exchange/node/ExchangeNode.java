@@ -31,6 +31,7 @@ import io.unidatum.exchange.node.threads.NodeThreads;
 import io.unidatum.exchange.runtime.JsonAnswer;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.site.LeaseGrantor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
@@ -231,6 +232,7 @@ public final class ExchangeNode implements AutoCloseable {
             statusServer.serve(
                     TakeOver.PATH,
                     request -> JsonAnswer.ok(TakeOver.read(ctx.dataDir).orElseThrow()));
+            LeaseGrantor.serveRevocation(statusServer, ctx.dataDir);
         }
         threads = NodeThreads.of(ctx.idleStrategy, ctx.fileSyncLevel > 0, errors, electionTrace);
         mediaDriver = threads.launch(contexts.mediaDriver());

@@ -9,7 +9,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.node.membership.TakeOver;
 import io.unidatum.exchange.node.service.ServiceFacts;
+import io.unidatum.exchange.node.standby.Fencing;
+import io.unidatum.exchange.node.standby.FirstSite;
 import io.unidatum.exchange.node.standby.Promotion;
+import io.unidatum.exchange.node.standby.SiteSurvey;
 import io.unidatum.exchange.node.standby.Standby;
 import io.unidatum.exchange.node.standby.StandbyOptions;
 import io.unidatum.exchange.sbe.common.Side;
@@ -93,10 +96,13 @@ class StandbyTest {
 
     @Test
     @Order(2)
-    void shouldNotTakeOverByMistake() {
+    void shouldNotTakeOverByMistake() throws IOException {
         await("a standby that is well", () -> "UP".equals(STANDBYS[0].health().get("status")));
 
-        assertThatThrownBy(() -> promotion(SECRET).requireOff()).hasMessageContaining("the first site is not off");
+        final SiteSurvey site = new SiteSurvey(second.members(), line -> {});
+        final FirstSite running = new FirstSite(site, List.of(), null);
+        assertThatThrownBy(() -> Fencing.prepare(site, running, null, true, SECRET, line -> {}))
+                .hasMessageContaining("the first site is not off");
         assertThatThrownBy(() -> promotion("a guess").startNodes())
                 .hasMessageContaining("the secret is missing or wrong");
         STANDBYS[2].close();
@@ -140,7 +146,7 @@ class StandbyTest {
     }
 
     private static Promotion promotion(final String secret) throws IOException {
-        return new Promotion(second.members(), secret, line -> {});
+        return new Promotion(new SiteSurvey(second.members(), line -> {}), secret, 0, line -> {});
     }
 
     private static void start(final int member) {

@@ -95,8 +95,7 @@ public final class JsonClient {
         }
         final JsonNode body = response.body().startsWith("{") ? MAPPER.readTree(response.body()) : MAPPER.missingNode();
         if (response.statusCode() != HttpURLConnection.HTTP_OK) {
-            throw new IOException(
-                    endpoint + " answers: " + body.at("/error/message").asText("HTTP " + response.statusCode()));
+            throw new JsonRefusal(endpoint, response.statusCode(), body.path("error"));
         }
         return body;
     }

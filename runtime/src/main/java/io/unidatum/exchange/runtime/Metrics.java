@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
@@ -57,6 +58,8 @@ public final class Metrics implements AutoCloseable {
             .mapToObj(micros -> Duration.ofNanos(micros * 1_000L))
             .toArray(Duration[]::new);
 
+    private static final Collection<Consumer<Metrics>> OF_PROCESS = new ConcurrentLinkedQueue<>();
+
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     /** The registry itself would let them be collected, and the counter would stand at 0 from then on. */
     private final Collection<LongSupplier> counted = new ConcurrentLinkedQueue<>();
@@ -72,6 +75,12 @@ public final class Metrics implements AutoCloseable {
         new ProcessorMetrics().bindTo(registry);
         new UptimeMetrics().bindTo(registry);
         new FileDescriptorMetrics().bindTo(registry);
+        OF_PROCESS.forEach(source -> source.accept(this));
+    }
+
+    /** Adds metrics that belong to the process, like the JVM's, to every instance that is created from now on. */
+    public static void addToProcess(final Consumer<Metrics> source) {
+        OF_PROCESS.add(source);
     }
 
     /** Adds a value that goes up and down, asked at each scrape; {@link Double#NaN} if it is not known. */

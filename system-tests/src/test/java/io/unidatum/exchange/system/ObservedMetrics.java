@@ -22,9 +22,12 @@ final class ObservedMetrics {
     /** Prometheus makes these itself. */
     private static final Set<String> OWN_METRICS = Set.of("up", "ALERTS");
 
-    /** `run` has no backups, second site or webhook sender: BackupsTest, StandbyTest and WebhooksTest hold these. */
+    /** `run` has no backups, second site or webhook sender: the tests of those parts cover these. */
     private static final Set<String> OF_OTHER_PROCESSES = Set.of(
             "exchange_backup_age_seconds",
+            "exchange_lease_renewed",
+            "exchange_lease_standbys_missing",
+            "exchange_witness_enrolled",
             "exchange_standby_lag_ms",
             "exchange_standby_postgres_lag_ms",
             "exchange_standby_failing",

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * Reads all recordings, a little each round, and then again a day later: a start checks only what it needs, and a
  * damaged file that nobody reads would be found when the others' copies are gone. Not thread safe.
  */
-final class Scrubber {
+public final class Scrubber {
     private static final Logger LOGGER = LoggerFactory.getLogger(Scrubber.class);
     private static final long BYTES_A_ROUND = 16L * 1024 * 1024;
 
@@ -25,14 +25,14 @@ final class Scrubber {
     private long suspect = -1;
     private Path damaged;
 
-    Scrubber(final Path archiveDir, final long pauseNs) {
+    public Scrubber(final Path archiveDir, final long pauseNs) {
         this.archiveDir = archiveDir;
         this.pauseNs = pauseNs;
         frames = new RecordedFrames(archiveDir);
     }
 
     /** The file that was found damaged; null if there is none. */
-    Path damaged() {
+    public Path damaged() {
         return damaged;
     }
 
@@ -42,7 +42,7 @@ final class Scrubber {
      * @param recordings by ascending id.
      * @param ends how far each is recorded.
      */
-    void step(final List<RecordingExtent> recordings, final ToLongFunction<RecordingExtent> ends) {
+    public void step(final List<RecordingExtent> recordings, final ToLongFunction<RecordingExtent> ends) {
         if (System.nanoTime() - nextPassNs < 0) {
             return;
         }

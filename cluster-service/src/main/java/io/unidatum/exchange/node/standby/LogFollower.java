@@ -49,7 +49,7 @@ final class LogFollower {
     record Source(MemberEndpoints member, long floorPosition) {}
 
     /** The leader had committed no more than this at a moment. */
-    private record Commit(long position, long momentNs) {}
+    private record Commit(long position, long sequence, long momentNs) {}
 
     LogFollower(
             final List<MemberEndpoints> members,
@@ -180,6 +180,7 @@ final class LogFollower {
             }
             final Commit newest = new Commit(
                     health.path("commitPosition").asLong(),
+                    health.path("lastSequence").asLong(),
                     askedNs
                             - TimeUnit.MILLISECONDS.toNanos(
                                     health.path("factsAgeMs").asLong() + 1));
@@ -187,7 +188,7 @@ final class LogFollower {
             position = recordings.recordedPosition();
             awaited = awaited == null || position >= newest.position ? newest : awaited;
             if (position >= awaited.position) {
-                folder.complete(awaited.position, awaited.momentNs);
+                folder.complete(awaited.position, awaited.sequence, awaited.momentNs);
                 onProgress.run();
                 awaited = newest;
                 movedNs = askedNs;

@@ -38,12 +38,17 @@ final class PostgresRelay implements AutoCloseable {
     /** A replica that is turned away connects again and again, but never for so long. */
     private static final long ESTABLISHED_NS = TimeUnit.SECONDS.toNanos(5);
 
+    /** A replica whose server is gone tries again every 5 s, unless it is configured otherwise. */
+    private static final long RECONNECT_NS = TimeUnit.SECONDS.toNanos(30);
+
     private final Gate gate;
     private final List<String> servers;
     private final ServerSocket listener;
     private final Set<Link> links = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newCachedThreadPool(Daemons.named("postgres-relay"));
     private long suppliedNs = System.nanoTime();
+    private volatile long disconnectedNs = suppliedNs - RECONNECT_NS;
+    private volatile boolean hadReplica;
 
     /** Says when bytes may pass. */
     @FunctionalInterface
@@ -76,6 +81,11 @@ final class PostgresRelay implements AutoCloseable {
         threads.execute(this::accept);
     }
 
+    /** Whether a replica is connected, or keeps trying to be. Once closed, whether that was so at the end. */
+    boolean hasReplica() {
+        return hadReplica || !links.isEmpty() || System.nanoTime() - disconnectedNs < RECONNECT_NS;
+    }
+
     /** How long ago a replica had last been given all that its server had sent. */
     synchronized long lagMs() {
         final long nowNs = System.nanoTime();
@@ -85,6 +95,7 @@ final class PostgresRelay implements AutoCloseable {
 
     @Override
     public void close() {
+        hadReplica = hasReplica();
         CloseHelper.quietClose(listener);
         links.forEach(Link::close);
         threads.shutdownNow();
@@ -187,6 +198,7 @@ final class PostgresRelay implements AutoCloseable {
         }
 
         private void close() {
+            disconnectedNs = System.nanoTime();
             links.remove(this);
             CloseHelper.quietCloseAll(replica, server);
             flows.forEach(flow -> flow.cancel(true));

@@ -49,6 +49,7 @@ public final class Standby implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(Standby.class);
     private static final long MAX_LAG_MS = 1_000;
     private static final Duration RETRY = Duration.ofMillis(300);
+    private static final Duration FILE_CHECK_ROUND = Duration.ofSeconds(1);
 
     /** For the last answer to leave before the status port is closed. */
     private static final long ANSWER_MS = 200;
@@ -66,6 +67,7 @@ public final class Standby implements AutoCloseable {
     private CopyArchive archive;
     private PostgresRelay relay;
     private LogFollower log;
+    private FileCheck files;
     private StatusServer server;
     private CopyEnd end;
 
@@ -133,12 +135,19 @@ public final class Standby implements AutoCloseable {
         facts.put("hasCopy", folder.hasCopy());
         facts.put("following", log.source() != null);
         facts.put("commitPosition", folder.committed());
+        facts.put("lastSequence", folder.lastSequence());
         facts.put("lagMs", lagMs);
+        facts.put("lagKnown", folder.isLagKnown());
         if (options.postgres != null) {
             facts.put("postgresLagMs", relay.lagMs());
+            facts.put("hasReplica", relay.hasReplica());
+        }
+        final Path damaged = files.damaged();
+        if (damaged != null) {
+            facts.put("damagedFile", damaged.toString());
         }
         facts.put("failing", problems.size());
-        facts.put("leases", leases.state());
+        facts.putAll(leases.facts());
         return facts;
     }
 
@@ -153,20 +162,28 @@ public final class Standby implements AutoCloseable {
         folder = new StandbyFolder(ctx);
         final Optional<Path> damaged = ArchiveCheck.run(ctx.archiveDir(), folder.snapshots());
         if (damaged.isPresent()) {
-            throw new IOException("the file " + damaged.get() + " is damaged: start the standby with an empty folder");
+            throw damage(damaged.get());
         }
-        leases = new LeaseGrantor(ctx.dataDir.resolve("leases"));
+        leases = LeaseGrantor.ofStandby(ctx.dataDir, ctx.memberId, ctx.members.size(), folder::hasCopy);
         final MemberEndpoints own = ctx.endpoints();
         archive = new CopyArchive(
                 ctx.aeronDirectoryName, ctx.archiveDir(), own.host(), ctx.archiveSegmentLength, ctx.fileSyncLevel);
+        if (folder.hasCopy()) {
+            folder.compareWithLog(endOfLog().position());
+        }
         if (options.postgres != null) {
             relay = new PostgresRelay(options.postgres.all(), options.postgresPort, folder::awaitComplete);
         }
         follow();
+        files = new FileCheck(archive, ctx.archiveDir(), ctx.housekeeping.scrubPauseNs);
+        repeat("files", FILE_CHECK_ROUND, this::checkFiles);
         new FactMetrics(metrics, this::health)
                 .gauge("exchange_standby_lag_ms", "How long ago the copy of the log last lacked nothing", "lagMs")
                 .gauge("exchange_standby_postgres_lag_ms", "The same of what the replica was given", "postgresLagMs")
-                .gauge("exchange_standby_failing", "How many of log and snapshots cannot be copied", "failing");
+                .gauge(
+                        "exchange_standby_failing",
+                        "How many of log copy, snapshot copy and file check fail",
+                        "failing");
         server = StatusServer.launch(own.host(), own.statusPort(), "standby", this::health, metrics)
                 .command(STOP, options.secret, request -> JsonAnswer.ok(copyEnd()))
                 .command(RELEASE, options.secret, this::release);
@@ -188,6 +205,21 @@ public final class Standby implements AutoCloseable {
                 mended("snapshots");
             }
         });
+    }
+
+    private void checkFiles() throws IOException {
+        if (!folder.hasCopy()) {
+            return;
+        }
+        files.step();
+        if (files.damaged() != null) {
+            throw damage(files.damaged());
+        }
+        mended("files");
+    }
+
+    private static IOException damage(final Path file) {
+        return new IOException("the file " + file + " is damaged: start the standby with an empty folder");
     }
 
     private void repeat(final String what, final Duration pause, final Step step) {
@@ -233,19 +265,23 @@ public final class Standby implements AutoCloseable {
         } catch (final InterruptedException ex) {
             Thread.currentThread().interrupt();
         }
-        CloseHelper.quietClose(relay);
+        CloseHelper.quietCloseAll(relay, files);
     }
 
     /** Stops following, and so fixes where the copy ends. */
     private synchronized CopyEnd copyEnd() {
         stopFollowing();
         if (end == null && folder.hasCopy()) {
-            final RecordingLog.Entry term = folder.lastTerm();
-            try (RecordingCopy recordings = archive.client(() -> false)) {
-                end = new CopyEnd(term.leadershipTermId, recordings.stop(term.recordingId));
-            }
+            end = endOfLog();
         }
         return end == null ? CopyEnd.NONE : end;
+    }
+
+    private CopyEnd endOfLog() {
+        final RecordingLog.Entry term = folder.lastTerm();
+        try (RecordingCopy recordings = archive.client(() -> false)) {
+            return new CopyEnd(term.leadershipTermId, recordings.stop(term.recordingId));
+        }
     }
 
     private synchronized JsonAnswer release(final JsonRequest request) throws IOException {

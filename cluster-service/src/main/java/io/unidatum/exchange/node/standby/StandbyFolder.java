@@ -12,20 +12,26 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.IoUtil;
 
-/** A node's folder while it is a standby's: how much of the log in it is certain, and since when. Thread safe. */
+/**
+ * A node's folder while it is a standby's. A marker file records how much of the log is certain, the last sequence in
+ * that part, and when the copy last lacked nothing. Older builds write and read only the first of these. Thread safe.
+ */
 final class StandbyFolder {
     private static final int FORCE_ALL = 2;
+    private static final int MARKER_LENGTH = 3 * Long.BYTES;
 
     private final Path clusterDir;
     private final Path marker;
-    private final long startNs = System.nanoTime();
     private long committed;
-    private long completeNs = startNs;
+    private long lastSequence;
+    private long completeNs;
+    private boolean isLagKnown;
 
     /**
      * Opens the folder, and marks an empty one.
@@ -43,7 +49,7 @@ final class StandbyFolder {
             }
             DurableFiles.replace(marker, new byte[Long.BYTES]);
         }
-        committed = ByteBuffer.wrap(Files.readAllBytes(marker)).getLong();
+        readMarker();
         if (!hasCopy()) {
             for (final Path folder : List.of(ctx.archiveDir(), clusterDir)) {
                 IoUtil.delete(folder.toFile(), false);
@@ -66,20 +72,37 @@ final class StandbyFolder {
         return committed;
     }
 
-    /** Notes that the copy has reached a position, beyond which nothing was committed at a moment. */
-    synchronized void complete(final long position, final long momentNs) throws IOException {
-        if (position > committed) {
-            try (FileChannel channel = FileChannel.open(marker, StandardOpenOption.WRITE)) {
-                channel.write(ByteBuffer.allocate(Long.BYTES).putLong(0, position));
-                // An earlier position does no harm after a power cut, but none at all would cost the whole copy.
-                if (!hasCopy()) {
-                    channel.force(false);
-                }
+    /** A sequence that the copy is known to reach. */
+    synchronized long lastSequence() {
+        return lastSequence;
+    }
+
+    /** Notes that the copy has reached a position and sequence, beyond which nothing was committed at a moment. */
+    synchronized void complete(final long position, final long sequence, final long momentNs) throws IOException {
+        final long newestNs = momentNs - completeNs > 0 ? momentNs : completeNs;
+        final ByteBuffer content = ByteBuffer.allocate(MARKER_LENGTH)
+                .putLong(Math.max(committed, position))
+                .putLong(sequence)
+                .putLong(System.currentTimeMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - newestNs));
+        try (FileChannel channel = FileChannel.open(marker, StandardOpenOption.WRITE)) {
+            channel.write(content.flip());
+            // An earlier position does no harm after a power cut, but none at all would cost the whole copy.
+            if (!hasCopy()) {
+                channel.force(false);
             }
-            committed = position;
         }
-        completeNs = momentNs - completeNs > 0 ? momentNs : completeNs;
+        committed = Math.max(committed, position);
+        lastSequence = sequence;
+        completeNs = newestNs;
+        isLagKnown = true;
         notifyAll();
+    }
+
+    /** Distrusts the marker if the log ends before its position, as it can after a power cut without flushes. */
+    synchronized void compareWithLog(final long endPosition) {
+        if (endPosition < committed) {
+            forgetLag();
+        }
     }
 
     /** Waits until the copy has all that was committed at a moment. */
@@ -89,7 +112,14 @@ final class StandbyFolder {
         }
     }
 
-    /** How long ago the copy was last known to lack nothing; at most since this process began. */
+    synchronized boolean isLagKnown() {
+        return isLagKnown;
+    }
+
+    /**
+     * How long ago the copy was last known to lack nothing. An unknown lag counts from 1970, so that neither an alert
+     * nor an older build of {@code promote} takes it for a small one.
+     */
     synchronized long lagMs() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - completeNs);
     }
@@ -122,5 +152,28 @@ final class StandbyFolder {
         takeOver.write(marker.getParent());
         Files.delete(marker);
         DurableFiles.flush(marker.getParent());
+    }
+
+    private void readMarker() throws IOException {
+        final ByteBuffer content = ByteBuffer.wrap(Arrays.copyOf(Files.readAllBytes(marker), MARKER_LENGTH));
+        if (Files.size(marker) < Long.BYTES) {
+            throw new IOException("the file " + marker + " is damaged: start the standby with an empty folder");
+        }
+        committed = content.getLong();
+        lastSequence = content.getLong();
+        final long completeMs = content.getLong();
+        final long agoMs = System.currentTimeMillis() - completeMs;
+        if (hasCopy() && completeMs > 0 && agoMs >= 0) {
+            completeNs = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(agoMs);
+            isLagKnown = true;
+        } else {
+            forgetLag();
+        }
+    }
+
+    private void forgetLag() {
+        completeNs = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
+        lastSequence = 0;
+        isLagKnown = false;
     }
 }

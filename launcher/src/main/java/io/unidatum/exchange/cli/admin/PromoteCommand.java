@@ -7,13 +7,18 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
+import io.unidatum.exchange.cli.settings.FirstSiteSettings;
 import io.unidatum.exchange.cli.settings.LooksAtRunning;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.PromotionSecretSettings;
 import io.unidatum.exchange.cli.settlement.PreviousLedger;
 import io.unidatum.exchange.node.membership.TakeOver;
+import io.unidatum.exchange.node.standby.CopyCheck;
+import io.unidatum.exchange.node.standby.Fencing;
+import io.unidatum.exchange.node.standby.FirstSite;
 import io.unidatum.exchange.node.standby.Promotion;
+import io.unidatum.exchange.node.standby.SiteSurvey;
 import io.unidatum.exchange.node.standby.StandbyOptions;
 import io.unidatum.exchange.runtime.JsonClient;
 import io.unidatum.exchange.sbe.common.Role;
@@ -23,6 +28,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
@@ -35,8 +41,8 @@ import picocli.CommandLine.Option;
         name = "promote",
         description = {
             "Makes this site the exchange, in place of the one that it stands by for. There is no way back.",
-            "Stops the first site, starts the nodes, promotes PostgreSQL, compares the chains, opens the gateways, and "
-                    + "says what may be missing. It can be repeated."
+            "Checks that it can finish, stops the first site, starts the nodes, promotes PostgreSQL, compares the "
+                    + "chains, opens the gateways, and says what may be missing. It can be repeated."
         },
         footer = {
             "",
@@ -65,6 +71,9 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
     private final ComponentSettings<StandbyOptions> standby = new ComponentSettings<>(new StandbyOptions());
 
     @Mixin
+    private FirstSiteSettings firstSite;
+
+    @Mixin
     private PromotionSecretSettings secret;
 
     @Option(
@@ -84,12 +93,20 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
     @Option(names = "--even-if-behind", description = "Take over although the first site went on without the standbys")
     private boolean acceptsLag;
 
+    @Option(
+            names = "--check",
+            description = "Only check that a take-over with these options would work; change nothing")
+    private boolean onlyChecks;
+
     @Option(names = "--list-lost", description = "Afterwards: only list what the first site's database knows beyond")
     private boolean onlyLists;
 
     @Override
     public Integer call() throws InterruptedException {
         LogConfigurator.level(data.logLevel);
+        if (onlyChecks && onlyLists) {
+            throw new UserError("--check is for before a take-over and --list-lost for afterwards: give only one");
+        }
         // Beside the rest: hosts that are gone take seconds each.
         final CompletableFuture<Optional<DataSource>> first = Optional.ofNullable(standby.get().postgres)
                 .map(servers -> postgres.connectionsAt(data, APPLICATION, servers))
@@ -120,13 +137,62 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
         }
         final List<byte[]> keys =
                 gatewayKeys.stream().map(InitAction::publicKey).toList();
-        operator.key(data);
+        final byte[] operatorKey = operator.key(data).publicKey();
+        final String shared = secret.secret(data);
+        PromotionChecks.requireReachable(network.ownHost(), cluster.members());
         final DataSource database = postgres.connections(data, APPLICATION);
-        database.getConnection().close();
-        final Promotion promotion = new Promotion(cluster.members(), secret.secret(data), this::say);
+        final SiteSurvey site = new SiteSurvey(cluster.members(), this::say);
+        final FirstSite other = new FirstSite(site, firstSite.isSet() ? firstSite.members() : List.of(), witness);
+        final Fencing fencing = Fencing.prepare(site, other, witness, isOff, shared, this::say);
+        // Once nodes run here, the first site is gone, and a refusal would only delay the rest.
+        if (!site.isBegun()) {
+            checkDatabase(database, site, operatorKey, keys);
+            if (!acceptsLag) {
+                new CopyCheck(site).requireCaughtUp(other);
+            }
+        }
+        if (onlyChecks) {
+            say(
+                    site.isBegun()
+                            ? "A take-over has begun here before. Nothing was changed."
+                            : "This site can take over. Nothing was changed.");
+            return true;
+        }
 
-        stopFirstSite(promotion);
-        final TakeOver takeOver = promotion.startNodes();
+        final long lastGrantMs = fencing.execute();
+        return open(new Promotion(site, shared, lastGrantMs, this::say).startNodes(), database, keys, first);
+    }
+
+    private void checkDatabase(
+            final DataSource database, final SiteSurvey site, final byte[] operatorKey, final List<byte[]> keys)
+            throws IOException, SQLException {
+        final OptionalLong replicaSequence = new Replica(database).check();
+        if (replicaSequence.isPresent()) {
+            new CopyCheck(site).requireReplicaBehind(replicaSequence.getAsLong());
+        } else if (new CopyCheck(site).isFollowing() && !acceptsLag) {
+            throw new UserError("POSTGRES_HOST is not a replica, although the first site runs. Name this site's"
+                    + " replica, or accept a database that does not follow with --even-if-behind");
+        }
+        // The take-over reads these tables later, so the right to do so is tested now.
+        new PreviousLedger(database).lastIds();
+        final Optional<String> rejection = PromotionChecks.rejection(database, operatorKey, keys);
+        if (rejection.isPresent()) {
+            final String finding = rejection.get() + ", according to this site's PostgreSQL";
+            // A database that is out of date must not prevent the recovery from a lost site.
+            if (!isOff || !acceptsLag) {
+                throw new UserError(finding);
+            }
+            say("The nodes may reject the take-over: " + finding + ".");
+        }
+    }
+
+    /** Opens the site for trading, and returns whether nothing is left for the operator to do. */
+    private boolean open(
+            final TakeOver takeOver,
+            final DataSource database,
+            final List<byte[]> keys,
+            final CompletableFuture<Optional<DataSource>> first)
+            throws SQLException {
         say("The nodes run, from sequence " + takeOver.sequence() + ". Orders that were acknowledged after "
                 + Instant.EPOCH.plusNanos(takeOver.timeNs()) + " may be missing.");
         // In this order, so that no order gets a lost one's id, and nobody trades with DEC that was paid out.
@@ -146,33 +212,6 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
             final boolean isAdopted = adopted.join();
             tellWhatIsLost(first.join(), takeOver);
             return isAdopted;
-        }
-    }
-
-    private void stopFirstSite(final Promotion promotion) throws IOException, InterruptedException {
-        final boolean isVouchedFor = isOff || promotion.isBegun();
-        final String otherwise = "switch the first site off for good, and confirm that with --first-site-is-off";
-        if (witness == null && !isVouchedFor) {
-            throw new UserError(
-                    "the first site may still be trading: name its witness with --ask-witness, or " + otherwise);
-        }
-        if (witness != null) {
-            try {
-                if (!acceptsLag && !isVouchedFor) {
-                    promotion.requireCaughtUp(witness);
-                }
-                final long leftMs = Math.max(0, promotion.revoke(witness).toMillis());
-                say("The first site's leases are revoked: the last one ends in " + leftMs + " ms.");
-                TimeUnit.MILLISECONDS.sleep(leftMs);
-            } catch (final IOException ex) {
-                if (!isVouchedFor) {
-                    throw new UserError(ex.getMessage() + ". Without the witness, " + otherwise);
-                }
-                say("The witness may still let the first site start: " + ex.getMessage());
-            }
-        }
-        if (!promotion.isBegun()) {
-            promotion.requireOff();
         }
     }
 

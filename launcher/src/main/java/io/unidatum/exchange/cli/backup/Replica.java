@@ -4,16 +4,43 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.OptionalLong;
 import javax.sql.DataSource;
 
 /** A second site's PostgreSQL. */
 public record Replica(DataSource database) {
     private static final String IS_REPLICA = "SELECT pg_is_in_recovery()";
+    private static final String MAY_PROMOTE =
+            "SELECT has_function_privilege('pg_promote(boolean, integer)', 'EXECUTE')";
+    private static final String MAY_SKIP_ACCOUNTS =
+            "SELECT coalesce(has_sequence_privilege(to_regclass('people.account_number'), 'UPDATE'), true)";
     private static final String NOT_PERMITTED = "42501";
 
     /** More customers than the first site can have signed up unseen: their deposit addresses go by their numbers. */
     private static final String SKIP_ACCOUNTS =
             "SELECT setval(numbers, nextval(numbers) + 10000) FROM to_regclass('people.account_number') numbers";
+
+    /**
+     * Checks that the user has the rights that {@link #promote} needs. Changes nothing.
+     *
+     * @return the sequence of its last event; empty if it is a primary already.
+     */
+    public OptionalLong check() throws SQLException {
+        try (Connection connection = database.getConnection()) {
+            if (!Sql.is(connection, MAY_SKIP_ACCOUNTS)) {
+                throw new UserError("POSTGRES_USER may not update people.account_number: use the database's owner");
+            }
+            if (!Sql.is(connection, IS_REPLICA)) {
+                return OptionalLong.empty();
+            }
+            if (!Sql.is(connection, MAY_PROMOTE)) {
+                throw new UserError("POSTGRES_USER may not promote this site's PostgreSQL. On the first site's primary,"
+                        + " GRANT EXECUTE ON FUNCTION pg_promote to it. If that site is lost, run SELECT pg_promote()"
+                        + " here as the superuser");
+            }
+            return OptionalLong.of(Sql.number(connection, LostRecords.POSITION));
+        }
+    }
 
     /** Makes it the primary, unless it is, beside nodes that took over at a sequence. */
     public void promote(final long sequence) throws SQLException {

@@ -60,7 +60,9 @@ public final class LedgerCommand extends CopyCommand {
 
     @Override
     public Integer call() {
-        return Serving.until(instance.name("ledger"), data, site, serving -> LedgerAdapter.launch(context()));
+        final String name = instance.name("ledger");
+        return Serving.until(
+                name, data, () -> site.lease(cluster, data, name), serving -> LedgerAdapter.launch(context()));
     }
 
     private LedgerContext context() {

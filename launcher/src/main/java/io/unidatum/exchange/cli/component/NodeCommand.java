@@ -58,9 +58,12 @@ public class NodeCommand extends ClusterCommand {
             throw new UserError("CLUSTER_MEMBER_ID=" + node.get().memberId + ": CLUSTER_HOSTS has the members 0 to "
                     + (members - 1) + " only");
         }
-        return Serving.until("node-" + node.get().memberId, data, site, serving -> {
+        final ExchangeNodeContext ctx = context();
+        return Serving.until("node-" + ctx.memberId, data, () -> site.lease(ctx), serving -> {
+            ctx.aeronDirectoryName = network.aeronDirectory(data, "node-" + ctx.memberId);
+            ctx.housekeeping.key = key();
             try {
-                return launch(serving, context());
+                return launch(serving, ctx);
             } catch (final NodeStartException ex) {
                 throw new UserError("node " + node.get().memberId + " cannot start: " + ex.getMessage());
             }
@@ -77,12 +80,10 @@ public class NodeCommand extends ClusterCommand {
         final ExchangeNodeContext ctx = node.get();
         ctx.members = cluster.members();
         ctx.version = Version.text();
-        ctx.aeronDirectoryName = network.aeronDirectory(data, "node-" + node.get().memberId);
         ctx.idleStrategy = network.idleStrategy();
         ctx.dataDir = data.resolve(ctx.dataDir == null ? Path.of("DATA_DIR", "node-" + ctx.memberId) : ctx.dataDir);
         ctx.election = election.get();
         ctx.housekeeping = housekeeping.get();
-        ctx.housekeeping.key = key();
         return ctx;
     }
 

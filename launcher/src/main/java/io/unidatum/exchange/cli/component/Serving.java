@@ -3,11 +3,13 @@ package io.unidatum.exchange.cli.component;
 import io.unidatum.exchange.cli.base.LogConfigurator;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.DataSettings;
-import io.unidatum.exchange.cli.settings.LeaseSettings;
 import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.Unchecked;
 import io.unidatum.exchange.runtime.site.SiteLease;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.agrona.concurrent.ShutdownSignalBarrier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,17 +41,20 @@ public final class Serving {
 
     /** Launches a component, serves until the process is told to stop or that fails, and returns the exit code. */
     public static int until(final String component, final DataSettings data, final Launch launch) {
-        return until(component, data, new LeaseSettings(), launch);
+        return until(component, data, Optional::empty, launch);
     }
 
     /** The same for a component that acknowledges orders or moves money, and must not once another site may. */
     public static int until(
-            final String component, final DataSettings data, final LeaseSettings site, final Launch launch) {
+            final String component,
+            final DataSettings data,
+            final Supplier<Optional<SiteLease>> lease,
+            final Launch launch) {
         if (data.logsJson()) {
             LogConfigurator.json();
         }
         LogConfigurator.level(data.logLevel);
-        site.lease().ifPresent(Serving::runBy);
+        lease.get().ifPresent(Serving::runBy);
         // The barrier is opened first and so closed last: the process ends when everything is closed.
         try (ShutdownSignalBarrier barrier = new ShutdownSignalBarrier()) {
             final Serving serving = new Serving(barrier);
@@ -80,6 +85,7 @@ public final class Serving {
     }
 
     private static void runBy(final SiteLease lease) {
+        Metrics.addToProcess(lease::describeIn);
         LOG.info("state=waiting-for-lease");
         try {
             lease.await();

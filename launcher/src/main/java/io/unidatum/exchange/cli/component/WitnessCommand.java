@@ -1,18 +1,20 @@
 package io.unidatum.exchange.cli.component;
 
+import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.DataCommand;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.PromotionSecretSettings;
 import io.unidatum.exchange.cli.settings.SettingGroup;
-import io.unidatum.exchange.runtime.Metrics;
-import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.JsonClient;
 import io.unidatum.exchange.runtime.settings.Setting;
-import io.unidatum.exchange.runtime.site.LeaseGrantor;
+import io.unidatum.exchange.runtime.site.GrantorClient;
+import io.unidatum.exchange.runtime.site.Witness;
+import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Map;
-import org.agrona.CloseHelper;
+import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code exchange witness}: the third place, which decides between two sites that cannot reach each other. */
 @Command(
@@ -20,7 +22,7 @@ import picocli.CommandLine.Mixin;
         description = "Renews the leases by which a first site runs, until 'exchange promote' on the second site "
                 + "revokes them. Run it at a third place.")
 public final class WitnessCommand extends DataCommand {
-    private static final String NAME = "witness";
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     @Mixin
     private NetworkSettings network;
@@ -30,6 +32,12 @@ public final class WitnessCommand extends DataCommand {
 
     @Mixin
     private PromotionSecretSettings secret;
+
+    @Option(
+            names = "--enrol",
+            description = "Let the witness that runs on this host grant leases without the standbys' confirmation, and "
+                    + "exit. Only if no site that was revoked can still reach it")
+    private boolean enrols;
 
     /** The witness' own settings. */
     public static final class Settings extends SettingGroup {
@@ -45,17 +53,22 @@ public final class WitnessCommand extends DataCommand {
     @Override
     public Integer call() {
         final String shared = secret.secret(data);
-        return Serving.until(NAME, data, serving -> {
-            final LeaseGrantor leases = new LeaseGrantor(data.resolve(witness.file));
-            final Metrics metrics = new Metrics(NAME);
-            final StatusServer server = StatusServer.launch(
-                    network.bindHost,
-                    witness.port,
-                    NAME,
-                    () -> Map.of("status", "UP", "leases", leases.state(), "lastGrantMs", leases.lastGrantMs()),
-                    metrics);
-            leases.serveAt(server, shared);
-            return () -> CloseHelper.closeAll(server, metrics);
-        });
+        if (enrols) {
+            enrol(shared);
+            return 0;
+        }
+        return Serving.until(
+                Witness.NAME,
+                data,
+                serving -> new Witness(network.bindHost, witness.port, data.resolve(witness.file), shared));
+    }
+
+    private void enrol(final String shared) {
+        try {
+            new GrantorClient(new JsonClient(TIMEOUT), shared).enrol(network.ownHost() + ":" + witness.port);
+        } catch (final IOException ex) {
+            throw new UserError("the witness was not enrolled: " + ex.getMessage());
+        }
+        out().println("The witness is enrolled.");
     }
 }

@@ -1,13 +1,23 @@
 package io.unidatum.exchange.cli.settings;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.node.ExchangeNodeContext;
+import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.settings.Endpoints;
 import io.unidatum.exchange.runtime.settings.Setting;
+import io.unidatum.exchange.runtime.site.LeaseGrantor;
+import io.unidatum.exchange.runtime.site.LeaseHolder;
 import io.unidatum.exchange.runtime.site.SiteLease;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** Who grants a first site its leases. Not to be changed afterwards. */
 public final class LeaseSettings extends SettingGroup {
+    private static final String REVOKED = "revoked";
+
     @Setting(
             name = "WITNESS",
             label = "HOST:PORT",
@@ -16,15 +26,31 @@ public final class LeaseSettings extends SettingGroup {
                     + "STANDBYS, has renewed its lease within 10 s")
     private Endpoints witness;
 
-    @Setting(name = "STANDBYS", text = "With WITNESS: where the second site's standbys serve /health")
+    @Setting(name = "STANDBYS", text = "With WITNESS: where the second site's standbys serve /health. Name all of them")
     private Endpoints standbys;
 
     public boolean isSet() {
         return witness != null;
     }
 
-    /** Begins to ask for the lease; empty if none is needed. */
-    public Optional<SiteLease> lease() {
+    /** Begins to ask for the lease of a process other than a node; empty if none is needed. */
+    public Optional<SiteLease> lease(final ClusterSettings cluster, final DataSettings data, final String process) {
+        final Path file = data.dataDir().resolve(process + "." + REVOKED);
+        return lease(() ->
+                new LeaseHolder(statusOf(cluster.members()), LeaseHolder.FIRST_EPOCH, LeaseHolder.NOT_EMPTY, file));
+    }
+
+    /** The same for a node, which keeps a revocation with the data that it has made obsolete. */
+    public Optional<SiteLease> lease(final ExchangeNodeContext node) {
+        final boolean isEmpty = Files.notExists(node.clusterDir()) && Files.notExists(node.archiveDir());
+        return lease(() -> new LeaseHolder(
+                statusOf(node.members),
+                LeaseGrantor.epochOfNode(node.dataDir),
+                isEmpty ? node.memberId : LeaseHolder.NOT_EMPTY,
+                node.dataDir.resolve(REVOKED)));
+    }
+
+    private Optional<SiteLease> lease(final HolderSource holder) {
         if (!isSet()) {
             return Optional.empty();
         }
@@ -32,6 +58,19 @@ public final class LeaseSettings extends SettingGroup {
             throw new UserError(
                     "WITNESS is one host and port, and needs STANDBYS: or its loss would stop the exchange");
         }
-        return Optional.of(new SiteLease(witness.toString(), standbys.all(), SiteLease.LENGTH));
+        try {
+            return Optional.of(new SiteLease(holder.read(), witness.toString(), standbys.all(), SiteLease.LENGTH));
+        } catch (final IOException ex) {
+            throw new UserError(ex.getMessage());
+        }
+    }
+
+    private static List<String> statusOf(final List<MemberEndpoints> members) {
+        return members.stream().map(MemberEndpoints::status).toList();
+    }
+
+    @FunctionalInterface
+    private interface HolderSource {
+        LeaseHolder read() throws IOException;
     }
 }

@@ -1,98 +1,175 @@
 package io.unidatum.exchange.runtime.site;
 
-import io.unidatum.exchange.runtime.DurableFiles;
 import io.unidatum.exchange.runtime.JsonAnswer;
-import io.unidatum.exchange.runtime.JsonClient;
 import io.unidatum.exchange.runtime.StatusServer;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Duration;
-import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Grants {@link SiteLease leases} to whoever asks, until that is revoked for good. Thread safe. */
+/** Grants {@link SiteLease leases} to the site that it is enrolled for, until it is revoked for good. Thread safe. */
 public final class LeaseGrantor {
-    static final String GRANT = "/internal/lease";
-    private static final String REVOKE = "/internal/revoke-leases";
-    private static final Logger LOGGER = LoggerFactory.getLogger(LeaseGrantor.class);
+    static final String REVOKED = "REVOKED";
+    static final String NOT_ENROLLED = "NOT_ENROLLED";
 
-    private final Path file;
-    private State state;
+    private static final Logger LOGGER = LoggerFactory.getLogger(LeaseGrantor.class);
+    private static final String STANDBY_FILE = "leases";
+    private static final String TAKEN_OVER = "the other site has taken over";
+    private static final int CONFLICT = 409;
+
+    private final GrantorRecord record;
+    private final Map<String, Object> identity;
+    private final BooleanSupplier hasCopy;
+    private final Enrolment enrolment = new Enrolment();
+
     /** The process before this one may have granted a lease just now. */
     private long grantedNs = System.nanoTime();
 
-    /** What the file says. */
+    /** A grantor passes through these in order, and never goes back. */
     public enum State {
         UNUSED,
         GRANTING,
         REVOKED
     }
 
-    /**
-     * Goes on from a file, which need not exist.
-     *
-     * @throws IOException if it cannot be read.
-     */
-    public LeaseGrantor(final Path file) throws IOException {
-        this.file = file;
-        state = Files.exists(file) ? State.valueOf(Files.readString(file).strip()) : State.UNUSED;
+    private LeaseGrantor(final Path file, final Map<String, Object> identity, final BooleanSupplier hasCopy)
+            throws IOException {
+        record = new GrantorRecord(file);
+        this.identity = identity;
+        this.hasCopy = hasCopy;
     }
 
-    /** Begins to answer; the secret is that of those who may revoke. */
+    /** Opens a witness's file, which need not exist. */
+    public static LeaseGrantor ofWitness(final Path file) throws IOException {
+        return new LeaseGrantor(file, Map.of(), () -> false);
+    }
+
+    /**
+     * Opens a standby's record.
+     *
+     * @param hasCopy whether the standby has copied the first site. That enrols it: a revoked site cannot be copied.
+     */
+    public static LeaseGrantor ofStandby(
+            final Path dataDir, final int memberId, final int members, final BooleanSupplier hasCopy)
+            throws IOException {
+        return new LeaseGrantor(
+                dataDir.resolve(STANDBY_FILE), Map.of("memberId", memberId, "members", members), hasCopy);
+    }
+
+    /** Lets a node that was a standby go on telling the first site that it is revoked. */
+    public static void serveRevocation(final StatusServer server, final Path dataDir) throws IOException {
+        final GrantorRecord record = new GrantorRecord(dataDir.resolve(STANDBY_FILE));
+        server.serve(LeaseRequest.PATH, request -> revocation(record, LeaseRequest.of(request)));
+    }
+
+    /** Returns the epoch of a node's site: the one after the epoch that it revoked as a standby, if it was one. */
+    public static long epochOfNode(final Path dataDir) throws IOException {
+        final GrantorRecord record = new GrantorRecord(dataDir.resolve(STANDBY_FILE));
+        if (record.state() != State.REVOKED) {
+            return LeaseHolder.FIRST_EPOCH;
+        }
+        return record.epochBySite().values().stream().reduce(LeaseHolder.FIRST_EPOCH, Math::max) + 1;
+    }
+
+    /** Begins to serve holders, and the commands of a {@link GrantorClient} that shows the secret. */
     public void serveAt(final StatusServer server, final String secret) {
-        server.serve(GRANT, request -> grant()).command(REVOKE, secret, request -> revoke());
+        server.serve(LeaseRequest.PATH, request -> grant(LeaseRequest.of(request)))
+                .command(GrantorClient.REVOKE, secret, request -> revoke())
+                .command(GrantorClient.CHECK, secret, request -> check())
+                .command(GrantorClient.ENROL, secret, request -> enrolByOperator());
     }
 
     public synchronized State state() {
-        return state;
+        return record.state();
     }
 
-    /** When a lease was last granted, by whichever process, ms since 1970; 0 if never. The file's time keeps it. */
-    public synchronized long lastGrantMs() {
-        return file.toFile().lastModified();
+    /** Returns its part of {@code /health}. {@code lastGrantMs} outlasts a restart, and is 0 before the first grant. */
+    public synchronized Map<String, Object> facts() {
+        return Map.of(
+                "leases", record.state(),
+                "sites", record.epochBySite(),
+                "lastGrantMs", record.lastGrantMs(),
+                "grantedAgoMs", grantedAgoMs());
     }
 
-    /**
-     * Has another process revoke its leases.
-     *
-     * @return how long ago it may have granted the last one.
-     * @throws IOException if it has not.
-     */
-    public static Duration revokeAt(final JsonClient client, final String endpoint, final String secret)
-            throws IOException {
-        return Duration.ofMillis(client.post(endpoint, REVOKE, secret, new byte[0])
-                .path("grantedAgoMs")
-                .asLong());
-    }
-
-    private synchronized JsonAnswer grant() throws IOException {
-        if (state == State.REVOKED) {
-            return JsonAnswer.error(409, "REVOKED", "the other site has taken over");
+    private synchronized JsonAnswer grant(final LeaseRequest request) throws IOException {
+        if (record.state() == State.REVOKED) {
+            return revocation(record, request);
         }
-        become(State.GRANTING);
+        final long enrolledEpoch = record.epochOf(request.site());
+        final long epoch = Math.max(enrolledEpoch, request.epoch());
+        if (epoch <= request.revokedEpoch()) {
+            return refusal(REVOKED, TAKEN_OVER, "epoch", epoch);
+        }
+        if (enrolledEpoch == 0 && !mayEnrol(request)) {
+            return refusal(
+                    NOT_ENROLLED,
+                    "it is not enrolled for this site; see 'exchange manual second-site#leases'",
+                    "challenge",
+                    enrolment.challenge());
+        }
+        if (epoch != enrolledEpoch) {
+            enrol(request.site(), epoch);
+        }
         grantedNs = System.nanoTime();
-        Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
+        record.lastGrantMs(System.currentTimeMillis());
+        final Map<String, Object> lease = new HashMap<>(identity);
+        lease.put("site", request.site());
+        lease.put("epoch", epoch);
+        return JsonAnswer.ok(lease);
+    }
+
+    private boolean mayEnrol(final LeaseRequest request) {
+        // An older build, or the operator, has enrolled a site whose name is not known yet.
+        final boolean awaitsName = record.epochBySite().keySet().equals(Set.of(LeaseRequest.UNNAMED));
+        return awaitsName
+                || hasCopy.getAsBoolean()
+                || enrolment.isConfirmedByStandbys(request)
+                || record.state() == State.UNUSED && enrolment.completesNewExchange(request);
+    }
+
+    private synchronized JsonAnswer enrolByOperator() throws IOException {
+        if (record.state() == State.REVOKED) {
+            return JsonAnswer.error(CONFLICT, REVOKED, TAKEN_OVER);
+        }
+        enrol(LeaseRequest.UNNAMED, LeaseHolder.FIRST_EPOCH);
+        return JsonAnswer.ok(Map.of());
+    }
+
+    private void enrol(final String site, final long epoch) throws IOException {
+        record.enrol(site, epoch);
+        LOGGER.info("leases={} site={} epoch={}", record.state(), site, epoch);
+    }
+
+    private synchronized JsonAnswer check() throws IOException {
+        if (record.state() != State.REVOKED) {
+            record.requireWritable();
+        }
         return JsonAnswer.ok(Map.of());
     }
 
     private synchronized JsonAnswer revoke() throws IOException {
-        final long lastGrantMs = lastGrantMs();
-        become(State.REVOKED);
-        Files.setLastModifiedTime(file, FileTime.fromMillis(lastGrantMs));
-        return JsonAnswer.ok(Map.of("grantedAgoMs", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - grantedNs)));
+        if (record.state() != State.REVOKED) {
+            record.revoke();
+            LOGGER.info("leases={}", record.state());
+        }
+        return JsonAnswer.ok(Map.of("grantedAgoMs", grantedAgoMs()));
     }
 
-    private void become(final State next) throws IOException {
-        if (next != state) {
-            DurableFiles.replace(file, (next + "\n").getBytes(StandardCharsets.US_ASCII));
-            state = next;
-            LOGGER.info("leases={}", next);
-        }
+    private long grantedAgoMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - grantedNs);
+    }
+
+    private static JsonAnswer revocation(final GrantorRecord record, final LeaseRequest request) {
+        return refusal(REVOKED, TAKEN_OVER, "epoch", record.epochOf(request.site()));
+    }
+
+    private static JsonAnswer refusal(final String code, final String message, final String name, final Object value) {
+        return new JsonAnswer(CONFLICT, Map.of("error", Map.of("code", code, "message", message, name, value)));
     }
 }

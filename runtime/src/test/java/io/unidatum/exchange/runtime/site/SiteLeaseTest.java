@@ -2,17 +2,22 @@ package io.unidatum.exchange.runtime.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.runtime.JsonClient;
+import io.unidatum.exchange.runtime.JsonRefusal;
+import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.site.LeaseGrantor.State;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,89 +25,363 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
+/** Grantor 0 is the witness, and 1 to 3 are the standbys. */
+@Timeout(30)
 class SiteLeaseTest {
     private static final String SECRET = "the promotion secret";
-    private static final Duration LENGTH = Duration.ofSeconds(2);
+    private static final Duration LENGTH = Duration.ofSeconds(3);
+    private static final List<String> SITE_A = List.of("a0:9006", "a1:9016", "a2:9026");
+    private static final List<String> SITE_B = List.of("b0:9006", "b1:9016", "b2:9026");
     private static final int WITNESS = 0;
+    private static final int[] STANDBYS = {1, 2, 3};
+    private static final int[] ALL = {1, 2, 3, WITNESS};
 
     private final JsonClient client = new JsonClient(Duration.ofSeconds(10));
-    private final List<StatusServer> servers = new ArrayList<>();
+    private final GrantorClient operator = new GrantorClient(client, SECRET);
+    private final StatusServer[] servers = new StatusServer[ALL.length];
+    private final LeaseGrantor[] grantors = new LeaseGrantor[ALL.length];
+    private final List<SiteLease> leases = new ArrayList<>();
+    private volatile boolean haveCopies = true;
 
     @TempDir
     Path folder;
 
     @BeforeEach
     void launch() throws IOException {
-        for (int i = 0; i < 4; i++) {
-            servers.add(StatusServer.launch("127.0.0.1", 0, "grantor", Map::of));
-            grantor(i).serveAt(servers.get(i), SECRET);
-        }
+        start(ALL);
     }
 
     @AfterEach
     void close() {
+        CloseHelper.closeAll(leases);
         CloseHelper.closeAll(servers);
     }
 
     @Test
-    void shouldBeHeldByTheWitnessAlone() throws Exception {
-        revoke(1, 2, 3);
+    void shouldBeHeldByTheWitnessAloneOnceTheStandbysHaveEnrolledIt() throws Exception {
+        enrolled().close();
+        silence(STANDBYS);
+        start(WITNESS);
 
-        try (SiteLease lease = lease(Duration.ofSeconds(30))) {
-            lease.await();
-        }
+        lease("node").await();
 
-        assertThat(grantor(WITNESS).state()).isEqualTo(LeaseGrantor.State.GRANTING);
-        assertThat(grantor(WITNESS).lastGrantMs()).isPositive();
-        assertThat(grantor(1).lastGrantMs()).isZero();
+        assertThat(grantors[WITNESS].facts()).containsEntry("sites", Map.of(LeaseHolder.siteOf(SITE_A), 1L));
+        assertThat((Long) grantors[WITNESS].facts().get("lastGrantMs")).isPositive();
     }
 
     @Test
     void shouldBeHeldByAMajorityOfTheStandbysAndEndWithIt() throws Exception {
-        revoke(WITNESS, 1);
-        final CountDownLatch ended = new CountDownLatch(1);
+        silence(WITNESS, 1);
+        final SiteLease lease = lease("node");
+        lease.await();
 
-        try (SiteLease lease = lease(LENGTH)) {
-            lease.await();
-            lease.onEnd(ended::countDown);
-            revoke(2);
+        silence(2);
 
-            assertThat(ended.await(30, TimeUnit.SECONDS)).isTrue();
-        }
-        assertThat(grantor(3).state()).isEqualTo(LeaseGrantor.State.GRANTING);
+        awaitEnd(lease);
+        assertThat(folder.resolve("node")).as("an outage is no revocation").doesNotExist();
     }
 
     @Test
     void shouldStayRevokedAfterARestart() throws IOException {
-        assertThat(grantor(WITNESS).state()).isEqualTo(LeaseGrantor.State.UNUSED);
-        assertThatThrownBy(() -> LeaseGrantor.revokeAt(client, endpoint(WITNESS), "a guess"))
+        assertThatThrownBy(() -> new GrantorClient(client, "a guess").revoke(endpoint(WITNESS)))
                 .hasMessageContaining("the secret is missing or wrong");
-        assertThat(grantor(WITNESS).state()).isEqualTo(LeaseGrantor.State.UNUSED);
+        assertThat(grantors[WITNESS].state()).isEqualTo(State.UNUSED);
 
         revoke(WITNESS);
+        start(WITNESS);
 
-        assertThat(grantor(WITNESS).state()).isEqualTo(LeaseGrantor.State.REVOKED);
-        assertThatThrownBy(() -> client.get(endpoint(WITNESS), LeaseGrantor.GRANT))
-                .hasMessageContaining("the other site has taken over");
+        assertThatThrownBy(() -> operator.enrol(endpoint(WITNESS))).hasMessageContaining("has taken over");
+        assertThatThrownBy(() -> askAsOlderHolder(WITNESS)).hasMessageContaining("has taken over");
+        assertThat(grantors[WITNESS].facts()).containsEntry("lastGrantMs", 0L);
     }
 
-    private SiteLease lease(final Duration length) {
-        return new SiteLease(endpoint(WITNESS), List.of(endpoint(1), endpoint(2), endpoint(3)), length);
+    @Test
+    void shouldNotBeRevivedByReinstalledGrantors() throws Exception {
+        enrolled().close();
+        revoke(ALL);
+        haveCopies = false;
+
+        reinstall(ALL);
+
+        assertRefused(lease("unaware of the revocation"));
+        assertThatThrownBy(() -> askAsOlderHolder(WITNESS)).hasMessageContaining("not enrolled");
     }
 
-    private void revoke(final int... grantors) throws IOException {
-        for (final int grantor : grantors) {
-            LeaseGrantor.revokeAt(client, endpoint(grantor), SECRET);
+    @Test
+    void shouldNotEnrolAWitnessWithGrantsFromBeforeItsStart() throws Exception {
+        final SiteLease lease = enrolled();
+        silence(STANDBYS);
+
+        reinstall(WITNESS);
+
+        awaitEnd(lease);
+        assertThat(grantors[WITNESS].state()).isEqualTo(State.UNUSED);
+    }
+
+    @Test
+    void shouldRememberARevocationThatAllGrantorsHaveForgotten() throws Exception {
+        final SiteLease lease = enrolled();
+        revoke(1);
+        awaitEnd(lease);
+        awaitRevocation("node");
+        lease.close();
+
+        reinstall(ALL);
+        startOlder(WITNESS);
+
+        assertRefused(lease("node"));
+    }
+
+    @Test
+    void shouldHearOfTheRevocationFromStandbysThatHaveBecomeNodes() throws Exception {
+        enrolled().close();
+        revoke(STANDBYS);
+        silence(STANDBYS);
+        LeaseGrantor.serveRevocation(servers[1], dataDir(1));
+
+        final SiteLease lease = lease("node");
+
+        awaitRevocation("node");
+        assertRefused(lease);
+    }
+
+    @Test
+    void shouldEnrolANewExchangeOnlyIfAllItsNodesAreEmpty() throws Exception {
+        silence(STANDBYS);
+        assertRefused(lease(new LeaseHolder(SITE_A, 1, 0, folder.resolve("node-0")), STANDBYS));
+        assertRefused(lease(new LeaseHolder(SITE_A, 1, 1, folder.resolve("node-1")), STANDBYS));
+        assertRefused(lease("node with data"));
+
+        lease(new LeaseHolder(SITE_A, 1, 2, folder.resolve("node-2")), STANDBYS).await();
+
+        lease("ledger").await();
+    }
+
+    @Test
+    void shouldRunInALaterEpochAfterTakingOverAgain() throws Exception {
+        final SiteLease first = enrolled();
+        revoke(ALL);
+        awaitRevocation("node");
+        first.close();
+        final long secondEpoch = LeaseGrantor.epochOfNode(dataDir(1));
+
+        // The witness still has its file from the take-over, which must not stop the site that took over.
+        reinstall(STANDBYS);
+        final SiteLease second = lease(holder(SITE_B, secondEpoch, "second"), STANDBYS);
+        second.await();
+        reinstall(WITNESS);
+        awaitEnrolment();
+        assertThatThrownBy(() -> askAsOlderHolder(WITNESS)).hasMessageContaining("not enrolled");
+        final LeaseRequest ofFirst = new LeaseRequest(LeaseHolder.siteOf(SITE_A), 1, 0, LeaseHolder.NOT_EMPTY, "");
+        assertThatThrownBy(() -> client.get(endpoint(WITNESS), ofFirst.pathAndQuery()))
+                .hasMessageContaining("not enrolled");
+        revoke(ALL);
+        awaitRevocation("second");
+        second.close();
+        final long thirdEpoch = LeaseGrantor.epochOfNode(dataDir(1));
+
+        reinstall(ALL);
+        final SiteLease revokedBefore = lease("node");
+        assertRefused(revokedBefore);
+        lease(holder(SITE_A, thirdEpoch, "third"), STANDBYS).await();
+        revokedBefore.await();
+        assertThat(List.of(secondEpoch, thirdEpoch)).containsExactly(2L, 3L);
+    }
+
+    @Test
+    void shouldNotTakeASubsetOfTheStandbysForAMajority() throws Exception {
+        silence(WITNESS);
+
+        final SiteLease lease = lease(holder(SITE_A, 1, "node"), 1, 1);
+
+        await().until(() -> grantors[1].state() == State.GRANTING);
+        assertRefused(lease);
+        assertThat(scrape(lease)).contains("exchange_lease_standbys_missing{component=\"node\"} 2.0");
+        startOlder(1);
+        assertRefused(lease(holder(SITE_A, 1, "node"), 1));
+    }
+
+    @Test
+    void shouldReportEachGrantorThatDoesNotRenew() throws Exception {
+        final SiteLease lease = enrolled();
+
+        silence(WITNESS);
+
+        final String sample = "exchange_lease_renewed{component=\"node\",grantor=\"%s\"} %s";
+        await().untilAsserted(() -> assertThat(scrape(lease))
+                .contains(sample.formatted(endpoint(WITNESS), "0.0"), sample.formatted(endpoint(1), "1.0")));
+    }
+
+    @Test
+    void shouldKeepAWitnessEnrolledThroughAnUpgradeAndBack() throws Exception {
+        silence(STANDBYS);
+        startOlder(WITNESS);
+        askAsOlderHolder(WITNESS);
+        final long lastGrantMs = new OlderGrantor(file(WITNESS)).lastGrantMs();
+
+        start(WITNESS);
+        assertThat(grantors[WITNESS].facts()).containsEntry("lastGrantMs", lastGrantMs);
+        try (SiteLease lease = lease("node")) {
+            lease.await();
+        }
+        askAsOlderHolder(WITNESS);
+
+        assertThat(new OlderGrantor(file(WITNESS)).state()).isEqualTo(OlderGrantor.State.GRANTING);
+        OlderGrantor.revokeAt(client, endpoint(WITNESS), SECRET);
+        assertThat(new OlderGrantor(file(WITNESS)).state()).isEqualTo(OlderGrantor.State.REVOKED);
+    }
+
+    @Test
+    void shouldServeOlderHoldersFromStandbysAndFromAWitnessThatTheOperatorHasEnrolled() throws IOException {
+        askAsOlderHolder(1);
+        assertThatThrownBy(() -> askAsOlderHolder(WITNESS)).isInstanceOf(JsonRefusal.class);
+
+        operator.enrol(endpoint(WITNESS));
+
+        assertThat(grantors[WITNESS].facts()).containsEntry("lastGrantMs", 0L);
+        askAsOlderHolder(WITNESS);
+    }
+
+    @Test
+    void shouldBeGrantedAndRevokedByOlderStandbys() throws Exception {
+        startOlder(STANDBYS);
+        final SiteLease lease = enrolled();
+
+        revoke(1, 2);
+
+        awaitEnd(lease);
+        awaitRevocation("node");
+        final SiteLease later = lease("ledger");
+        awaitRevocation("ledger");
+        assertRefused(later);
+    }
+
+    @Test
+    void shouldCheckTheSecretOfEitherBuildWithoutRevoking() throws IOException {
+        startOlder(1);
+
+        for (final int grantor : List.of(WITNESS, 1)) {
+            operator.check(endpoint(grantor));
+            assertThatThrownBy(() -> new GrantorClient(client, "a guess").check(endpoint(grantor)))
+                    .hasMessageContaining("the secret is missing or wrong");
+            assertThat(file(grantor)).doesNotExist();
         }
     }
 
-    /** As a process that starts on its file. */
-    private LeaseGrantor grantor(final int number) throws IOException {
-        return new LeaseGrantor(folder.resolve("leases-" + number));
+    @Test
+    void shouldRefuseDamagedRecords() throws IOException {
+        revoke(WITNESS);
+        Files.writeString(file(WITNESS), "REVOKEF");
+        Files.writeString(folder.resolve("node"), "");
+
+        assertThatThrownBy(() -> start(WITNESS)).hasMessageContaining("is damaged");
+        assertThatThrownBy(() -> lease("node")).hasMessageContaining("is damaged");
+    }
+
+    private SiteLease enrolled() throws Exception {
+        final SiteLease lease = lease("node");
+        lease.await();
+        awaitEnrolment();
+        return lease;
+    }
+
+    private void awaitEnrolment() {
+        await().until(() -> IntStream.of(ALL).allMatch(grantor -> Files.exists(file(grantor))));
+    }
+
+    private void awaitRevocation(final String process) {
+        await().until(() -> Files.exists(folder.resolve(process)));
+    }
+
+    private static void awaitEnd(final SiteLease lease) throws InterruptedException {
+        final CountDownLatch ended = new CountDownLatch(1);
+        lease.onEnd(ended::countDown);
+        ended.await();
+    }
+
+    private static void assertRefused(final SiteLease lease) {
+        await().until(lease::hasAskedAll);
+        assertThat(lease.isHeld()).as("the lease is held").isFalse();
+    }
+
+    private static String scrape(final SiteLease lease) {
+        try (Metrics metrics = new Metrics("node")) {
+            lease.describeIn(metrics);
+            return metrics.scrape();
+        }
+    }
+
+    private SiteLease lease(final String process) throws IOException {
+        return lease(holder(SITE_A, LeaseHolder.FIRST_EPOCH, process), STANDBYS);
+    }
+
+    private SiteLease lease(final LeaseHolder holder, final int... standbys) throws IOException {
+        final SiteLease lease = new SiteLease(
+                holder,
+                endpoint(WITNESS),
+                IntStream.of(standbys).mapToObj(this::endpoint).toList(),
+                LENGTH);
+        leases.add(lease);
+        return lease;
+    }
+
+    private LeaseHolder holder(final List<String> site, final long epoch, final String process) {
+        return new LeaseHolder(site, epoch, LeaseHolder.NOT_EMPTY, folder.resolve(process));
+    }
+
+    private void askAsOlderHolder(final int grantor) throws IOException {
+        client.get(endpoint(grantor), OlderGrantor.GRANT);
+    }
+
+    private void revoke(final int... some) throws IOException {
+        for (final int grantor : some) {
+            operator.revoke(endpoint(grantor));
+        }
+    }
+
+    /** Replaces each by a server that keeps the port and grants nothing. */
+    private void silence(final int... some) throws IOException {
+        for (final int grantor : some) {
+            final int port = servers[grantor] == null ? 0 : servers[grantor].port();
+            CloseHelper.close(servers[grantor]);
+            servers[grantor] = StatusServer.launch("127.0.0.1", port, "grantor", Map::of);
+        }
+    }
+
+    private void start(final int... some) throws IOException {
+        silence(some);
+        for (final int grantor : some) {
+            grantors[grantor] = grantor == WITNESS
+                    ? LeaseGrantor.ofWitness(file(grantor))
+                    : LeaseGrantor.ofStandby(dataDir(grantor), grantor - 1, STANDBYS.length, () -> haveCopies);
+            grantors[grantor].serveAt(servers[grantor], SECRET);
+        }
+    }
+
+    private void startOlder(final int... some) throws IOException {
+        silence(some);
+        for (final int grantor : some) {
+            new OlderGrantor(file(grantor)).serveAt(servers[grantor], SECRET);
+        }
+    }
+
+    private void reinstall(final int... some) throws IOException {
+        silence(some);
+        for (final int grantor : some) {
+            Files.delete(file(grantor));
+        }
+        start(some);
+    }
+
+    private Path dataDir(final int grantor) {
+        return folder.resolve("grantor-" + grantor);
+    }
+
+    private Path file(final int grantor) {
+        return dataDir(grantor).resolve("leases");
     }
 
     private String endpoint(final int grantor) {
-        return "127.0.0.1:" + servers.get(grantor).port();
+        return "127.0.0.1:" + servers[grantor].port();
     }
 }

@@ -57,6 +57,7 @@ final class SiteDrill implements AutoCloseable {
     private Console console;
     private FundsLoad funds;
     private ChainLoad payments;
+    private List<String> notGrantingAfterCheck;
     private long faultMs;
     private int rate;
 
@@ -104,8 +105,9 @@ final class SiteDrill implements AutoCloseable {
         final LoadSettings after = DrillSettings.load("after", seed).at(rate).from(FIRST_ACCOUNT_AFTERWARDS);
         try (DrillSession session = new DrillSession(second, after, folder, console)) {
             session.withCustody();
+            session.verdict().check("promote --check revokes no lease", notGrantingAfterCheck);
             if (isCutOff) {
-                session.verdict().check("the first site stays down once it is connected again", beside);
+                session.verdict().check("the first site stays down when it reaches a reinstalled witness", beside);
             }
             judgeLoss(before, said, session);
             session.reach(DrillSettings.operations(rate) / 2);
@@ -136,6 +138,7 @@ final class SiteDrill implements AutoCloseable {
             first.cluster().awaitWhole(TIMEOUT);
             site.awaitFollowing();
             console.line("the second site has followed through an election");
+            rehearse();
             final long requests = load.counts().requests() + DrillSettings.operations(rate) / 2;
             do {
                 site.standbys()
@@ -157,6 +160,17 @@ final class SiteDrill implements AutoCloseable {
             console.line("the load has stopped: " + load.counts());
         }
         return HistoryFile.read(history);
+    }
+
+    /** Runs the checks of a take-over while the first site trades. */
+    private void rehearse() throws IOException {
+        console.line("promote --check: " + site.promote(0, true, "--check").strip());
+        notGrantingAfterCheck = Stream.concat(site.standbys(), Stream.of(site.witnessHealth()))
+                .filter(health -> !"GRANTING".equals(health.path("leases").asText()))
+                .map(Object::toString)
+                .toList();
+        // The command has competed with the standbys for the processors.
+        site.awaitFollowing();
     }
 
     private void burn() {
@@ -195,7 +209,8 @@ final class SiteDrill implements AutoCloseable {
     }
 
     /** Returns the processes that run again nevertheless. */
-    private List<String> reconnectFirst() {
+    private List<String> reconnectFirst() throws IOException {
+        site.reinstallWitness();
         final List<String> leased = leased(first);
         final Map<String, Integer> logged = new HashMap<>();
         leased.forEach(process -> logged.put(process, first.log(process).length()));

@@ -29,6 +29,7 @@ public final class AlarmCases {
                 LedgerCases.noReconciliation(),
                 LedgerCases.failingBackups(),
                 NodeCases.deadStandby(),
+                NodeCases.newWitness(),
                 EdgeCases.smallHeap(),
                 DiskCases.slowJournals(),
                 DiskCases.waitingSnapshot(),

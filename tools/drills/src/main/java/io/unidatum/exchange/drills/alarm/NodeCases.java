@@ -73,6 +73,20 @@ final class NodeCases {
                 .follow("start what does not run", target -> standby.get().begin());
     }
 
+    static AlarmCase newWitness() {
+        final AtomicReference<WitnessHost> witness = new AtomicReference<>();
+        return AlarmCase.when(
+                        "a witness is installed, and no site enrols it",
+                        target -> {
+                            witness.set(new WitnessHost(target.exchange()));
+                            target.begin(witness.get());
+                            target.awaitSaid(witness.get()::health, "/leases", "UNUSED");
+                            witness.get().watch();
+                        },
+                        "LeaseAtRisk")
+                .follow("enrol a new witness", target -> witness.get().enrol());
+    }
+
     static AlarmCase withoutMajority() {
         return AlarmCase.when(
                         "kill -9 of the leader and a follower",

@@ -120,7 +120,8 @@ public final class SecondSite implements AutoCloseable {
     }
 
     /** Runs {@code exchange promote} and returns what it printed. */
-    public String promote(final int expectedExit, final boolean asksWitness) throws IOException {
+    public String promote(final int expectedExit, final boolean asksWitness, final String... options)
+            throws IOException {
         final List<String> words = new ArrayList<>(List.of(
                 "promote",
                 "--gateway-key",
@@ -128,13 +129,24 @@ public final class SecondSite implements AutoCloseable {
         if (asksWitness) {
             words.addAll(List.of("--ask-witness", witnessAddress));
         }
+        words.addAll(List.of(options));
         return second.run(expectedExit, words.toArray(String[]::new));
     }
 
     public void startWitness() {
         witness = second.launch(second.dataFolder().resolveSibling("witness.txt"), "witness");
-        Await.until("the witness answers", TIMEOUT, () -> second.getJson("http://" + witnessAddress + "/health")
-                .has("leases"));
+        Await.until("the witness answers", TIMEOUT, () -> witnessHealth().has("leases"));
+    }
+
+    public JsonNode witnessHealth() {
+        return second.getJson("http://" + witnessAddress + "/health");
+    }
+
+    /** Restarts the witness without its file, as after the loss of its host. */
+    public void reinstallWitness() throws IOException {
+        killWitness();
+        Files.delete(second.dataFolder().resolve("witness"));
+        startWitness();
     }
 
     public void killWitness() {

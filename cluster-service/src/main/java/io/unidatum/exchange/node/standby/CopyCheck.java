@@ -1,0 +1,97 @@
+package io.unidatum.exchange.node.standby;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+
+/** Checks that the second site's copies are good enough for a take-over. Changes nothing. Blocks. */
+public record CopyCheck(SiteSurvey site) {
+    /** More than an election at the first site's end, and the clocks of two hosts, account for. */
+    private static final long MOST_BEHIND_MS = 15_000;
+
+    private static final long CATCH_UP_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long POLL_MS = 100;
+    private static final String ADVICE = ". Repair them, or accept the loss with --even-if-behind";
+
+    /** Fails unless the standbys have kept up with the first site for as long as it is known to have run. */
+    public void requireCaughtUp(final FirstSite first) throws IOException, InterruptedException {
+        final long ranAgoMs = System.currentTimeMillis() - first.lastGrantMs();
+        final long lagMs = lagMs().orElseThrow(() -> new IOException("no standby knows how far behind it is" + ADVICE));
+        if (lagMs - ranAgoMs > MOST_BEHIND_MS) {
+            throw new IOException(
+                    "the first site went on for " + (lagMs - ranAgoMs) / 1_000 + " s that the standbys lack" + ADVICE);
+        }
+        final long committed = first.commitPosition().orElse(0);
+        final long deadlineNs = System.nanoTime() + CATCH_UP_NS;
+        for (long copied = greatest("commitPosition"); copied < committed; copied = greatest("commitPosition")) {
+            if (System.nanoTime() - deadlineNs > 0) {
+                throw new IOException("the first site has committed its log up to position " + committed
+                        + ", but the standbys have it only up to " + copied + ADVICE);
+            }
+            TimeUnit.MILLISECONDS.sleep(POLL_MS);
+        }
+    }
+
+    /**
+     * Fails if PostgreSQL's replica could know more than the nodes will.
+     *
+     * @param replicaSequence of the last event in the replica.
+     */
+    public void requireReplicaBehind(final long replicaSequence) throws IOException {
+        if (site.health(site.standbys).stream().anyMatch(this::holdsReplicaBack)) {
+            return;
+        }
+        // Sequences prove nothing while the first site still adds to both copies.
+        if (isFollowing() || replicaSequence > greatest("lastSequence")) {
+            throw new IOException("this site's PostgreSQL follows through none of the standbys that would take over,"
+                    + " so it can be ahead of them. Start its standby, and have it connect to STANDBY_POSTGRES_PORT");
+        }
+    }
+
+    /** Whether any standby is copying from a leader of the first site right now. */
+    public boolean isFollowing() throws IOException {
+        return site.health(site.standbys).stream()
+                .anyMatch(health -> health.path("following").asBoolean());
+    }
+
+    private boolean holdsReplicaBack(final JsonNode health) {
+        if (!health.path("hasCopy").asBoolean() || !health.has("postgresLagMs")) {
+            return false;
+        }
+        if (health.has("hasReplica")) {
+            return health.path("hasReplica").asBoolean();
+        }
+        // A standby of an older build tells only when it last supplied a replica.
+        return site.standbys.size() == site.members.size()
+                || health.path("postgresLagMs").asLong() - health.path("lagMs").asLong() <= MOST_BEHIND_MS;
+    }
+
+    /** Returns the lag of the best copy, which is the one that the site takes over with. */
+    private OptionalLong lagMs() throws IOException {
+        final List<JsonNode> copies = site.health(site.standbys).stream()
+                .filter(health -> health.path("hasCopy").asBoolean())
+                .toList();
+        final OptionalLong proved = copies.stream()
+                .filter(health -> health.path("lagKnown").asBoolean()
+                        || health.path("following").asBoolean())
+                .mapToLong(health -> health.path("lagMs").asLong())
+                .min();
+        if (proved.isPresent()) {
+            return proved;
+        }
+        // Standbys of older builds count from their own start, so only the greatest of their lags is credible.
+        return copies.stream()
+                .filter(health -> !health.has("lagKnown"))
+                .mapToLong(health -> health.path("lagMs").asLong())
+                .max();
+    }
+
+    private long greatest(final String fact) throws IOException {
+        return site.health(site.standbys).stream()
+                .mapToLong(health -> health.path(fact).asLong())
+                .max()
+                .orElse(0);
+    }
+}

@@ -1,0 +1,150 @@
+package io.unidatum.exchange.node.standby;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.JsonClient;
+import io.unidatum.exchange.runtime.site.GrantorClient;
+import io.unidatum.exchange.runtime.site.LeaseGrantor;
+import io.unidatum.exchange.runtime.site.LeaseHolder;
+import io.unidatum.exchange.runtime.site.SiteLease;
+import io.unidatum.exchange.runtime.site.Witness;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Stops the first site for good. An instance exists only once every grantor has been checked. Blocks. */
+public final class Fencing {
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+    /** A lease, and a margin for its process to end and for clocks that differ in speed. */
+    private static final long WAIT_MS = SiteLease.LENGTH.plusSeconds(1).toMillis();
+
+    private static final String OTHERWISE =
+            "switch the first site off for good, and confirm that with --first-site-is-off";
+
+    private final SiteSurvey site;
+    private final FirstSite first;
+    private final GrantorClient grantors;
+    private final Consumer<String> say;
+    private String revocableWitness;
+    private boolean reliesOnLeases;
+
+    private Fencing(final SiteSurvey site, final FirstSite first, final String secret, final Consumer<String> say) {
+        this.site = site;
+        this.first = first;
+        this.say = say;
+        grantors = new GrantorClient(new JsonClient(TIMEOUT), secret);
+    }
+
+    /**
+     * Checks that the first site can be stopped, or is off. Changes nothing.
+     *
+     * @param witness as host:port, or null.
+     * @param isOff whether the operator says that the first site is off.
+     * @param say takes remarks for the operator.
+     */
+    public static Fencing prepare(
+            final SiteSurvey site,
+            final FirstSite first,
+            final String witness,
+            final boolean isOff,
+            final String secret,
+            final Consumer<String> say)
+            throws IOException, InterruptedException {
+        final Fencing fencing = new Fencing(site, first, secret, say);
+        fencing.check(witness, isOff || site.isBegun());
+        return fencing;
+    }
+
+    /**
+     * Revokes the leases and waits until the last one has ended. This cannot be undone.
+     *
+     * @return when the witness last heard of the first site, in ms since 1970; 0 if it was not asked.
+     */
+    public long execute() throws IOException, InterruptedException {
+        // The standbys come first: until they are revoked, they can enrol a reinstalled witness.
+        long agoMs = revokeStandbys();
+        long lastGrantMs = 0;
+        if (revocableWitness != null) {
+            agoMs = Math.min(agoMs, grantors.revoke(revocableWitness).toMillis());
+            lastGrantMs = site.health(revocableWitness).path("lastGrantMs").asLong();
+        }
+        say.accept("The first site's leases are revoked: the last one ends in " + (WAIT_MS - agoMs) + " ms.");
+        TimeUnit.MILLISECONDS.sleep(WAIT_MS - agoMs);
+        if (!site.isBegun()) {
+            first.requireNotFollowed();
+        }
+        return lastGrantMs;
+    }
+
+    static boolean isUnused(final JsonNode health) {
+        return LeaseGrantor.State.UNUSED.name().equals(health.path("leases").asText());
+    }
+
+    private void check(final String witness, final boolean isVouchedFor) throws IOException, InterruptedException {
+        if (witness == null && !isVouchedFor) {
+            throw new IOException(
+                    "the first site may still be trading: name its witness with --ask-witness, or " + OTHERWISE);
+        }
+        for (final MemberEndpoints member : site.grantors) {
+            grantors.check(member.status());
+        }
+        if (witness != null) {
+            try {
+                checkWitness(witness);
+                reliesOnLeases = true;
+            } catch (final IOException ex) {
+                if (!isVouchedFor) {
+                    throw new IOException(ex.getMessage() + ". Without the witness, " + OTHERWISE, ex);
+                }
+                say.accept("The witness may still let the first site start: " + ex.getMessage());
+            }
+        }
+        if (!reliesOnLeases && !site.isBegun()) {
+            first.requireOff();
+        }
+    }
+
+    private void checkWitness(final String witness) throws IOException {
+        final JsonNode health = site.health(witness);
+        if (!Witness.NAME.equals(health.path("component").asText())) {
+            throw new IOException(witness + " is not a witness");
+        }
+        final String ownSite = LeaseHolder.siteOf(
+                site.members.stream().map(MemberEndpoints::status).toList());
+        if (health.path("sites").has(ownSite)) {
+            throw new IOException("the witness at " + witness + " is enrolled for this site, not for the other one");
+        }
+        grantors.check(witness);
+        revocableWitness = witness;
+        if (health.path("lastGrantMs").asLong() == 0) {
+            throw new IOException("the witness at " + witness + " has never granted a lease");
+        }
+        // A holder of an older build is content with a majority of the standbys that its STANDBYS names.
+        final boolean isAnyUnasked = site.health(site.grantors).stream()
+                .anyMatch(standby -> standby.path("hasCopy").asBoolean() && isUnused(standby));
+        if (isAnyUnasked && site.grantors.size() + site.nodes() < site.members.size()) {
+            throw new IOException("the first site's STANDBYS does not name every standby, so the one that is left out"
+                    + " could keep it running");
+        }
+    }
+
+    /** Returns how long ago one of them may have granted the last lease, up to {@link #WAIT_MS}. */
+    private long revokeStandbys() throws IOException {
+        long agoMs = WAIT_MS;
+        for (final MemberEndpoints member : site.grantors) {
+            final boolean mayHaveGranted = reliesOnLeases || !isUnused(site.health(member.status()));
+            final Duration ago = grantors.revoke(member.status());
+            if (mayHaveGranted) {
+                agoMs = Math.min(agoMs, ago.toMillis());
+            }
+        }
+        // This is the first that a standby of an older build tells of its last grant.
+        if (!reliesOnLeases && !site.isBegun() && agoMs < SiteLease.LENGTH.toMillis()) {
+            throw new IOException("the first site is not off: a standby renewed its lease " + agoMs
+                    + " ms ago. The standbys are revoked now. Switch it off, then promote again");
+        }
+        return agoMs;
+    }
+}

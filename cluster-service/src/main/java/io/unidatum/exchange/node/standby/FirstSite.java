@@ -1,0 +1,118 @@
+package io.unidatum.exchange.node.standby;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.site.SiteLease;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Gathers evidence of whether the first site runs, and how far it has got. Changes nothing. Blocks. */
+public final class FirstSite {
+    /** By then a standby has noticed that a leader is gone. */
+    private static final long NOTICE_NS = TimeUnit.SECONDS.toNanos(2);
+
+    private static final long POLL_MS = 100;
+
+    private final SiteSurvey site;
+    private final List<CompletableFuture<Optional<JsonNode>>> nodes;
+    private final List<String> grantors = new ArrayList<>();
+
+    /**
+     * Asks its nodes and its witness, none of which need respond.
+     *
+     * @param members of the first site; empty if they are not known.
+     * @param witness as host:port, or null.
+     */
+    public FirstSite(final SiteSurvey site, final List<MemberEndpoints> members, final String witness) {
+        this.site = site;
+        // All at once, because each host that is gone takes seconds.
+        nodes = members.stream()
+                .map(member -> CompletableFuture.supplyAsync(
+                        () -> ifResponding(member.status()), task -> Daemons.start("first-site", task)))
+                .toList();
+        site.grantors.forEach(member -> grantors.add(member.status()));
+        if (witness != null && ifResponding(witness).isPresent()) {
+            grantors.add(witness);
+        }
+    }
+
+    /** Fails if anything shows that the site runs. If it has only just stopped, waits for its last lease to end. */
+    void requireOff() throws IOException, InterruptedException {
+        requireNotFollowed();
+        if (commitPosition().isPresent()) {
+            throw new IOException("the first site is not off: its leader responds");
+        }
+        final List<Long> before = lastGrants();
+        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(leaseLeftMs());
+        do {
+            TimeUnit.MILLISECONDS.sleep(POLL_MS);
+            if (!lastGrants().equals(before)) {
+                throw new IOException("the first site is not off: one of its processes is still renewing its lease");
+            }
+        } while (System.nanoTime() - deadlineNs < 0);
+    }
+
+    /** Fails if a standby still sees a leader there. */
+    void requireNotFollowed() throws IOException, InterruptedException {
+        final long deadlineNs = System.nanoTime() + NOTICE_NS;
+        for (final MemberEndpoints member : site.grantors) {
+            while (site.health(member.status()).path("following").asBoolean()) {
+                if (System.nanoTime() - deadlineNs > 0) {
+                    throw new IOException("the first site is not off: the standbys are still following its leader");
+                }
+                TimeUnit.MILLISECONDS.sleep(POLL_MS);
+            }
+        }
+    }
+
+    /** Returns its leader's commit position, if a leader has responded. */
+    OptionalLong commitPosition() {
+        return nodes.stream()
+                .flatMap(node -> node.join().stream())
+                .filter(health -> "LEADER".equals(health.path("role").asText()))
+                .mapToLong(health -> health.path("commitPosition").asLong())
+                .max();
+    }
+
+    /** Returns when any grantor last renewed its lease, in ms since 1970; 0 if none has. */
+    long lastGrantMs() throws IOException {
+        return lastGrants().stream().reduce(0L, Math::max);
+    }
+
+    private List<Long> lastGrants() throws IOException {
+        final List<Long> times = new ArrayList<>();
+        for (final String grantor : grantors) {
+            times.add(site.health(grantor).path("lastGrantMs").asLong());
+        }
+        return times;
+    }
+
+    private long leaseLeftMs() throws IOException {
+        long leftMs = 0;
+        for (final String grantor : grantors) {
+            final JsonNode health = site.health(grantor);
+            if (!Fencing.isUnused(health)) {
+                // An older build does not report the age, and so counts as having granted just now.
+                leftMs = Math.max(
+                        leftMs,
+                        SiteLease.LENGTH.toMillis()
+                                - health.path("grantedAgoMs").asLong());
+            }
+        }
+        return leftMs;
+    }
+
+    private Optional<JsonNode> ifResponding(final String endpoint) {
+        try {
+            return Optional.of(site.health(endpoint));
+        } catch (final IOException ex) {
+            return Optional.empty();
+        }
+    }
+}

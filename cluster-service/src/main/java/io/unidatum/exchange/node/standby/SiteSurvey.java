@@ -1,0 +1,96 @@
+package io.unidatum.exchange.node.standby;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.node.membership.TakeOver;
+import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.JsonClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Finds out which members of the second site can take part in a take-over. Changes nothing. Blocks. */
+public final class SiteSurvey {
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    final JsonClient questions = new JsonClient(TIMEOUT);
+    final List<MemberEndpoints> members;
+
+    /** All standbys that respond. Each of them must revoke its leases. */
+    final List<MemberEndpoints> grantors = new ArrayList<>();
+
+    /** The standbys that are to become nodes. */
+    final List<MemberEndpoints> standbys = new ArrayList<>();
+
+    private TakeOver begun;
+    private int nodes;
+    private int copies;
+
+    /**
+     * Asks each member.
+     *
+     * @param say takes remarks for the operator.
+     * @throws IOException unless a majority of them is fit to take over, or has begun to.
+     */
+    public SiteSurvey(final List<MemberEndpoints> members, final Consumer<String> say) throws IOException {
+        this.members = members;
+        for (final MemberEndpoints member : members) {
+            try {
+                add(member, say);
+            } catch (final IOException ex) {
+                say.accept("Member " + member.memberId() + " is left out: " + ex.getMessage()
+                        + ". Promote again once it runs.");
+            }
+        }
+        if (begun == null && copies <= members.size() / 2) {
+            throw new IOException("only " + copies + " of the " + members.size()
+                    + " members of CLUSTER_HOSTS are standbys with a complete copy, and it takes a majority");
+        }
+    }
+
+    /** Whether nodes have started here, so that the first site has been stopped before. */
+    public boolean isBegun() {
+        return begun != null;
+    }
+
+    /** Null unless {@link #isBegun()}. */
+    TakeOver begun() {
+        return begun;
+    }
+
+    int nodes() {
+        return nodes;
+    }
+
+    JsonNode health(final String endpoint) throws IOException {
+        return questions.get(endpoint, "/health");
+    }
+
+    List<JsonNode> health(final List<MemberEndpoints> some) throws IOException {
+        final List<JsonNode> all = new ArrayList<>();
+        for (final MemberEndpoints member : some) {
+            all.add(health(member.status()));
+        }
+        return all;
+    }
+
+    private void add(final MemberEndpoints member, final Consumer<String> say) throws IOException {
+        final JsonNode health = health(member.status());
+        if (!Standby.ROLE.equals(health.path("role").asText())) {
+            begun = TakeOver.ask(questions, member).orElse(begun);
+            nodes++;
+            return;
+        }
+        grantors.add(member);
+        if (health.has("damagedFile")) {
+            say.accept("Member " + member.memberId() + " is left out: "
+                    + health.path("damagedFile").asText() + " is damaged. Start it with an empty folder.");
+            return;
+        }
+        standbys.add(member);
+        if (health.path("hasCopy").asBoolean()) {
+            copies++;
+        }
+    }
+}

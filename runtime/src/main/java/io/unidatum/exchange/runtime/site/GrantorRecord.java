@@ -1,0 +1,102 @@
+package io.unidatum.exchange.runtime.site;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.unidatum.exchange.runtime.DurableFiles;
+import io.unidatum.exchange.runtime.site.LeaseGrantor.State;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * A grantor's state on disk. The main file holds one word, and its modification time is that of the last grant. Older
+ * builds accept nothing else there, so the enrolled sites are in a second file, which counts only beside the first. Not
+ * thread safe.
+ */
+final class GrantorRecord {
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+
+    /** A site gets another name whenever one of its hosts does. Beyond this many, the oldest is forgotten. */
+    private static final int MAX_SITES = 32;
+
+    private final Path file;
+    private final Path sitesFile;
+    private State state = State.UNUSED;
+    private Map<String, Long> epochBySite = Map.of();
+
+    GrantorRecord(final Path file) throws IOException {
+        this.file = file;
+        sitesFile = file.resolveSibling(file.getFileName() + ".sites");
+        if (!Files.exists(file)) {
+            return;
+        }
+        try {
+            state = State.valueOf(
+                    Files.readString(file, StandardCharsets.ISO_8859_1).strip());
+            if (state != State.UNUSED) {
+                epochBySite = Files.exists(sitesFile)
+                        ? MAPPER.readValue(sitesFile.toFile(), new TypeReference<LinkedHashMap<String, Long>>() {})
+                        : Map.of(LeaseRequest.UNNAMED, LeaseHolder.FIRST_EPOCH);
+            }
+        } catch (final IllegalArgumentException | JsonProcessingException ex) {
+            throw new IOException(file + " or " + sitesFile + " is damaged: move both away", ex);
+        }
+    }
+
+    State state() {
+        return state;
+    }
+
+    Map<String, Long> epochBySite() {
+        return Map.copyOf(epochBySite);
+    }
+
+    /** Returns 0 if the site is not enrolled. */
+    long epochOf(final String site) {
+        return epochBySite.getOrDefault(site, 0L);
+    }
+
+    long lastGrantMs() {
+        return file.toFile().lastModified();
+    }
+
+    void lastGrantMs(final long timeMs) throws IOException {
+        Files.setLastModifiedTime(file, FileTime.fromMillis(timeMs));
+    }
+
+    void enrol(final String site, final long epoch) throws IOException {
+        final Map<String, Long> next = new LinkedHashMap<>(epochBySite);
+        next.put(site, epoch);
+        if (next.size() > MAX_SITES) {
+            next.remove(next.keySet().iterator().next());
+        }
+        write(State.GRANTING, next);
+    }
+
+    void revoke() throws IOException {
+        write(State.REVOKED, epochBySite);
+    }
+
+    /** Fails if a revocation could not be written, for example because the disk is full. */
+    void requireWritable() throws IOException {
+        final Path probe = file.resolveSibling(file.getFileName() + ".probe");
+        DurableFiles.replace(probe, new byte[1]);
+        Files.delete(probe);
+    }
+
+    private void write(final State nextState, final Map<String, Long> nextSites) throws IOException {
+        DurableFiles.replace(sitesFile, MAPPER.writeValueAsBytes(nextSites));
+        if (nextState != state) {
+            final long lastGrantMs = lastGrantMs();
+            DurableFiles.replace(file, (nextState + "\n").getBytes(StandardCharsets.US_ASCII));
+            state = nextState;
+            lastGrantMs(lastGrantMs);
+        }
+        epochBySite = nextSites;
+    }
+}

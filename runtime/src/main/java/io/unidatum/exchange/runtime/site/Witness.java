@@ -1,0 +1,45 @@
+package io.unidatum.exchange.runtime.site;
+
+import io.unidatum.exchange.runtime.Metrics;
+import io.unidatum.exchange.runtime.StatusServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import org.agrona.CloseHelper;
+
+/** The grantor in a third place, which decides between two sites that cannot reach each other. Thread safe. */
+public final class Witness implements AutoCloseable {
+    public static final String NAME = "witness";
+
+    private final LeaseGrantor leases;
+    private final Metrics metrics;
+    private final StatusServer server;
+
+    /** Opens its file, which need not exist, and begins to serve. */
+    public Witness(final String host, final int port, final Path file, final String secret) throws IOException {
+        leases = LeaseGrantor.ofWitness(file);
+        metrics = new Metrics(NAME)
+                .gauge(
+                        "exchange_witness_enrolled",
+                        "0 while the witness is new, and grants no leases",
+                        () -> leases.state() == LeaseGrantor.State.UNUSED ? 0 : 1);
+        server = StatusServer.launch(host, port, NAME, this::health, metrics);
+        leases.serveAt(server, secret);
+    }
+
+    public int port() {
+        return server.port();
+    }
+
+    public Map<String, Object> health() {
+        final Map<String, Object> facts = new TreeMap<>(leases.facts());
+        facts.put("status", "UP");
+        return facts;
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(server, metrics);
+    }
+}

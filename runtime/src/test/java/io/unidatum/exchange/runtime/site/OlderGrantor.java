@@ -1,0 +1,93 @@
+package io.unidatum.exchange.runtime.site;
+
+import io.unidatum.exchange.runtime.DurableFiles;
+import io.unidatum.exchange.runtime.JsonAnswer;
+import io.unidatum.exchange.runtime.JsonClient;
+import io.unidatum.exchange.runtime.StatusServer;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** The grantor of the last build whose leases had no epoch, with its messages and its file. Thread safe. */
+final class OlderGrantor {
+    static final String GRANT = "/internal/lease";
+    private static final String REVOKE = "/internal/revoke-leases";
+
+    private final Path file;
+    private State state;
+    /** The process before this one may have granted a lease just now. */
+    private long grantedNs = System.nanoTime();
+
+    /** What the file says. */
+    enum State {
+        UNUSED,
+        GRANTING,
+        REVOKED
+    }
+
+    /**
+     * Goes on from a file, which need not exist.
+     *
+     * @throws IOException if it cannot be read.
+     */
+    OlderGrantor(final Path file) throws IOException {
+        this.file = file;
+        state = Files.exists(file) ? State.valueOf(Files.readString(file).strip()) : State.UNUSED;
+    }
+
+    /** Begins to answer; the secret is that of those who may revoke. */
+    void serveAt(final StatusServer server, final String secret) {
+        server.serve(GRANT, request -> grant()).command(REVOKE, secret, request -> revoke());
+    }
+
+    synchronized State state() {
+        return state;
+    }
+
+    /** When a lease was last granted, by whichever process, ms since 1970; 0 if never. The file's time keeps it. */
+    synchronized long lastGrantMs() {
+        return file.toFile().lastModified();
+    }
+
+    /**
+     * Has another process revoke its leases.
+     *
+     * @return how long ago it may have granted the last one.
+     * @throws IOException if it has not.
+     */
+    static Duration revokeAt(final JsonClient client, final String endpoint, final String secret) throws IOException {
+        return Duration.ofMillis(client.post(endpoint, REVOKE, secret, new byte[0])
+                .path("grantedAgoMs")
+                .asLong());
+    }
+
+    private synchronized JsonAnswer grant() throws IOException {
+        if (state == State.REVOKED) {
+            return JsonAnswer.error(409, "REVOKED", "the other site has taken over");
+        }
+        become(State.GRANTING);
+        grantedNs = System.nanoTime();
+        Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
+        return JsonAnswer.ok(Map.of());
+    }
+
+    private synchronized JsonAnswer revoke() throws IOException {
+        final long lastGrantMs = lastGrantMs();
+        become(State.REVOKED);
+        Files.setLastModifiedTime(file, FileTime.fromMillis(lastGrantMs));
+        return JsonAnswer.ok(Map.of("grantedAgoMs", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - grantedNs)));
+    }
+
+    private void become(final State next) throws IOException {
+        if (next != state) {
+            DurableFiles.replace(file, (next + "\n").getBytes(StandardCharsets.US_ASCII));
+            state = next;
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package io.unidatum.exchange.drills.alarm;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.drills.exchange.FreePorts;
+import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.drills.fault.Fault;
+import io.unidatum.exchange.runtime.Unchecked;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.UUID;
+
+/** Runs a newly installed witness that no site reaches. */
+final class WitnessHost implements Fault {
+    private final RunningExchange exchange;
+    private final Path folder;
+    private final Path targets;
+    private final int port = FreePorts.contiguous(1);
+    private Process witness;
+
+    WitnessHost(final RunningExchange exchange) throws IOException {
+        this.exchange = exchange;
+        folder = exchange.dataFolder().resolveSibling("witness");
+        targets = folder.resolveSibling("prometheus/targets/exchange-witness.yml");
+        Files.createDirectories(folder.resolve("secrets"));
+        Files.writeString(
+                folder.resolve("secrets/promotion.secret"), UUID.randomUUID().toString());
+    }
+
+    JsonNode health() {
+        return exchange.getJson("http://" + address() + "/health");
+    }
+
+    /** Has Prometheus watch it from now on. */
+    void watch() throws IOException {
+        Files.writeString(targets, "- labels: {job: witness}\n  targets: ['" + address() + "']\n");
+    }
+
+    void enrol() {
+        exchange.run(0, "witness", "--enrol", "--data-dir=" + folder, "--witness-port=" + port);
+    }
+
+    @Override
+    public String description() {
+        return "a new witness runs";
+    }
+
+    @Override
+    public void begin() {
+        witness = exchange.launch(
+                exchange.dataFolder().resolve("logs/witness.txt"),
+                "witness",
+                "--data-dir=" + folder,
+                "--witness-port=" + port);
+    }
+
+    @Override
+    public void heal() {
+        Unchecked.get(() -> Files.deleteIfExists(targets));
+        witness.destroyForcibly().onExit().join();
+    }
+
+    private String address() {
+        return exchange.host() + ":" + port;
+    }
+}
