@@ -257,6 +257,21 @@ class ArchiveCheckTest {
     }
 
     @Test
+    void shouldFindEveryFlippedBitInTheLengthFlagsAndTypeOfAFrame() throws IOException {
+        final List<Long> ends = record(10);
+        final Path segment = segment(fixture.killAndCopy());
+
+        for (int index = 0; index < Long.BYTES; index++) {
+            for (int bit = 0; bit < Byte.SIZE; bit++) {
+                flip(segment, ends.get(4) + index, 1 << bit);
+                assertThat(check(segment)).as("byte %d, bit %d", index, bit).contains(segment);
+                flip(segment, ends.get(4) + index, 1 << bit);
+            }
+        }
+        assertThat(check(segment)).isEmpty();
+    }
+
+    @Test
     void shouldFinishATruncationThatWasInterrupted() throws IOException {
         final long end = record(10).get(4);
         final Path segment = segment(fixture.killAndCopy());

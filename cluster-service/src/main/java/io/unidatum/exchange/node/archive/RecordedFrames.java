@@ -17,7 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads the files of a recording and finds the first frame that is not whole. The archive's checksum covers a frame's
- * content only, so the header is compared with what its place demands. Not thread safe.
+ * content only, so the header is compared with what its place demands, and with the copy that our patch keeps in its
+ * reserved value. Not thread safe.
  */
 public final class RecordedFrames {
     /** The longest frame: what a datagram holds. */
@@ -127,8 +128,15 @@ public final class RecordedFrames {
 
     private boolean isData(final int length) {
         return header.headerType() == HeaderFlyweight.HDR_TYPE_DATA
+                && matchesItsCopy()
                 && (isInMessage || hasFlag(DataHeaderFlyweight.BEGIN_FLAG))
                 && (length >= MIN_FRAGMENT || hasFlag(DataHeaderFlyweight.END_FLAG));
+    }
+
+    /** The copy covers length, version, flags and type. Frames that older builds have recorded have none. */
+    private boolean matchesItsCopy() {
+        final long copy = header.getLong(DataHeaderFlyweight.RESERVED_VALUE_OFFSET);
+        return copy == 0 || copy == ~header.getLong(0);
     }
 
     /** One bit turns data into padding, which a replay would skip. A frame that was read in part is read again. */
