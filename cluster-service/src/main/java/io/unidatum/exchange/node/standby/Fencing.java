@@ -121,6 +121,9 @@ public final class Fencing {
         if (health.path("lastGrantMs").asLong() == 0) {
             throw new IOException("the witness at " + witness + " has never granted a lease");
         }
+        if (first.hasRunWithoutLease()) {
+            throw new IOException("the first site has run without a lease, so a revocation would not stop it");
+        }
         // A holder of an older build is content with a majority of the standbys that its STANDBYS names.
         final boolean isAnyUnasked = site.health(site.grantors).stream()
                 .anyMatch(standby -> standby.path("hasCopy").asBoolean() && isUnused(standby));

@@ -17,6 +17,9 @@ public final class FirstSite {
     /** By then a standby has noticed that a leader is gone. */
     private static final long NOTICE_NS = TimeUnit.SECONDS.toNanos(2);
 
+    /** A lease, and as much again for the clocks of two hosts. */
+    private static final long LEASED_MS = 2 * SiteLease.LENGTH.toMillis();
+
     private static final long POLL_MS = 100;
 
     private final SiteSurvey site;
@@ -78,6 +81,14 @@ public final class FirstSite {
                 .filter(health -> "LEADER".equals(health.path("role").asText()))
                 .mapToLong(health -> health.path("commitPosition").asLong())
                 .max();
+    }
+
+    /** Whether a standby has seen its leader long after its last lease, as when WITNESS has been removed there. */
+    boolean hasRunWithoutLease() throws IOException {
+        final long leaseEndedAgoMs = System.currentTimeMillis() - lastGrantMs() - LEASED_MS;
+        return site.health(site.grantors).stream()
+                .filter(health -> health.path("lagKnown").asBoolean())
+                .anyMatch(health -> health.path("lagMs").asLong() < leaseEndedAgoMs);
     }
 
     /** Returns when any grantor last renewed its lease, in ms since 1970; 0 if none has. */

@@ -17,6 +17,7 @@ import java.io.RandomAccessFile;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -183,8 +184,21 @@ class PromoteCommandTest {
 
     @Test
     @Order(10)
-    void shouldNotBelieveThatASiteIsOffWhileItRenewsItsLease() throws Exception {
+    void shouldNotRelyOnLeasesThatTheFirstSiteNoLongerAsksFor() throws IOException {
+        lease.close();
         MEMBERS.forEach(PromoteCommandTest::follow);
+        final FileTime longAgo = FileTime.fromMillis(System.currentTimeMillis() - 3_600_000);
+        Files.setLastModifiedTime(folder.resolve("witness"), longAgo);
+        for (final int member : MEMBERS) {
+            Files.setLastModifiedTime(sites.context(member).dataDir.resolve("leases"), longAgo);
+        }
+
+        assertRefuses("has run without a lease", askWitness);
+    }
+
+    @Test
+    @Order(11)
+    void shouldNotBelieveThatASiteIsOffWhileItRenewsItsLease() throws Exception {
         sites.first.abort(0);
         MEMBERS.forEach(member -> sites.awaitFact(member, "following", false));
 
@@ -195,7 +209,7 @@ class PromoteCommandTest {
     }
 
     @Test
-    @Order(11)
+    @Order(12)
     void shouldTakeOverAndKeepTheFirstSiteDownAlthoughTheWitnessWasNotAsked() throws IOException {
         assertThat(promote(0, "--first-site-is-off", "--even-if-behind"))
                 .contains("The nodes run", "PostgreSQL is promoted", "The gateways take orders");
