@@ -25,10 +25,13 @@ public final class ConsensusMessages {
         if (subscription.streamId() != ConsensusModule.Configuration.CONSENSUS_STREAM_ID_DEFAULT) {
             return subscription.poll(handler, limit);
         }
-        return subscription.controlledPoll(
-                (buffer, offset, length, header) ->
-                        World.get().messages.deliver(handler, buffer, offset, length, header),
-                limit);
+        final ConsensusMessages messages = World.get().messages;
+        final long droppedBefore = World.host().droppedMessages;
+        final int read = subscription.controlledPoll(
+                (buffer, offset, length, header) -> messages.deliver(handler, buffer, offset, length, header), limit);
+        // A dropped message was never sent, so it does not count towards the limit.
+        final int delivered = read - (int) (World.host().droppedMessages - droppedBefore);
+        return delivered == read ? read : delivered + poll(subscription, handler, limit - delivered);
     }
 
     /** Holds matching messages back. Aeron delivers in order, so all later messages of their senders wait as well. */
@@ -66,6 +69,7 @@ public final class ConsensusMessages {
         final ConsensusMessage message = ConsensusMessage.decode(from, World.host().machine, buffer, offset);
         if (message != null) {
             if (matches(drops, message)) {
+                World.host().droppedMessages++;
                 return Action.CONTINUE;
             }
             if (matches(holds, message)) {

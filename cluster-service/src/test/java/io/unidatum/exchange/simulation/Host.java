@@ -30,6 +30,7 @@ public final class Host {
     int memberId = -1;
     IntConsumer onPeerEnded;
     long pausedUntilNs;
+    long droppedMessages;
 
     private final World world;
     private boolean isAlive = true;

@@ -9,6 +9,7 @@ enum Case {
     UNRECORDED_TERM(Rule.MUST_RECORD_TERM, Scripts::unrecordedTerm),
     STALE_REPORT(Rule.IS_REPORT_OF_TERM, Scripts::staleReport),
     LATE_ANNOUNCEMENT(Rule.MAY_TRUNCATE, Scripts::lateAnnouncement),
+    LATER_COMMIT(Rule.IS_COMMIT_OF_TERM, Scripts::laterCommit),
     FLIPPED_TERM(Rule.CHECK_RECORDING_LOG, Scripts::flippedTerm),
     ZEROED_SECTOR(Rule.CHECK_LOG_END, Scripts::zeroedSector);
 

@@ -84,7 +84,8 @@ final class RaftInvariants {
                 termsOfHolders.add(Long.MAX_VALUE);
             } else if (log.holds(committed)) {
                 termsOfHolders.add(log.lastTerm());
-                if (log.lastTerm() >= commitTerm) {
+                // After a power cut the frame may be part of a torn write, which the node erases when it starts.
+                if (log.lastTerm() >= commitTerm && !node.isAt("DOWN") && !node.isAt("UNKNOWN")) {
                     kept.put(node, committed);
                 }
             } else if (kept.containsKey(node) && !log.holds(kept.get(node))) {

@@ -69,6 +69,7 @@ final class Scripts {
         final List<SimulatedNode> voters = cluster.except(List.of(first, second));
         final Obstacle canvass = links.drop(voters, voters);
         awaitAll(voters, "CANVASS");
+        appendUncommitted(List.of(first), 5);
         silence.lift();
         awaitMessage(
                 "the first leader announces itself",
@@ -161,6 +162,39 @@ final class Scripts {
         awaitMessage("the announcement arrives", isLate);
         cluster.sleep(100);
         first.start(0);
+    }
+
+    /** Followers with a tail that their leader has replaced read its old announcement, and then its new commit. */
+    void laterCommit() {
+        final long term = cluster.logOf(first).lastTerm();
+        final Obstacle delay = links.hold(List.of(first), left);
+        links.drop(followers, all, REQUEST_VOTE);
+        links.drop(followers, followers);
+        links.isolate(right);
+        cluster.hangDisk(first, 2_500);
+        appendUncommitted(left, 1);
+        appendUncommitted(left, 20);
+        final long tailEnd = logEnd(left.get(0));
+        for (final SimulatedNode node : left) {
+            awaitMessage(
+                    node + " canvasses",
+                    message -> message.type() == CANVASS_POSITION
+                            && message.from() == node.machine
+                            && message.to() == first.machine);
+        }
+        links.drop(left, all);
+        awaitAny(List.of(first), "CANVASS");
+        links.reconnect();
+        commit(5);
+        final Predicate<ConsensusMessage> isOldAnnouncement =
+                message -> message.type() == NEW_LEADERSHIP_TERM && message.term() == term;
+        final Predicate<ConsensusMessage> isNewCommit =
+                message -> message.type() == COMMIT_POSITION && message.term() > term && message.position() >= tailEnd;
+        cluster.world.messages.drop(isOldAnnouncement.or(isNewCommit).negate());
+        delay.lift();
+        awaitMessage("the old announcement arrives", isOldAnnouncement);
+        awaitMessage("the new commit arrives", isNewCommit.and(message -> message.to() == left.get(0).machine));
+        cluster.sleep(100);
     }
 
     /** One flipped bit gives a follower with a short log the latest term, and then the leader restarts. */

@@ -58,7 +58,7 @@ final class Search {
                 this::mixFaults,
                 this::passIsolationOn,
                 this::passIsolationOn,
-                this::delayMinority,
+                this::outrunLeader,
                 this::delayMinority,
                 this::cutPower);
         for (int i = 0; i < EPISODES; i++) {
@@ -80,6 +80,10 @@ final class Search {
             cluster.send(4);
             cluster.sleep(upTo(200));
             cluster.world.messages.heal();
+            // Gaps bring messages together that were sent far apart.
+            final double lostShare = any(List.of(0.0, 0.7, 0.9));
+            cluster.onFault("delayed messages arrive, except a share of " + lostShare);
+            cluster.world.messages.drop(message -> random.nextDouble() < lostShare);
             cluster.sleep(200);
         }
         links.heal();
@@ -128,29 +132,33 @@ final class Search {
         }
     }
 
-    /** Delays the messages from or to a minority for the length of an election, or from the midst of one. */
+    /** Delays the messages to a minority from the midst of an election on. */
     private void delayMinority() {
+        final List<SimulatedNode> late = someFollowers();
+        unseat(cluster.leader());
+        awaitAny(nodes, List.of(any(LEADER_STATES)), ELECTION_MS);
+        links.hold(nodes, late, any(List.of(NEW_LEADERSHIP_TERM, COMMIT_POSITION)));
+        cluster.sleep(random.nextLong(ELECTION_MS));
+    }
+
+    /** Lets a minority run ahead of a leader with a slow disk, and keeps it out of the election that follows. */
+    private void outrunLeader() {
         final SimulatedNode leader = cluster.leader();
-        final List<SimulatedNode> late = some(cluster.except(List.of(leader)), cluster.minority());
-        final List<SimulatedNode> rest = cluster.except(late);
-        if (random.nextBoolean()) {
-            unseat(leader);
-            awaitAny(nodes, List.of(any(LEADER_STATES)), ELECTION_MS);
-            links.hold(nodes, late, any(List.of(NEW_LEADERSHIP_TERM, COMMIT_POSITION)));
-            cluster.sleep(random.nextLong(ELECTION_MS));
-        } else {
-            links.hold(late, rest);
-            final Obstacle stall = links.stallLog(random.nextInt(3) == 0 ? late : rest);
-            hangDisk(leader);
-            for (int bursts = random.nextInt(30); bursts > 0; bursts--) {
-                cluster.send(2);
-                cluster.sleep(5);
-            }
-            awaitAny(rest, List.of("CANVASS"), ELECTION_MS);
-            final SimulatedNode next = awaitAny(rest, LEADER_STATES, ELECTION_MS);
-            stall.lift();
-            awaitAny(List.of(next), List.of("CLOSED"), ELECTION_MS);
-        }
+        final List<SimulatedNode> ahead = someFollowers();
+        final List<SimulatedNode> rest = cluster.except(ahead);
+        final long oneWayMs = random.nextBoolean() ? 0 : 800 + random.nextInt(800);
+        links.isolate(rest.stream().filter(node -> node != leader).toList());
+        links.hold(rest, ahead);
+        cluster.hangDisk(leader, oneWayMs + 500 + random.nextInt(1_500));
+        cluster.send(1);
+        cluster.sleep(upTo(100));
+        cluster.send(random.nextInt(80));
+        cluster.sleep(oneWayMs);
+        links.hold(ahead, rest);
+        awaitAny(List.of(leader), List.of("CANVASS"), ELECTION_MS);
+        links.reconnect();
+        awaitAny(List.of(awaitAny(rest, LEADER_STATES, ELECTION_MS)), List.of("CLOSED"), ELECTION_MS);
+        cluster.sleep(random.nextBoolean() ? 0 : random.nextInt(1_000));
     }
 
     /** Cuts the power of several nodes or all of them, in the midst of a flush or of an election. */
@@ -173,7 +181,7 @@ final class Search {
 
     /** Damages a file on each node of a minority, and gives those nodes the chance to outvote the healthy ones. */
     private void damageMinority() {
-        final List<SimulatedNode> behind = some(cluster.except(List.of(cluster.leader())), cluster.minority());
+        final List<SimulatedNode> behind = someFollowers();
         final List<SimulatedNode> victims = some(
                 random.nextBoolean() ? nodes : cluster.except(behind),
                 Math.max(0, cluster.minority() - cluster.damaged.size()));
@@ -254,6 +262,10 @@ final class Search {
         final List<SimulatedNode> group = new ArrayList<>(List.of(node));
         group.addAll(some(cluster.except(group), random.nextInt(cluster.minority())));
         return group;
+    }
+
+    private List<SimulatedNode> someFollowers() {
+        return some(cluster.except(List.of(cluster.leader())), cluster.minority());
     }
 
     private List<SimulatedNode> some(final List<SimulatedNode> group, final int count) {

@@ -1,7 +1,9 @@
 /**
- * {@code exchange drill years}: three real nodes and a client on simulated machines, through faults that a seed draws.
+ * {@code exchange drill years} and {@code exchange drill consensus}: real nodes and a client on simulated machines,
+ * under faults that a seed or a script decides.
  *
- * <p>Start with {@link io.unidatum.exchange.node.years.Years}. {@link io.unidatum.exchange.node.years.YearsDrill} runs
- * outside the simulation, all else inside.
+ * <p>Start with {@code SimulatedCluster}. {@code Years}, {@code Scripts} and {@code Search} inflict the faults;
+ * {@code Judge} and {@code RaftInvariants} check the outcome. The drills and their workers run outside the simulation,
+ * and enter it through {@code Simulator}.
  */
 package io.unidatum.exchange.node.years;
