@@ -26,6 +26,7 @@ public final class PositionFile {
 
     private static final int LENGTH = 512;
     private static final int EXECUTED_OFFSET = 0;
+    private static final int EXECUTED_TERM_OFFSET = 8;
     private static final int REPORTED_OFFSET = 128;
     private static final int DIVERGED_OFFSET = 256;
     private static final int CHECKSUM_BITS = 16;
@@ -46,6 +47,7 @@ public final class PositionFile {
     public static PositionFile create(final Path clusterDir) throws IOException {
         final UnsafeBuffer content = new UnsafeBuffer(new byte[LENGTH]);
         content.putLong(EXECUTED_OFFSET, encode(0));
+        content.putLong(EXECUTED_TERM_OFFSET, encode(0));
         content.putLong(REPORTED_OFFSET, encode(0));
         content.putLong(DIVERGED_OFFSET, encode(0));
         DurableFiles.replace(clusterDir.resolve(NAME), content.byteArray());
@@ -64,6 +66,11 @@ public final class PositionFile {
     /** The end of the last entry that this node has executed, in this run or an earlier one. */
     public long executed() {
         return get(EXECUTED_OFFSET);
+    }
+
+    /** The latest term in which this node has executed an entry, or 0. */
+    public long executedTerm() {
+        return get(EXECUTED_TERM_OFFSET) / FrameDescriptor.FRAME_ALIGNMENT;
     }
 
     /** Whether the entry that ends at a position has been executed before. */
@@ -85,6 +92,13 @@ public final class PositionFile {
     public void onExecuted(final long position) {
         if (position > executed()) {
             put(EXECUTED_OFFSET, position);
+        }
+    }
+
+    /** Called by the service at the first entry of a term. The term is scaled so that it is stored like a position. */
+    public void onTermExecuted(final long term) {
+        if (term > executedTerm()) {
+            put(EXECUTED_TERM_OFFSET, term * FrameDescriptor.FRAME_ALIGNMENT);
         }
     }
 
@@ -131,7 +145,10 @@ public final class PositionFile {
     }
 
     private boolean isIntact() {
-        return isValid(EXECUTED_OFFSET) && isValid(REPORTED_OFFSET) && isValid(DIVERGED_OFFSET);
+        return isValid(EXECUTED_OFFSET)
+                && isValid(EXECUTED_TERM_OFFSET)
+                && isValid(REPORTED_OFFSET)
+                && isValid(DIVERGED_OFFSET);
     }
 
     private boolean isValid(final int offset) {

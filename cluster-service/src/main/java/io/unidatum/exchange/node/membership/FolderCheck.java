@@ -60,6 +60,10 @@ final class FolderCheck {
                 || !RecordingLogCheck.isIntact(clusterDir, isSealed, positions != null && positions.executed() > 0)) {
             return damaged(RecordingLogCheck.file(clusterDir), "entries are missing or have changed");
         }
+        if (positions != null && RecordingLogCheck.lastTerm(clusterDir) < positions.executedTerm()) {
+            // A lost write leaves an earlier version of the file, whose checksums are all valid.
+            return damaged(RecordingLogCheck.file(clusterDir), "it lacks a term that the node has executed");
+        }
         RecordingLogCheck.seal(clusterDir);
         final SnapshotList snapshots = SnapshotList.read(clusterDir);
         if (positions == null) {

@@ -46,6 +46,15 @@ public final class RecordingLogCheck {
         return isComplete && hasEveryTermOnce(entries, needsTerm);
     }
 
+    /** Returns the latest term in the file, or 0 if it has none. */
+    static long lastTerm(final Path clusterDir) throws IOException {
+        return entries(read(clusterDir)).stream()
+                .filter(entry -> entry.getInt(RecordingLog.ENTRY_TYPE_OFFSET) == RecordingLog.ENTRY_TYPE_TERM)
+                .mapToLong(entry -> entry.getLong(RecordingLog.LEADERSHIP_TERM_ID_OFFSET))
+                .max()
+                .orElse(0);
+    }
+
     /** Cuts a torn append off an intact file, adds the checksums that it lacks, and flushes it. */
     static void seal(final Path clusterDir) throws IOException {
         final byte[] content = read(clusterDir);

@@ -201,6 +201,7 @@ public final class ExchangeService implements ClusteredService {
         try {
             ctx.terms().onNewTerm(leadershipTermId, termBaseLogPosition, machine.lastSequence(), machine.time());
             machine.onNewTerm(timestamp);
+            ctx.positions().onTermExecuted(leadershipTermId);
             recordExecuted();
             timer.renew();
         } catch (final RuntimeException | Error ex) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aeron.cluster.NodeStateFile;
 import io.aeron.cluster.RecordingLog;
 import io.unidatum.exchange.node.ExchangeTestCluster;
+import io.unidatum.exchange.node.TestCommands;
+import io.unidatum.exchange.node.TestSession;
 import io.unidatum.exchange.node.archive.SnapshotList;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -104,6 +106,20 @@ class FolderCheckTest {
             Files.move(intact, file);
             assertThat(check.run()).isEmpty();
         }
+    }
+
+    @Test
+    void shouldNameAnIntactButOutOfDateTableOfTerms() throws IOException {
+        final byte[] earlier = Files.readAllBytes(terms);
+        cluster.start(0);
+        try (TestSession operator = cluster.connect(cluster.operatorKey())) {
+            ExchangeTestCluster.accept(operator, TestCommands.createAccount(7_001));
+        }
+        cluster.stop(0);
+
+        Files.write(terms, earlier);
+
+        assertThat(check.run()).contains(terms);
     }
 
     @Test
