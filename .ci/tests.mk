@@ -23,8 +23,8 @@ override TEST := $(MVN) surefire:test --fail-at-end \
 
 override QUICK := -Dtest.forks=1 -Dsurefire.failIfNoSpecifiedTests=false "-Dtest=$$(grep -v '^\#' .ci/quick-tests | paste -sd,)"
 
-.PHONY: test quick quick-engine quick-others style lint shell tests modules others $(LONG)
-test: style lint shell tests
+.PHONY: test quick quick-engine quick-others style lint shell model tests modules others $(LONG)
+test: style lint shell model tests
 quick: style quick-engine quick-others
 
 # Two halves that take about the same time.
@@ -44,6 +44,13 @@ lint:
 
 shell:
 	@$(MVN) -q -N shellcheck:check@shell-check
+
+model:
+	@if command -v spin >/dev/null && command -v cc >/dev/null; then \
+	    nice -n 19 aeron-patch/src/test/spin/check >target/model.txt 2>&1 || { cat target/model.txt; exit 1; }; \
+	else \
+	    echo 'The model of consensus was not checked: that needs spin and a C compiler'; \
+	fi
 
 # Two at a time, however many jobs 'test' runs.
 tests:
