@@ -80,15 +80,33 @@ final class Search {
             cluster.send(4);
             cluster.sleep(upTo(200));
             cluster.world.messages.heal();
-            // Gaps bring messages together that were sent far apart.
-            final double lostShare = any(List.of(0.0, 0.7, 0.9));
-            cluster.onFault("delayed messages arrive, except a share of " + lostShare);
-            cluster.world.messages.drop(message -> random.nextDouble() < lostShare);
+            loseDelayedMessages();
             cluster.sleep(200);
         }
         links.heal();
         cluster.send(1);
         cluster.awaitSound();
+    }
+
+    /** Gaps bring messages together that were sent far apart. */
+    private void loseDelayedMessages() {
+        if (random.nextBoolean()) {
+            final double lostShare = any(List.of(0.0, 0.7, 0.9));
+            cluster.onFault("delayed messages arrive, except a share of " + lostShare);
+            cluster.world.messages.drop(message -> random.nextDouble() < lostShare);
+            return;
+        }
+        final long term = nodes.stream()
+                .mapToLong(node -> cluster.logOf(node).lastTerm())
+                .max()
+                .orElseThrow();
+        final List<ConsensusMessage.Type> stale =
+                TYPES.stream().filter(type -> random.nextBoolean()).toList();
+        cluster.onFault(stale + " arrive only from before term " + term + ", and other messages only from then on");
+        // Of a run of equal messages, only a few are left between those of different terms.
+        final double lostShare = any(List.of(0.0, 0.7));
+        cluster.world.messages.drop(
+                message -> stale.contains(message.type()) != message.term() < term || random.nextDouble() < lostShare);
     }
 
     /** Strikes the leader, and then again and again the first node that reaches some election state. */
