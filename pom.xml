@@ -11,6 +11,7 @@
   <description>An open, fault-tolerant spot cryptocurrency exchange on Aeron Cluster</description>
 
   <modules>
+    <module>tests/harness</module>
     <module>aeron-patch</module>
     <module>sbe-schemas</module>
     <module>runtime</module>
@@ -26,6 +27,9 @@
     <module>tools/decoin-devnet</module>
     <module>tools/ethereum-devnet</module>
     <module>networks</module>
+    <module>tests/support</module>
+    <module>tests/cluster</module>
+    <module>tests/networks</module>
     <module>vault</module>
     <module>ledger-adapter</module>
     <module>launcher</module>
@@ -223,12 +227,14 @@
         <version>${project.version}</version>
       </dependency>
       <dependency>
-        <!-- A cluster of real nodes inside a test: ExchangeTestCluster. -->
         <groupId>io.unidatum.exchange</groupId>
-        <artifactId>cluster-service</artifactId>
+        <artifactId>test-harness</artifactId>
         <version>${project.version}</version>
-        <type>test-jar</type>
-        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.unidatum.exchange</groupId>
+        <artifactId>test-support</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.unidatum.exchange</groupId>
@@ -251,14 +257,6 @@
         <version>${project.version}</version>
       </dependency>
       <dependency>
-        <!-- Compares answers with docs/openapi.yaml: ApiDescription. -->
-        <groupId>io.unidatum.exchange</groupId>
-        <artifactId>edge-gateway</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
         <groupId>io.unidatum.exchange</groupId>
         <artifactId>md-publisher</artifactId>
         <version>${project.version}</version>
@@ -274,13 +272,6 @@
         <version>${project.version}</version>
       </dependency>
       <dependency>
-        <!-- An Ethereum node for tests. -->
-        <groupId>io.unidatum.exchange</groupId>
-        <artifactId>networks</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-      </dependency>
-      <dependency>
         <groupId>io.unidatum.exchange</groupId>
         <artifactId>webhooks</artifactId>
         <version>${project.version}</version>
@@ -289,13 +280,6 @@
         <groupId>io.unidatum.exchange</groupId>
         <artifactId>vault</artifactId>
         <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <!-- A vault that believes a test instead of a journal. -->
-        <groupId>io.unidatum.exchange</groupId>
-        <artifactId>vault</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>io.unidatum.exchange</groupId>

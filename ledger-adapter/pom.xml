@@ -59,14 +59,7 @@
     </dependency>
     <dependency>
       <groupId>io.unidatum.exchange</groupId>
-      <artifactId>cluster-service</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.unidatum.exchange</groupId>
-      <artifactId>networks</artifactId>
-      <type>test-jar</type>
+      <artifactId>test-support</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -77,12 +70,6 @@
     <dependency>
       <groupId>io.unidatum.exchange</groupId>
       <artifactId>vault</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.unidatum.exchange</groupId>
-      <artifactId>vault</artifactId>
-      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -98,6 +85,11 @@
     <dependency>
       <groupId>net.jqwik</groupId>
       <artifactId>jqwik</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.unidatum.exchange</groupId>
+      <artifactId>test-harness</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -30,11 +30,10 @@
       <groupId>io.unidatum.exchange</groupId>
       <artifactId>drills</artifactId>
     </dependency>
-    <!-- The plain model, which lives in the tests; it says what is wrong with assertions. -->
+    <!-- The reference model, which reports differences as failed assertions. -->
     <dependency>
       <groupId>io.unidatum.exchange</groupId>
-      <artifactId>cluster-service</artifactId>
-      <type>test-jar</type>
+      <artifactId>test-support</artifactId>
       <scope>compile</scope>
     </dependency>
     <dependency>
@@ -93,6 +92,11 @@
     <dependency>
       <groupId>exchange.core2</groupId>
       <artifactId>exchange-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.unidatum.exchange</groupId>
+      <artifactId>test-harness</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -69,11 +69,10 @@
       <artifactId>drills</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <!-- 'exchange bench model' compares with the plain model of the state machine's tests. -->
+    <!-- 'exchange bench model' compares with the plain model of the state machine. -->
     <dependency>
       <groupId>io.unidatum.exchange</groupId>
-      <artifactId>cluster-service</artifactId>
-      <type>test-jar</type>
+      <artifactId>test-support</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -114,6 +113,11 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.unidatum.exchange</groupId>
+      <artifactId>test-harness</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -415,7 +415,8 @@ abstract class FirmCases {
 
     private static Answer described(final String method, final String path, final Answer answer) {
         assertThat(answer.status()).as(answer.json().toString()).isLessThan(300);
-        assertThat(API.differences(method, path, answer)).isEmpty();
+        assertThat(API.differences(method, path, answer.status(), answer.json()))
+                .isEmpty();
         return answer;
     }
 

@@ -265,7 +265,8 @@ class FixOrdersTest {
                 .text("sequence");
 
         final RestClient.Answer left = rest.signed(agent, "GET", limits + "?min_sequence=" + sequence, null, null);
-        assertThat(new ApiDescription().differences("GET", limits, left)).isEmpty();
+        assertThat(new ApiDescription().differences("GET", limits, left.status(), left.json()))
+                .isEmpty();
         assertThat(left.json().at("/limits/0/remaining").asText()).isEqualTo("4.99");
         for (final String path : List.of("/api/v1/orders", "/api/v1/orders/test")) {
             assertThat(rest.signed(agent, "POST", path, order.formatted(6), null)
@@ -317,7 +318,7 @@ class FixOrdersTest {
             assertThat(buyer.post(path, entry.formatted(91)).code()).isEqualTo("INVALID_EXIT");
         }
         final RestClient.Answer placed = buyer.post("/api/v1/orders", entry.formatted(120));
-        assertThat(new ApiDescription().differences("POST", "/api/v1/orders", placed))
+        assertThat(new ApiDescription().differences("POST", "/api/v1/orders", placed.status(), placed.json()))
                 .isEmpty();
         assertThat(placed.json().path("exits").findValuesAsText("waiting_for_entry"))
                 .containsExactly("true", "true");

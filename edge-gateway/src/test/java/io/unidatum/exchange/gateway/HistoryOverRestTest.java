@@ -317,7 +317,9 @@ class HistoryOverRestTest {
     private static JsonNode get(final RestClient reader, final String path, final String query) {
         final RestClient.Answer answer = reader.get(query);
         assertThat(answer.status()).as(query + " " + answer.json()).isEqualTo(200);
-        assertThat(API.differences("GET", path, answer)).as(query).isEmpty();
+        assertThat(API.differences("GET", path, answer.status(), answer.json()))
+                .as(query)
+                .isEmpty();
         assertThat(answer.json().has("warning")).as(query).isFalse();
         return answer.json();
     }

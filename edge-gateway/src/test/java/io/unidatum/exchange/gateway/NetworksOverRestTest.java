@@ -70,7 +70,8 @@ class NetworksOverRestTest {
             assertGoes(first.json(), ADDRESS, "arbitrum");
             assertGoes(client.next(message -> message.has("withdrawal")).get("withdrawal"), ADDRESS, "arbitrum");
         }
-        assertThat(new ApiDescription().differences("POST", PATH, first)).isEmpty();
+        assertThat(new ApiDescription().differences("POST", PATH, first.status(), first.json()))
+                .isEmpty();
         assertThat(withdraw(owner, "USD", "1.000001", ADDRESS, "arbitrum").text("withdrawal_id"))
                 .isEqualTo(first.text("withdrawal_id"));
         assertThat(withdraw(owner, "USD", "1.000001", ADDRESS, "ethereum").code())
@@ -120,7 +121,7 @@ class NetworksOverRestTest {
     void shouldTellWhereDepositsAreStoppedAndPageThemByTheirIds() {
         final Answer assets = rest.get("/api/v1/market/assets");
 
-        assertThat(new ApiDescription().differences("GET", "/api/v1/market/assets", assets))
+        assertThat(new ApiDescription().differences("GET", "/api/v1/market/assets", assets.status(), assets.json()))
                 .isEmpty();
         assertThat(assets.json().findValuesAsText("deposit_addresses"))
                 .as("DEC, USD, BTC, ETH")

@@ -55,7 +55,8 @@ class PreviewOverRestTest {
             final String held = held(trader);
             final RestClient.Answer trial = trader.post("/api/v1/orders/test", body);
             assertThat(trial.status()).as(trial.json().toString()).isEqualTo(200);
-            assertThat(API.differences("POST", "/api/v1/orders/test", trial)).isEmpty();
+            assertThat(API.differences("POST", "/api/v1/orders/test", trial.status(), trial.json()))
+                    .isEmpty();
             assertThat(held(trader)).isEqualTo(held);
 
             final JsonNode placed = trader.post("/api/v1/orders", body).json();

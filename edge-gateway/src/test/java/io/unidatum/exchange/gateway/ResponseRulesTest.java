@@ -58,7 +58,7 @@ class ResponseRulesTest {
     @Test
     void shouldSayWhatIsLeftOfTheLimits() {
         final RestClient.Answer before = client.get("/api/v1/account/limits");
-        assertThat(new ApiDescription().differences("GET", "/api/v1/account/limits", before))
+        assertThat(new ApiDescription().differences("GET", "/api/v1/account/limits", before.status(), before.json()))
                 .isEmpty();
         final JsonNode own = before.json().at("/orders_per_second/1");
         assertThat(own.path("scope").asText()).isEqualTo("account_at_gateway");

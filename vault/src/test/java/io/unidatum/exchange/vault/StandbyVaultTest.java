@@ -21,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class StandbyVaultTest {
+    private static final String SECRET = "the vault's secret";
+
     private final VaultContext context = new VaultContext();
 
     @TempDir
@@ -37,10 +39,10 @@ class StandbyVaultTest {
         context.members = MemberEndpoints.parse("127.0.0.1", 9_000);
         context.port = 0;
         context.seed = TestNetwork.SEED;
-        context.secret = TestVault.SECRET;
+        context.secret = SECRET;
         context.file = folder.resolve("second/signed");
         standby = new StandbyVault(context, () -> Optional.ofNullable(firstSiteEnd));
-        copy = new SignedCopy(first, this, "127.0.0.1:" + standby.port(), TestVault.SECRET);
+        copy = new SignedCopy(first, this, "127.0.0.1:" + standby.port(), SECRET);
         copy.update();
     }
 

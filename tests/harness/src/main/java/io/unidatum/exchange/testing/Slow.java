@@ -1,0 +1,18 @@
+package io.unidatum.exchange.testing;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.Tag;
+
+/**
+ * Assigns a test to {@code make test-slow}, which runs crash matrices, pauses and sweeps. Every feature must keep a
+ * test without this annotation.
+ */
+@Tag("slow")
+@Inherited
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.TYPE, ElementType.METHOD})
+public @interface Slow {}
