@@ -13,6 +13,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.unidatum.exchange</groupId>
+      <artifactId>runtime</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcprov-jdk18on</artifactId>
     </dependency>

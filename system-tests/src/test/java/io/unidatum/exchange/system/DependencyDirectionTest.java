@@ -110,8 +110,9 @@ class DependencyDirectionTest {
             .that()
             .resideInAPackage(ROOT + "network..")
             .should()
-            .dependOnClassesThat(
-                    resideInAPackage("io.unidatum.exchange..").and(resideOutsideOfPackage(ROOT + "network..")));
+            .dependOnClassesThat(resideInAPackage("io.unidatum.exchange..")
+                    .and(resideOutsideOfPackage(ROOT + "network.."))
+                    .and(resideOutsideOfPackage(ROOT + "runtime.http")));
 
     @ArchTest
     static final ArchRule SETTLEMENT_IS_NOBODYS_DEPENDENCY_BUT_THE_LAUNCHERS = nobodyButLauncherUses("settlement");

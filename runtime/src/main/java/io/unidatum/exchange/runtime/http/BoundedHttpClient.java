@@ -1,0 +1,205 @@
+package io.unidatum.exchange.runtime.http;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandler;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
+import java.net.http.WebSocket;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLContext;
+
+/**
+ * An HTTP/1.1 client with a deadline and a size limit for the whole response. The JDK's request timeout ends with the
+ * headers (JDK-8208693), so a server that stops after them would block its caller for ever.
+ *
+ * <p>A request's own {@link HttpRequest#timeout() timeout} overrides the client's. Redirects are not followed. A call
+ * that fails closes its connection, and reports one of these, or another {@link IOException}:
+ *
+ * <ul>
+ *   <li>{@link ConnectException}: there was no connection, so the server has not seen the request;
+ *   <li>{@link HttpTimeoutException}: the deadline has passed;
+ *   <li>{@link ResponseTooLargeException}: the body exceeds the limit;
+ *   <li>{@link InterruptedIOException}: the caller was interrupted, and its interrupt status is still set.
+ * </ul>
+ *
+ * <p>Thread safe.
+ */
+public final class BoundedHttpClient {
+    private final Context context;
+    private final HttpClient http;
+    private final Map<String, CallQueue> queues = new ConcurrentHashMap<>();
+
+    /** The settings of a client. They must not be changed once it has been constructed. */
+    public static final class Context {
+        /** Shorter than the deadline, so that a request that was never sent is not reported as one in doubt. */
+        public Duration connectTimeout;
+
+        /** The maximum number of concurrent calls to each server. A streamed call counts until its headers arrive. */
+        public int maxConnections = 1_024;
+
+        /** The maximum number of further calls that wait for each server. Waiting counts towards the deadline. */
+        public int maxWaiting = 16_384;
+
+        /** Null for the JVM's default. */
+        public SSLContext sslContext;
+
+        /** Null for threads that are created on demand. */
+        public Executor executor;
+
+        private final Duration timeout;
+        private final long maxBytes;
+
+        /** The timeout runs from the call to the last byte of the response; the size is that of the body. */
+        public Context(final Duration timeout, final long maxBytes) {
+            this.timeout = timeout;
+            this.maxBytes = maxBytes;
+            connectTimeout = timeout.minus(timeout.dividedBy(4));
+        }
+    }
+
+    public BoundedHttpClient(final Duration timeout, final long maxBytes) {
+        this(new Context(timeout, maxBytes));
+    }
+
+    public BoundedHttpClient(final Context context) {
+        this.context = context;
+        final HttpClient.Builder builder = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .followRedirects(HttpClient.Redirect.NEVER)
+                .connectTimeout(context.connectTimeout);
+        if (context.sslContext != null) {
+            builder.sslContext(context.sslContext);
+        }
+        if (context.executor != null) {
+            builder.executor(context.executor);
+        }
+        http = builder.build();
+    }
+
+    /** Waits for a complete response, whatever its status, and decodes it as text. */
+    public HttpResponse<String> send(final HttpRequest request) throws IOException {
+        return await(sendAsync(request));
+    }
+
+    /** Waits for a complete response, whatever its status. */
+    public HttpResponse<byte[]> sendForBytes(final HttpRequest request) throws IOException {
+        return await(call(request, BodyHandlers.ofByteArray(), context.maxBytes));
+    }
+
+    /** Returns at once. The result completes by the deadline, on a thread that its dependents must not block. */
+    public CompletableFuture<HttpResponse<String>> sendAsync(final HttpRequest request) {
+        return call(request, BodyHandlers.ofString(), context.maxBytes);
+    }
+
+    /**
+     * Waits for the headers, and receives the body only as fast as the caller reads it. Reads enforce the deadline and
+     * the size limit. The caller must close the body; reading it to its end first lets the connection be reused.
+     *
+     * @param maxBytes overrides the client's size limit.
+     */
+    public HttpResponse<InputStream> stream(final HttpRequest request, final long maxBytes) throws IOException {
+        final StreamedBody body = new StreamedBody(timeoutOf(request));
+        try {
+            return await(call(request, headers -> body, maxBytes));
+        } catch (final IOException ex) {
+            body.close();
+            throw ex;
+        }
+    }
+
+    /** Opens a WebSocket. The deadline applies to the handshake only. */
+    public WebSocket openWebSocket(final URI url, final WebSocket.Listener listener) throws IOException {
+        return await(http.newWebSocketBuilder()
+                .connectTimeout(context.timeout)
+                .buildAsync(url, listener)
+                .orTimeout(context.timeout.toNanos(), TimeUnit.NANOSECONDS));
+    }
+
+    private <T> CompletableFuture<HttpResponse<T>> call(
+            final HttpRequest request, final BodyHandler<T> handler, final long maxBytes) {
+        final Duration timeout = timeoutOf(request);
+        final BodyHandler<T> limited = headers -> new LimitedBody<>(handler.apply(headers), maxBytes);
+        final CompletableFuture<HttpResponse<T>> outcome = new CompletableFuture<>();
+        outcome.orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        queues.computeIfAbsent(
+                        request.uri().getAuthority(),
+                        server -> new CallQueue(context.maxConnections, context.maxWaiting))
+                .submit(() -> start(request, limited, outcome), outcome);
+
+        final CompletableFuture<HttpResponse<T>> result = outcome.exceptionally(failure -> {
+            throw new CompletionException(
+                    failure instanceof TimeoutException ? timedOut(timeout) : asIoException(failure));
+        });
+        // Passes the caller's cancellation on.
+        result.whenComplete((response, failure) -> outcome.cancel(true));
+        return result;
+    }
+
+    private <T> void start(
+            final HttpRequest request, final BodyHandler<T> handler, final CompletableFuture<HttpResponse<T>> outcome) {
+        if (outcome.isDone()) {
+            return;
+        }
+        try {
+            final CompletableFuture<HttpResponse<T>> exchange = http.sendAsync(request, handler);
+            exchange.whenComplete((response, failure) -> {
+                if (failure == null) {
+                    outcome.complete(response);
+                } else {
+                    outcome.completeExceptionally(failure);
+                }
+            });
+            outcome.whenComplete((response, failure) -> {
+                if (failure != null) {
+                    exchange.cancel(true);
+                }
+            });
+        } catch (final RuntimeException ex) {
+            outcome.completeExceptionally(ex);
+        }
+    }
+
+    private Duration timeoutOf(final HttpRequest request) {
+        return request.timeout().orElse(context.timeout);
+    }
+
+    private static <T> T await(final CompletableFuture<T> result) throws IOException {
+        try {
+            return result.get();
+        } catch (final ExecutionException ex) {
+            throw asIoException(ex.getCause());
+        } catch (final InterruptedException ex) {
+            result.cancel(true);
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
+        }
+    }
+
+    static HttpTimeoutException timedOut(final Duration timeout) {
+        return new HttpTimeoutException("timed out: no complete response within " + timeout.toMillis() + " ms");
+    }
+
+    static IOException asIoException(final Throwable failure) {
+        final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        if (cause instanceof HttpConnectTimeoutException) {
+            return (IOException) new ConnectException(cause.getMessage()).initCause(cause);
+        }
+        return cause instanceof IOException io ? io : new IOException(cause);
+    }
+}
