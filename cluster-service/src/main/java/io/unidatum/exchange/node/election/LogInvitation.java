@@ -1,17 +1,22 @@
 package io.unidatum.exchange.node.election;
 
 import io.aeron.ChannelUri;
+import io.aeron.driver.DriverConductorProxy;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
+import io.aeron.protocol.StatusMessageFlyweight;
 import io.unidatum.exchange.runtime.duty.WatchedSendEndpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
@@ -23,6 +28,9 @@ import org.agrona.concurrent.status.AtomicCounter;
  * first one to each follower until the second is due. A follower that comes later still, when the leader has begun to
  * write, would have to catch up for the few bytes that it missed. So it is let in at the start, too: Aeron's receivers
  * ask for what they lack.
+ *
+ * <p>A follower that has joined this log before may have recorded all of it, and must then join at its end. As soon as
+ * such a follower asks for a setup frame, Aeron's frames are left as they are.
  */
 public final class LogInvitation extends WatchedSendEndpoint {
     private static final long INTERVAL_MS = 2;
@@ -30,7 +38,7 @@ public final class LogInvitation extends WatchedSendEndpoint {
     private static final int INVITATIONS = 50;
 
     private static final long FRESH_NS = TimeUnit.MILLISECONDS.toNanos(INVITATIONS * INTERVAL_MS);
-    /** A follower that comes later was restarted, and may have all of the log: it has to join where the log ends. */
+    /** A follower that comes later has missed the election, and catches up through a replay. */
     private static final long ELECTION_NS = TimeUnit.SECONDS.toNanos(2);
     /** How far the log may have come: half of what a receiver takes in before it reports. */
     private static final int MOST_MISSED = 64 * 1024;
@@ -40,6 +48,10 @@ public final class LogInvitation extends WatchedSendEndpoint {
 
     /** The first setup frame; null before it. */
     private volatile Start start;
+
+    private final Set<InetSocketAddress> joinedFollowers = ConcurrentHashMap.newKeySet();
+    /** Confined to the sender's thread. */
+    private boolean isInviting = true;
 
     private LogInvitation(
             final UdpChannel udpChannel, final AtomicCounter statusIndicator, final MediaDriver.Context context) {
@@ -72,16 +84,37 @@ public final class LogInvitation extends WatchedSendEndpoint {
         invite(address, INVITATIONS);
     }
 
+    @Override
+    public void onStatusMessage(
+            final StatusMessageFlyweight message,
+            final UnsafeBuffer buffer,
+            final int length,
+            final InetSocketAddress follower,
+            final DriverConductorProxy conductorProxy) {
+        if (isInviting && start != null) {
+            final boolean asksForSetup = (message.flags() & StatusMessageFlyweight.SEND_SETUP_FLAG) != 0;
+            if (!asksForSetup) {
+                joinedFollowers.add(follower);
+            }
+            final boolean isRejoining = asksForSetup && joinedFollowers.contains(follower);
+            isInviting = !isRejoining && isYounger(start, ELECTION_NS);
+        }
+        super.onStatusMessage(message, buffer, length, follower, conductorProxy);
+    }
+
     private ByteBuffer invitation(final ByteBuffer setup) {
         final Start first = start;
         if (first == null) {
             start = Start.of(setup, context.nanoClock().nanoTime());
             return setup;
         }
-        return isYounger(first, ELECTION_NS) && first.isNear(setup) ? first.frame() : setup;
+        return isInviting && first.isNear(setup) ? first.frame() : setup;
     }
 
     private void invite(final InetSocketAddress follower, final int times) {
+        if (joinedFollowers.contains(follower)) {
+            return;
+        }
         final Start first = start;
         try {
             // Later, the log may have come far.

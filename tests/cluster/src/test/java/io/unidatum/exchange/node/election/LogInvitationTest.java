@@ -15,26 +15,29 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.UUID;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 class LogInvitationTest {
     private static final int STREAM_ID = 100;
+
+    @TempDir
+    Path folder;
 
     /** For a driver whose clock stands still it is never time for a second setup frame: what comes is an invitation. */
     @Test
     @Timeout(30)
     void shouldInviteAFollowerAgainAndAgainThatMissedTheFirstFrame() throws Exception {
         final long startNs = SystemNanoClock.INSTANCE.nanoTime();
-        final MediaDriver.Context context = new MediaDriver.Context()
-                .threadingMode(ThreadingMode.SHARED)
-                .dirDeleteOnShutdown(true)
-                .nanoClock(() -> startNs)
-                .sendChannelEndpointSupplier(LogInvitation::endpoint);
-        try (MediaDriver driver = MediaDriver.launchEmbedded(context);
-                Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
+        final MediaDriver.Context context =
+                new MediaDriver.Context().nanoClock(() -> startNs).sendChannelEndpointSupplier(LogInvitation::endpoint);
+        try (MediaDriver driver = launch(context);
+                Aeron aeron = connect(driver);
                 ExclusivePublication log = aeron.addExclusivePublication("aeron:udp?control-mode=manual", STREAM_ID);
                 DatagramSocket follower = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             log.addDestination("aeron:udp?endpoint=127.0.0.1:" + follower.getLocalPort());
@@ -58,14 +61,8 @@ class LogInvitationTest {
         final int port = FreePorts.basePort(1);
         final String first = "aeron:udp?endpoint=127.0.0.1:" + port;
         final String late = "aeron:udp?endpoint=127.0.0.1:" + (port + 1);
-        final MediaDriver.Context context = new MediaDriver.Context()
-                .threadingMode(ThreadingMode.SHARED)
-                .dirDeleteOnShutdown(true)
-                .nanoClock(() -> SystemNanoClock.INSTANCE.nanoTime() / 4)
-                .multicastFlowControlSupplier((channel, streamId, registrationId) -> new LogPace())
-                .sendChannelEndpointSupplier(LogInvitation::endpoint);
-        try (MediaDriver driver = MediaDriver.launchEmbedded(context);
-                Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
+        try (MediaDriver driver = launch(slowLeader());
+                Aeron aeron = connect(driver);
                 ExclusivePublication log = aeron.addExclusivePublication("aeron:udp?control-mode=manual", STREAM_ID);
                 Subscription leading = aeron.addSubscription(first, STREAM_ID)) {
             log.addDestination(first);
@@ -85,5 +82,48 @@ class LogInvitationTest {
                 await().until(() -> following.poll((buffer, offset, length, header) -> {}, 1) > 0);
             }
         }
+    }
+
+    /** The follower has recorded the start of the log, and its election fails unless it joins at the end. */
+    @Test
+    @Timeout(30)
+    void shouldLetARestartedFollowerJoinAtTheEnd() {
+        final String channel = "aeron:udp?endpoint=127.0.0.1:" + FreePorts.basePort(1);
+        try (MediaDriver driver = launch(slowLeader());
+                Aeron aeron = connect(driver);
+                ExclusivePublication log = aeron.addExclusivePublication("aeron:udp?control-mode=manual", STREAM_ID)) {
+            log.addDestination(channel);
+            try (MediaDriver follower = launch(new MediaDriver.Context());
+                    Aeron client = connect(follower);
+                    Subscription before = client.addSubscription(channel, STREAM_ID)) {
+                await().until(() -> log.offer(new UnsafeBuffer(new byte[100])) > 0);
+                await().until(() -> before.poll((buffer, offset, length, header) -> {}, 1) > 0);
+            }
+
+            try (MediaDriver follower = launch(new MediaDriver.Context());
+                    Aeron client = connect(follower);
+                    Subscription after = client.addSubscription(channel, STREAM_ID)) {
+                await().until(after::isConnected);
+                assertThat(after.imageAtIndex(0).joinPosition()).isEqualTo(log.position());
+            }
+        }
+    }
+
+    private static MediaDriver.Context slowLeader() {
+        return new MediaDriver.Context()
+                .nanoClock(() -> SystemNanoClock.INSTANCE.nanoTime() / 4)
+                .multicastFlowControlSupplier((channel, streamId, registrationId) -> new LogPace())
+                .sendChannelEndpointSupplier(LogInvitation::endpoint);
+    }
+
+    private MediaDriver launch(final MediaDriver.Context context) {
+        return MediaDriver.launch(context.aeronDirectoryName(
+                        folder.resolve(UUID.randomUUID().toString()).toString())
+                .threadingMode(ThreadingMode.SHARED)
+                .dirDeleteOnShutdown(true));
+    }
+
+    private static Aeron connect(final MediaDriver driver) {
+        return Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
     }
 }
