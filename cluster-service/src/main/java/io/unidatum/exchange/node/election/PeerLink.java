@@ -116,6 +116,13 @@ final class PeerLink {
         }
     }
 
+    /** Shortens the pause before the next attempt to connect. */
+    void retrySoon(final long nowNs) {
+        if (nextAttemptNs - nowNs > HASTY_RETRY_NS) {
+            nextAttemptNs = nowNs + HASTY_RETRY_NS;
+        }
+    }
+
     /** When {@link #step} next has something to do, by the monotonic clock. */
     long nextStepNs() {
         return channel == null ? nextAttemptNs : deadlineNs;

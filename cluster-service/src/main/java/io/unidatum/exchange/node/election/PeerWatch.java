@@ -155,6 +155,8 @@ public final class PeerWatch implements AutoCloseable, Runnable {
                 }
             } else if (key.isAcceptable()) {
                 accept();
+                // A member has started. Until it is linked, its end would go unnoticed.
+                links.forEach(link -> link.retrySoon(selectedNs));
             } else {
                 discard(key);
             }
