@@ -1,5 +1,6 @@
 package io.unidatum.exchange.runtime.site;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
@@ -7,19 +8,25 @@ import java.util.stream.IntStream;
 
 /**
  * Decides whether a site that a grantor does not know has shown that it was never revoked. A new grantor cannot tell a
- * first installation from the loss of its own disk, so it needs one of two proofs:
+ * first installation from the loss of its own disk, so it needs one of three proofs:
  *
  * <ul>
  *   <li>A majority of the site's standbys has granted it a lease since this process started. The holder says so by
  *       returning this process's challenge. A take-over revokes such a majority before it revokes the witness.
  *   <li>Every node of the site is waiting with an empty folder, so there is no exchange to revive.
+ *   <li>The operator has just vouched for it. That admits one site and then lapses, so it cannot admit a revoked site
+ *       that returns later.
  * </ul>
  *
  * <p>Not thread safe.
  */
 final class Enrolment {
+    static final Duration PERMIT_LENGTH = Duration.ofMinutes(10);
+
     private final String challenge = UUID.randomUUID().toString();
     private final Map<Integer, EmptyNode> emptyNodes = new HashMap<>();
+    private boolean hasPermit;
+    private long permittedNs;
 
     private record EmptyNode(String site, long askedNs) {}
 
@@ -29,6 +36,19 @@ final class Enrolment {
 
     boolean isConfirmedByStandbys(final LeaseRequest request) {
         return challenge.equals(request.challenge());
+    }
+
+    void permitOneSite(final long nowNs) {
+        hasPermit = true;
+        permittedNs = nowNs;
+    }
+
+    boolean isPermitted(final long nowNs) {
+        return hasPermit && nowNs - permittedNs < PERMIT_LENGTH.toNanos();
+    }
+
+    void onEnrolled() {
+        hasPermit = false;
     }
 
     /** Notes the request, and returns whether all nodes of its site have just reported an empty folder. */

@@ -127,7 +127,10 @@ public final class LeaseGrantor {
     private boolean mayEnrol(final LeaseRequest request) {
         // An older build, or the operator, has enrolled a site whose name is not known yet.
         final boolean awaitsName = record.epochBySite().keySet().equals(Set.of(LeaseRequest.UNNAMED));
+        // A site of an earlier epoch than one that is known here has been taken over from, whatever the operator says.
+        final boolean isSuperseded = record.epochBySite().values().stream().anyMatch(epoch -> epoch > request.epoch());
         return awaitsName
+                || enrolment.isPermitted(System.nanoTime()) && !isSuperseded
                 || hasCopy.getAsBoolean()
                 || enrolment.isConfirmedByStandbys(request)
                 || record.state() == State.UNUSED && enrolment.completesNewExchange(request);
@@ -138,11 +141,13 @@ public final class LeaseGrantor {
             return JsonAnswer.error(CONFLICT, REVOKED, TAKEN_OVER);
         }
         enrol(LeaseRequest.UNNAMED, LeaseHolder.FIRST_EPOCH);
+        enrolment.permitOneSite(System.nanoTime());
         return JsonAnswer.ok(Map.of());
     }
 
     private void enrol(final String site, final long epoch) throws IOException {
         record.enrol(site, epoch);
+        enrolment.onEnrolled();
         LOGGER.info("leases={} site={} epoch={}", record.state(), site, epoch);
     }
 

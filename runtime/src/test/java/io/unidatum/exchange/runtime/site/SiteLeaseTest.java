@@ -9,6 +9,7 @@ import io.unidatum.exchange.runtime.JsonRefusal;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.site.LeaseGrantor.State;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,6 +109,7 @@ class SiteLeaseTest {
     }
 
     @Test
+    @Slow
     void shouldNotEnrolAWitnessWithGrantsFromBeforeItsStart() throws Exception {
         final SiteLease lease = enrolled();
         silence(STANDBYS);
@@ -172,9 +174,7 @@ class SiteLeaseTest {
         reinstall(WITNESS);
         awaitEnrolment();
         assertThatThrownBy(() -> askAsOlderHolder(WITNESS)).hasMessageContaining("not enrolled");
-        final LeaseRequest ofFirst = new LeaseRequest(LeaseHolder.siteOf(SITE_A), 1, 0, LeaseHolder.NOT_EMPTY, "");
-        assertThatThrownBy(() -> client.get(endpoint(WITNESS), ofFirst.pathAndQuery()))
-                .hasMessageContaining("not enrolled");
+        assertThatThrownBy(() -> askWitness(SITE_A, 1)).hasMessageContaining("not enrolled");
         revoke(ALL);
         awaitRevocation("second");
         second.close();
@@ -202,6 +202,7 @@ class SiteLeaseTest {
     }
 
     @Test
+    @Slow
     void shouldReportEachGrantorThatDoesNotRenew() throws Exception {
         final SiteLease lease = enrolled();
 
@@ -240,6 +241,21 @@ class SiteLeaseTest {
 
         assertThat(grantors[WITNESS].facts()).containsEntry("lastGrantMs", 0L);
         askAsOlderHolder(WITNESS);
+    }
+
+    @Test
+    void shouldLetTheOperatorEnrolOneRenamedSiteButNoEarlierEpoch() throws IOException {
+        final List<String> renamed = List.of("b0:9006", "b1:9016", "b3:9026");
+        operator.enrol(endpoint(WITNESS));
+        askWitness(SITE_B, 2);
+        assertThatThrownBy(() -> askWitness(renamed, 2)).hasMessageContaining("not enrolled");
+
+        operator.enrol(endpoint(WITNESS));
+
+        assertThatThrownBy(() -> askWitness(SITE_A, 1)).hasMessageContaining("not enrolled");
+        askWitness(SITE_B, 2);
+        askWitness(renamed, 2);
+        assertThatThrownBy(() -> askWitness(SITE_A, 2)).hasMessageContaining("not enrolled");
     }
 
     @Test
@@ -327,6 +343,11 @@ class SiteLeaseTest {
 
     private LeaseHolder holder(final List<String> site, final long epoch, final String process) {
         return new LeaseHolder(site, epoch, LeaseHolder.NOT_EMPTY, folder.resolve(process));
+    }
+
+    private void askWitness(final List<String> site, final long epoch) throws IOException {
+        final LeaseRequest request = new LeaseRequest(LeaseHolder.siteOf(site), epoch, 0, LeaseHolder.NOT_EMPTY, "");
+        client.get(endpoint(WITNESS), request.pathAndQuery());
     }
 
     private void askAsOlderHolder(final int grantor) throws IOException {
