@@ -56,15 +56,15 @@ final class FolderCheck {
         if (!NodeStateCheck.isIntact(clusterDir, isSealed)) {
             return damaged(NodeStateCheck.file(clusterDir), "the term of the last vote is missing or has changed");
         }
+        final RecordingLogCheck terms = new RecordingLogCheck(clusterDir);
         if (!Files.exists(RecordingLogCheck.file(clusterDir))
-                || !RecordingLogCheck.isIntact(clusterDir, isSealed, positions != null && positions.executed() > 0)) {
+                || !terms.isIntact(isSealed, positions != null && positions.executed() > 0)) {
             return damaged(RecordingLogCheck.file(clusterDir), "entries are missing or have changed");
         }
-        if (positions != null && RecordingLogCheck.lastTerm(clusterDir) < positions.executedTerm()) {
-            // A lost write leaves an earlier version of the file, whose checksums are all valid.
+        if (positions != null && terms.lacksTerm(positions.executedTerm())) {
             return damaged(RecordingLogCheck.file(clusterDir), "it lacks a term that the node has executed");
         }
-        RecordingLogCheck.seal(clusterDir);
+        terms.seal();
         final SnapshotList snapshots = SnapshotList.read(clusterDir);
         if (positions == null) {
             return ArchiveCheck.run(self.archiveDir(), snapshots);
@@ -80,7 +80,7 @@ final class FolderCheck {
     PositionFile seal() throws IOException {
         NodeStateCheck.seal(clusterDir);
         if (!Files.exists(RecordingLogCheck.file(clusterDir))) {
-            RecordingLogCheck.seal(clusterDir);
+            new RecordingLogCheck(clusterDir).seal();
             DurableFiles.flush(clusterDir);
         }
         final Optional<PositionFile> existing = PositionFile.open(clusterDir);

@@ -137,7 +137,7 @@ public final class MemberCopy {
                 }
             }
         }
-        if (!RecordingLogCheck.isIntact(clusterDir, true, true)) {
+        if (!new RecordingLogCheck(clusterDir).isIntact(true, true)) {
             throw new IllegalStateException("the copied table of terms is incomplete");
         }
     }

@@ -20,7 +20,16 @@ import java.util.TreeSet;
 public final class RecordingLogCheck {
     private static final int ENTRY_LENGTH = 64;
 
-    private RecordingLogCheck() {}
+    private final Path file;
+    private final byte[] content;
+    private final List<ByteBuffer> entries;
+
+    /** Reads the file. One that is missing has no entries. */
+    RecordingLogCheck(final Path clusterDir) throws IOException {
+        file = file(clusterDir);
+        content = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
+        entries = entries(content);
+    }
 
     public static Path file(final Path clusterDir) {
         return clusterDir.resolve(RecordingLog.RECORDING_LOG_FILE_NAME);
@@ -28,7 +37,8 @@ public final class RecordingLogCheck {
 
     /** Checks the file of a running node. A read can overlap a write, so only a second failure counts. */
     public static boolean isStillIntact(final Path clusterDir, final boolean needsTerm) throws IOException {
-        return isIntact(clusterDir, true, needsTerm) || isIntact(clusterDir, true, needsTerm);
+        return new RecordingLogCheck(clusterDir).isIntact(true, needsTerm)
+                || new RecordingLogCheck(clusterDir).isIntact(true, needsTerm);
     }
 
     /**
@@ -37,28 +47,23 @@ public final class RecordingLogCheck {
      * @param hasChecksums false if an older build may have written to it.
      * @param needsTerm whether other files prove that the node has been in a term.
      */
-    static boolean isIntact(final Path clusterDir, final boolean hasChecksums, final boolean needsTerm)
-            throws IOException {
-        final byte[] content = read(clusterDir);
-        final List<ByteBuffer> entries = entries(content);
-        final boolean isComplete =
-                hasChecksums ? matchesChecksums(entries) : entries.size() * ENTRY_LENGTH == content.length;
-        return isComplete && hasEveryTermOnce(entries, needsTerm);
+    boolean isIntact(final boolean hasChecksums, final boolean needsTerm) {
+        final boolean isComplete = hasChecksums ? matchesChecksums() : entries.size() * ENTRY_LENGTH == content.length;
+        return isComplete && hasEveryTermOnce(needsTerm);
     }
 
-    /** Returns the latest term in the file, or 0 if it has none. */
-    static long lastTerm(final Path clusterDir) throws IOException {
-        return entries(read(clusterDir)).stream()
+    /** Whether the file ends before a term. A lost write leaves an earlier version, whose checksums are all valid. */
+    boolean lacksTerm(final long term) {
+        final long lastTerm = entries.stream()
                 .filter(entry -> entry.getInt(RecordingLog.ENTRY_TYPE_OFFSET) == RecordingLog.ENTRY_TYPE_TERM)
                 .mapToLong(entry -> entry.getLong(RecordingLog.LEADERSHIP_TERM_ID_OFFSET))
                 .max()
                 .orElse(0);
+        return lastTerm < term;
     }
 
     /** Cuts a torn append off an intact file, adds the checksums that it lacks, and flushes it. */
-    static void seal(final Path clusterDir) throws IOException {
-        final byte[] content = read(clusterDir);
-        final List<ByteBuffer> entries = entries(content);
+    void seal() throws IOException {
         final int length = entries.size() * ENTRY_LENGTH;
         if (length > 0) {
             entries.get(0).putLong(RecordingLog.FLUSHED_LENGTH_OFFSET, length);
@@ -66,8 +71,7 @@ public final class RecordingLogCheck {
         for (final ByteBuffer entry : entries) {
             entry.putInt(RecordingLog.CHECKSUM_OFFSET, RecordingLog.checksum(entry));
         }
-        try (FileChannel channel =
-                FileChannel.open(file(clusterDir), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             // The entries must be on the disk before the first one says so.
             channel.truncate(length).force(true);
             final ByteBuffer sealed = ByteBuffer.wrap(content, 0, length);
@@ -78,7 +82,7 @@ public final class RecordingLogCheck {
         }
     }
 
-    private static boolean matchesChecksums(final List<ByteBuffer> entries) {
+    private boolean matchesChecksums() {
         final long flushedLength = entries.isEmpty() ? 0 : entries.get(0).getLong(RecordingLog.FLUSHED_LENGTH_OFFSET);
         return flushedLength <= (long) entries.size() * ENTRY_LENGTH
                 && entries.stream()
@@ -86,7 +90,7 @@ public final class RecordingLogCheck {
     }
 
     /** Aeron also enters the terms that had no leader, so a changed term shows as a gap even without checksums. */
-    private static boolean hasEveryTermOnce(final List<ByteBuffer> entries, final boolean needsTerm) {
+    private boolean hasEveryTermOnce(final boolean needsTerm) {
         final TreeSet<Long> terms = new TreeSet<>();
         final TreeSet<Long> recordingIds = new TreeSet<>();
         for (final ByteBuffer entry : entries) {
@@ -119,9 +123,5 @@ public final class RecordingLogCheck {
             entries.add(entry.order(ByteOrder.LITTLE_ENDIAN));
         }
         return entries;
-    }
-
-    private static byte[] read(final Path clusterDir) throws IOException {
-        return Files.exists(file(clusterDir)) ? Files.readAllBytes(file(clusterDir)) : new byte[0];
     }
 }

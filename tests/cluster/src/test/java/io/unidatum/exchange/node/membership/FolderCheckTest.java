@@ -55,14 +55,14 @@ class FolderCheckTest {
         final byte[] intact = Files.readAllBytes(terms);
         for (int bit = 0; bit < intact.length * Byte.SIZE; bit++) {
             flip(terms, bit);
-            assertThat(RecordingLogCheck.isIntact(self.clusterDir(), true, true))
+            assertThat(new RecordingLogCheck(self.clusterDir()).isIntact(true, true))
                     .as("bit %d", bit)
                     .isFalse();
             flip(terms, bit);
         }
         for (int length = 0; length < intact.length; length++) {
             setLength(terms, length);
-            assertThat(RecordingLogCheck.isIntact(self.clusterDir(), true, true))
+            assertThat(new RecordingLogCheck(self.clusterDir()).isIntact(true, true))
                     .as("length %d", length)
                     .isFalse();
             write(terms, 0, intact);
