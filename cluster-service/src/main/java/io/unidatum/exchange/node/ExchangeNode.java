@@ -108,7 +108,7 @@ public final class ExchangeNode implements AutoCloseable {
             throw ex;
         } catch (final RuntimeException | IOException ex) {
             node.close();
-            throw new NodeStartException("the node cannot start: " + ex.getMessage(), ex);
+            throw new NodeStartException(ex.getMessage(), ex);
         }
         return node;
     }
@@ -170,13 +170,15 @@ public final class ExchangeNode implements AutoCloseable {
     void abort() {
         if (isClosed.compareAndSet(false, true)) {
             errors.onEnding();
-            ended.countDown();
-            // A process loses its connections no earlier than its voice. The driver itself goes last: a client that
-            // outlives it unmaps its counters in the midst of a step, and the next read of one ends the whole JVM.
             contexts.mute();
-            CloseHelper.quietCloseAll(peerWatch, statusServer, admission, housekeeping);
+            ended.countDown();
+            CloseHelper.quietClose(admission);
+            // The others must not notice the end while this member can still hear their election. It would record a
+            // ballot of its own, and force another election when it returns.
             closeConsensusModule(() -> {});
-            CloseHelper.quietCloseAll(container, positionFlush);
+            CloseHelper.quietCloseAll(peerWatch, statusServer, housekeeping, container, positionFlush);
+            // The driver goes last: a client that outlives it unmaps its counters in the middle of a step, and the
+            // next read of one ends the whole JVM.
             closeOnItsThread(archive);
             closeOnItsThread(mediaDriver);
             CloseHelper.quietCloseAll(threads, dataFolder, metrics);
@@ -225,6 +227,7 @@ public final class ExchangeNode implements AutoCloseable {
         admission = new Admission(
                 self,
                 ctx.election.leaderHeartbeatTimeoutNs + ctx.election.electionTimeoutNs,
+                ctx.usableSpace,
                 health::onJoining,
                 health::onDamage);
         statusServer.serve(PeerStates.PATH, new MemberStateEndpoint(self, this::health, admission::isHistoryReliable));

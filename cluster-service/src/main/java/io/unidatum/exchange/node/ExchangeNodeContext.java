@@ -10,6 +10,7 @@ import io.unidatum.exchange.node.service.ServiceContext;
 import io.unidatum.exchange.protocol.JournalLayout;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.IdleStrategies;
+import io.unidatum.exchange.runtime.Unchecked;
 import io.unidatum.exchange.runtime.settings.Checks;
 import io.unidatum.exchange.runtime.settings.Setting;
 import io.unidatum.exchange.runtime.settings.SettingField;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import org.agrona.BitUtil;
 
 /**
@@ -93,6 +95,10 @@ public final class ExchangeNodeContext {
 
     /** The checksum that the archive adds to each frame it writes: a {@link FrameChecksum}, or a test's. */
     Checksum recordChecksum = new FrameChecksum();
+
+    /** Measures the free bytes on the disk of a folder, before a repair copies data to it. */
+    ToLongFunction<Path> usableSpace =
+            folder -> Unchecked.get(() -> Files.getFileStore(folder).getUsableSpace());
 
     /** Whether free disk and memory are checked before files are created; switched off for tests only. */
     public boolean storageChecks = true;

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,19 +33,21 @@ public final class Admission implements AutoCloseable {
      * Constructs it.
      *
      * @param ballotNs after which no ballot is open any more that this node may have voted in before it started.
+     * @param usableSpace measures the free bytes on the disk of a folder.
      * @param onState takes what it is doing, for people; empty once it is done.
      * @param onDamage takes the damaged file that keeps the node from voting; null once none does.
      */
     public Admission(
             final LocalMember self,
             final long ballotNs,
+            final ToLongFunction<Path> usableSpace,
             final Consumer<String> onState,
             final Consumer<Path> onDamage) {
         this.self = self;
         this.onDamage = onDamage;
         folder = new CopyFolder(self);
         check = new FolderCheck(self);
-        joining = new MemberJoining(self, folder, ballotNs, onState);
+        joining = new MemberJoining(self, folder, ballotNs, usableSpace, onState);
         repair = new JournalRepair(self, onState);
     }
 

@@ -13,6 +13,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +36,7 @@ final class MemberJoining {
     private final LocalMember self;
     private final CopyFolder folder;
     private final long ballotNs;
+    private final ToLongFunction<Path> usableSpace;
     private final Consumer<String> onState;
     private final PeerStates peers;
     private final long startNs = System.nanoTime();
@@ -50,10 +52,15 @@ final class MemberJoining {
      * @param onState takes what it is doing, for people; empty once it is done.
      */
     MemberJoining(
-            final LocalMember self, final CopyFolder folder, final long ballotNs, final Consumer<String> onState) {
+            final LocalMember self,
+            final CopyFolder folder,
+            final long ballotNs,
+            final ToLongFunction<Path> usableSpace,
+            final Consumer<String> onState) {
         this.self = self;
         this.folder = folder;
         this.ballotNs = ballotNs;
+        this.usableSpace = usableSpace;
         this.onState = onState;
         peers = PeerStates.ofOthers(self.members(), self.memberId());
     }
@@ -175,8 +182,8 @@ final class MemberJoining {
         folder.finish();
     }
 
-    private void awaitRoom(final MemberState source) throws IOException {
-        while (folder.hasOldData() && Files.getFileStore(self.dataDir()).getUsableSpace() < source.diskUsedBytes()) {
+    private void awaitRoom(final MemberState source) {
+        while (folder.hasOldData() && usableSpace.applyAsLong(self.dataDir()) < source.diskUsedBytes()) {
             say("there is no room for a copy of " + source.diskUsedBytes() + " bytes beside this node's old data:"
                     + " add disk space, or move " + folder.oldData() + " to another disk");
             pause(RETRY_NS);

@@ -18,7 +18,9 @@ import io.unidatum.exchange.node.membership.MemberCopy;
 import io.unidatum.exchange.node.membership.MemberState;
 import io.unidatum.exchange.node.membership.PeerStates;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -42,6 +44,7 @@ class DamagedFileTest {
     final LoggedErrors errors = new LoggedErrors();
 
     private ExchangeTestCluster cluster;
+    private volatile long usableSpace = Long.MAX_VALUE;
 
     @AfterEach
     void close() {
@@ -49,6 +52,7 @@ class DamagedFileTest {
     }
 
     @Test
+    @Slow
     void shouldReplaceADamagedLogAtTheStartAndADamagedJournalOnceItIsFound() throws Exception {
         launch(3);
         final int first = (cluster.awaitLeader() + 1) % 3;
@@ -72,6 +76,31 @@ class DamagedFileTest {
     }
 
     @Test
+    void shouldKeepItsOldDataAndWaitUntilThereIsRoomForACopy() throws IOException {
+        launch(3);
+        final int damaged = (cluster.awaitLeader() + 1) % 3;
+        cluster.abort(damaged);
+        final Path terms = flipTerm(damaged);
+        final byte[] oldTerms = Files.readAllBytes(terms);
+        final Path replaced = cluster.dataDir(damaged).resolve("replaced");
+        usableSpace = 0;
+
+        cluster.start(damaged);
+
+        await("the node to ask for room", () -> String.valueOf(
+                        cluster.node(damaged).health().get("joining"))
+                .contains("add disk space, or move " + replaced));
+        assertThat(cluster.node(damaged).health()).containsEntry("status", "DEGRADED");
+        assertThat(replaced.resolve("cluster").resolve(terms.getFileName())).hasBinaryContent(oldTerms);
+
+        usableSpace = Long.MAX_VALUE;
+
+        awaitBack(damaged);
+        assertThat(replaced).doesNotExist();
+        assertThat(errors.expected()).singleElement().asString().contains(terms.toString());
+    }
+
+    @Test
     void shouldNameTheFileWhereNobodyHasACopy() throws Exception {
         launch(1);
         cluster.takeSnapshot();
@@ -85,7 +114,7 @@ class DamagedFileTest {
 
         assertThatThrownBy(() -> cluster.start(0))
                 .isInstanceOf(NodeStartException.class)
-                .hasMessageContaining(snapshot + " is damaged: restore a backup");
+                .hasMessageStartingWith("the file " + snapshot + " is damaged: restore a backup");
         assertThat(errors.expected()).hasSize(2).allMatch(line -> line.contains("damaged"));
     }
 
@@ -112,6 +141,7 @@ class DamagedFileTest {
     }
 
     @Test
+    @Slow
     void shouldNotVoteWithAChangedTermUntilItHasCopiedTheOthers() throws IOException {
         launch(3);
         final List<TestJournal.Frame> acknowledged = cluster.journal(0);
@@ -139,6 +169,7 @@ class DamagedFileTest {
     }
 
     @Test
+    @Slow
     void shouldFindAChangedTermWhileRunningAndRepairItWithOneOfFiveDown() throws Exception {
         launch(5);
         final int damaged = (cluster.awaitLeader() + 1) % 5;
@@ -154,6 +185,7 @@ class DamagedFileTest {
     }
 
     @Test
+    @Slow
     void shouldStopRatherThanFollowMembersThatLackWhatItHasExecuted(@TempDir final Path directory) throws Exception {
         launch(3);
         final Path backup = new NodeBackup(
@@ -195,6 +227,7 @@ class DamagedFileTest {
         cluster = ExchangeTestCluster.launch(size, ctx -> {
             ctx.housekeeping.intervalNs = TimeUnit.MILLISECONDS.toNanos(100);
             ctx.housekeeping.scrubPauseNs = 0;
+            ctx.usableSpace = folder -> usableSpace;
         });
         cluster.bootstrap(1);
         trade();
