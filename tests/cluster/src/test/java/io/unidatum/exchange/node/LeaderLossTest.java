@@ -1,9 +1,12 @@
 package io.unidatum.exchange.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aeron.cluster.NodeStateFile;
+import io.aeron.cluster.client.ClusterException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,9 +27,15 @@ class LeaderLossTest {
             final int survivor = (first + 1) % 3;
             final long elections = elections(cluster, survivor);
 
+            final ExchangeNode dead = cluster.node(first);
+            final long electionsOfDead = elections(cluster, first);
+
             cluster.abort(first);
             final int second = cluster.awaitLeader();
             assertThat(second).isNotEqualTo(first);
+            assertThat(dead.health())
+                    .as("a dead member takes no part in the election")
+                    .containsEntry("elections", electionsOfDead);
             assertThat(elections(cluster, survivor)).isEqualTo(elections + 1);
 
             cluster.start(first);
@@ -42,25 +51,49 @@ class LeaderLossTest {
 
     /** The candidate that it voted for may have won: with this member's help the old leader could commit beside it. */
     @Test
-    void shouldElectAgainBeforeAMemberTakesPartThatHasVotedInALaterTerm() throws IOException {
+    void shouldElectAgainBeforeAMemberTakesPartThatHasVotedInALaterTerm() {
         try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(3)) {
             cluster.bootstrap(1);
             final int leader = cluster.awaitLeader();
             final int voter = (leader + 1) % 3;
             final long votedTerm = cluster.node(leader).facts().term() + 3;
-            cluster.stop(voter);
-            try (NodeStateFile state =
-                    new NodeStateFile(cluster.dataDir(voter).resolve("cluster").toFile(), false, 0)) {
-                state.updateCandidateTermId(votedTerm, 0, 0);
-            }
-
-            cluster.start(voter);
+            restartWithVote(cluster, voter, votedTerm);
             ExchangeTestCluster.await("the member to take part", () -> "UP"
                     .equals(cluster.node(voter).health().get("status")));
 
             assertThat(cluster.node(voter).facts().term()).isGreaterThanOrEqualTo(votedTerm);
             cluster.awaitSameJournals();
         }
+    }
+
+    @Test
+    void shouldEndAConnectAttemptThatAnElectionInterrupts() {
+        try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(3);
+                TestSession session = cluster.session(cluster.gatewayKey(), signature -> {
+                    causeElection(cluster);
+                    return signature;
+                })) {
+            assertThatThrownBy(() -> session.connectOnce(TimeUnit.SECONDS.toNanos(40)))
+                    .isInstanceOf(ClusterException.class);
+        }
+    }
+
+    private static void causeElection(final ExchangeTestCluster cluster) {
+        cluster.awaitSameJournals();
+        final int leader = cluster.awaitLeader();
+        restartWithVote(cluster, (leader + 1) % 3, cluster.node(leader).facts().term() + 1);
+        cluster.awaitSameJournals();
+    }
+
+    private static void restartWithVote(final ExchangeTestCluster cluster, final int memberId, final long term) {
+        cluster.stop(memberId);
+        try (NodeStateFile state =
+                new NodeStateFile(cluster.dataDir(memberId).resolve("cluster").toFile(), false, 0)) {
+            state.updateCandidateTermId(term, 0, 0);
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+        cluster.start(memberId);
     }
 
     private static long elections(final ExchangeTestCluster cluster, final int memberId) {

@@ -1,11 +1,13 @@
 package io.unidatum.exchange.node;
 
 import io.aeron.cluster.client.AeronCluster;
+import io.aeron.cluster.client.ClusterException;
 import io.aeron.cluster.client.EgressListener;
 import io.aeron.cluster.codecs.AdminRequestType;
 import io.aeron.cluster.codecs.AdminResponseCode;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.SessionMessageHeaderEncoder;
+import io.aeron.exceptions.TimeoutException;
 import io.aeron.logbuffer.Header;
 import io.aeron.security.CredentialsSupplier;
 import io.unidatum.exchange.protocol.CommandProof;
@@ -29,6 +31,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class TestSession implements AutoCloseable {
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(40);
+    private static final long CONNECT_NS = TimeUnit.SECONDS.toNanos(4);
+    private static final long RECONNECT_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long RESEND_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long PARK_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
@@ -52,11 +56,26 @@ public final class TestSession implements AutoCloseable {
     }
 
     /**
-     * Connects.
+     * Connects. Like every real client, it tries again if an election interrupts the attempt.
      *
-     * @throws RuntimeException if the cluster refuses, or does not answer in time.
+     * @throws RuntimeException if the cluster rejects the key, or no attempt succeeds within 40 s.
      */
     public void connect() {
+        final long deadlineNs = System.nanoTime() + DEADLINE_NS;
+        while (true) {
+            try {
+                connectOnce(CONNECT_NS);
+                return;
+            } catch (final ClusterException | TimeoutException ex) {
+                if (System.nanoTime() - deadlineNs > 0) {
+                    throw ex;
+                }
+                LockSupport.parkNanos(RECONNECT_PAUSE_NS);
+            }
+        }
+    }
+
+    void connectOnce(final long timeoutNs) {
         close();
         cluster = AeronCluster.connect(new AeronCluster.Context()
                 .aeronDirectoryName(aeronDirectoryName)
@@ -64,7 +83,7 @@ public final class TestSession implements AutoCloseable {
                 .ingressEndpoints(MemberEndpoints.ingressEndpoints(members))
                 .egressChannel("aeron:udp?endpoint=127.0.0.1:0|term-length=128k")
                 .egressListener(listener)
-                .messageTimeoutNs(TimeUnit.SECONDS.toNanos(4))
+                .messageTimeoutNs(timeoutNs)
                 .credentialsSupplier(new Credentials())
                 .errorHandler(error -> {}));
     }
@@ -82,7 +101,7 @@ public final class TestSession implements AutoCloseable {
         while (System.nanoTime() - deadlineNs < 0) {
             try {
                 if (cluster == null || cluster.isClosed()) {
-                    connect();
+                    connectOnce(CONNECT_NS);
                 }
                 if (attempt(command)) {
                     if (isProofAsked || listener.outcome.reason() != RejectReason.NOT_PROVEN) {
@@ -94,7 +113,7 @@ public final class TestSession implements AutoCloseable {
             } catch (final RuntimeException ex) {
                 // No leader yet, or the session is gone: the next round has another.
                 close();
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
+                LockSupport.parkNanos(RECONNECT_PAUSE_NS);
             }
         }
         throw new IllegalStateException("no answer in time");
@@ -176,8 +195,9 @@ public final class TestSession implements AutoCloseable {
 
     private boolean attempt(final TestCommands.Command command) {
         final long resendNs = System.nanoTime() + RESEND_NS;
+        final long term = cluster.leadershipTermId();
         boolean isSent = false;
-        while (System.nanoTime() - resendNs < 0 && !cluster.isClosed()) {
+        while (System.nanoTime() - resendNs < 0 && !cluster.isClosed() && cluster.leadershipTermId() == term) {
             isSent = isSent || offer(command);
             poll();
             if (listener.outcome != null) {
