@@ -8,6 +8,9 @@ import org.agrona.SystemUtil;
 
 /** What a {@link ClientDriver} needs to know. Not thread safe; not to be changed after the launch. */
 public final class ClientDriverContext {
+    private static final Path SHARED_MEMORY = Path.of("/dev/shm");
+    private static final long MIN_SHARED_MEMORY_BYTES = 1L << 30;
+
     /** The folder of the driver's shared memory, erased at start and at close; null for a fresh one. */
     public String aeronDirectoryName;
 
@@ -33,7 +36,10 @@ public final class ClientDriverContext {
 
     void conclude() {
         if (aeronDirectoryName == null) {
-            final Path memory = Path.of(SystemUtil.isLinux() ? "/dev/shm" : SystemUtil.tmpDirName());
+            // A write to a mapped file that cannot grow ends the JVM, and a container has only 64 MB by default.
+            final Path memory = SHARED_MEMORY.toFile().getUsableSpace() >= MIN_SHARED_MEMORY_BYTES
+                    ? SHARED_MEMORY
+                    : Path.of(SystemUtil.tmpDirName());
             aeronDirectoryName =
                     memory.resolve("exchange-client-" + UUID.randomUUID()).toString();
         }

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.node;
 
 import io.aeron.archive.checksum.Checksum;
+import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
@@ -11,24 +12,29 @@ import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.IdleStrategies;
+import io.unidatum.exchange.runtime.time.SlewedClock;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
+import org.agrona.collections.MutableInteger;
+import org.agrona.concurrent.HighResolutionClock;
 
 /**
  * A cluster of real nodes in this process, for tests: starts, stops and kills members, sets the exchange up and reads
@@ -57,7 +63,7 @@ public final class ExchangeTestCluster implements AutoCloseable {
     private final Ed25519Key adapterKey = Ed25519Key.generate();
     private final Ed25519Key nodeKey = Ed25519Key.generate();
     private final AtomicIntegerArray heldDisks = new AtomicIntegerArray(16);
-    private final String runId = UUID.randomUUID().toString().substring(0, 8);
+    private final AtomicLong clockOffsetNs = new AtomicLong();
     private final Path folder;
     private final List<MemberEndpoints> members;
     private final ExchangeNode[] nodes;
@@ -68,7 +74,7 @@ public final class ExchangeTestCluster implements AutoCloseable {
         this.settings = settings;
         folder = TestFolders.create("exchange-cluster");
         final String hosts = IntStream.range(0, size).mapToObj(i -> "127.0.0.1").collect(Collectors.joining(","));
-        members = MemberEndpoints.parse(hosts, FreePorts.basePort(size));
+        members = MemberEndpoints.parse(hosts, FreePorts.reserve(size));
         nodes = new ExchangeNode[size];
         clientDriver = MediaDriver.launch(new MediaDriver.Context()
                 .aeronDirectoryName(aeronDirectory("client"))
@@ -77,6 +83,7 @@ public final class ExchangeTestCluster implements AutoCloseable {
                 .threadingMode(ThreadingMode.SHARED)
                 .sharedIdleStrategy(IdleStrategies.ADAPTIVE.create())
                 .termBufferSparseFile(true)
+                .performStorageChecks(false)
                 .publicationTermBufferLength(256 * 1024)
                 .ipcTermBufferLength(256 * 1024));
     }
@@ -103,6 +110,8 @@ public final class ExchangeTestCluster implements AutoCloseable {
             final ExchangeTestCluster cluster = new ExchangeTestCluster(size, settings);
             try {
                 cluster.startAll();
+                await("all members to take part", () -> Stream.of(cluster.nodes)
+                        .allMatch(ExchangeTestCluster::isElectionClosed));
                 cluster.awaitLeader();
                 return cluster;
             } catch (final RuntimeException | Error ex) {
@@ -163,13 +172,29 @@ public final class ExchangeTestCluster implements AutoCloseable {
         ctx.aeronDirectoryName = aeronDirectory("node" + memberId);
         ctx.idleStrategy = IdleStrategies.ADAPTIVE;
         ctx.storageChecks = false;
-        ctx.election.closeLingerNs = TimeUnit.MILLISECONDS.toNanos(300);
+        ctx.election.closeLingerNs = TimeUnit.MILLISECONDS.toNanos(100);
         // Test clusters share their cores with other tests: a busy machine is to start no election.
         ctx.election.leaderHeartbeatTimeoutNs = TimeUnit.SECONDS.toNanos(2);
         ctx.recordChecksum = disk(memberId);
         ctx.housekeeping.key = nodeKey;
+        ctx.clock = new SlewedClock(
+                () -> HighResolutionClock.epochNanos() + clockOffsetNs.get(),
+                () -> System.nanoTime() + clockOffsetNs.get());
+        // Raised to the least valid value below, unless the test sets a longer one.
+        ctx.election.startupCanvassTimeoutNs = 0;
         settings.accept(ctx);
+        ctx.election.startupCanvassTimeoutNs =
+                Math.max(ctx.election.startupCanvassTimeoutNs, 2 * ctx.election.leaderHeartbeatTimeoutNs);
         return ctx;
+    }
+
+    /**
+     * Moves the cluster's clock forward, as if that time had passed in silence. A step beyond the heartbeat timeout
+     * starts an election among several members, and one beyond the session timeout closes all sessions. Commands from
+     * {@link TestCommands} arrive expired once the clock is 25 s ahead.
+     */
+    public void advanceTime(final Duration step) {
+        clockOffsetNs.addAndGet(step.toNanos());
     }
 
     /** Starts a member that does not run. */
@@ -214,11 +239,7 @@ public final class ExchangeTestCluster implements AutoCloseable {
 
     /** Closes all members as SIGTERM would. */
     public void stopAll() {
-        for (int i = 0; i < nodes.length; i++) {
-            if (nodes[i] != null) {
-                stop(i);
-            }
-        }
+        runningWithLeaderLast().forEach(this::stop);
     }
 
     /** Ends a member without a word to the others. */
@@ -229,8 +250,12 @@ public final class ExchangeTestCluster implements AutoCloseable {
 
     /** Waits for a leader among the running members that takes part itself, and returns its id. */
     public int awaitLeader() {
-        await("a leader", () -> leader() >= 0);
-        return leader();
+        final MutableInteger found = new MutableInteger();
+        await("a leader", () -> {
+            found.set(leader());
+            return found.get() >= 0;
+        });
+        return found.get();
     }
 
     /** Waits until all running members have come to the same journal position, live and recorded. */
@@ -245,6 +270,7 @@ public final class ExchangeTestCluster implements AutoCloseable {
                 if (node != null) {
                     final ServiceFacts facts = node.facts();
                     if (!facts.electionClosed()
+                            || !isElectionClosed(node)
                             || facts.lastSequence() != first.lastSequence()
                             || facts.chainHash() != first.chainHash()
                             || facts.recordedPosition() < first.journalPosition()) {
@@ -386,9 +412,21 @@ public final class ExchangeTestCluster implements AutoCloseable {
         for (int i = 0; i < nodes.length; i++) {
             holdDisk(i, false);
         }
-        CloseHelper.quietCloseAll(nodes);
+        // Nobody is left to hand over to.
+        runningWithLeaderLast().forEach(memberId -> CloseHelper.quietClose(nodes[memberId]::abort));
         CloseHelper.quietClose(clientDriver);
         IoUtil.delete(folder.toFile(), true);
+        FreePorts.release(members.get(0).firstPort(), size());
+    }
+
+    /** Members that end in this order hold no election. */
+    private List<Integer> runningWithLeaderLast() {
+        final int leader = leader();
+        return IntStream.range(0, nodes.length)
+                .filter(memberId -> nodes[memberId] != null)
+                .boxed()
+                .sorted(Comparator.comparing(memberId -> memberId == leader))
+                .toList();
     }
 
     /** Whether a member runs, leads and has ended its election. */
@@ -396,7 +434,13 @@ public final class ExchangeTestCluster implements AutoCloseable {
         final ExchangeNode node = nodes[memberId];
         return node != null
                 && node.facts().role() == Cluster.Role.LEADER
-                && node.facts().electionClosed();
+                && node.facts().electionClosed()
+                && isElectionClosed(node);
+    }
+
+    /** The facts alone can be 50 ms old. */
+    private static boolean isElectionClosed(final ExchangeNode node) {
+        return ElectionState.CLOSED.name().equals(node.electionState());
     }
 
     private int leader() {
@@ -409,8 +453,6 @@ public final class ExchangeTestCluster implements AutoCloseable {
     }
 
     private String aeronDirectory(final String name) {
-        final Path sharedMemory = Path.of("/dev/shm");
-        final Path parent = Files.isDirectory(sharedMemory) ? sharedMemory : folder;
-        return parent.resolve("exchange-test-" + runId + "-" + name).toString();
+        return folder.resolve("aeron-" + name).toString();
     }
 }

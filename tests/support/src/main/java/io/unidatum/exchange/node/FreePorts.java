@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.BitSet;
 import java.util.Random;
 
 /**
@@ -22,8 +23,14 @@ public final class FreePorts {
     private static final int LAST = FIRST + PORTS_OF_A_FORK;
     private static final int ATTEMPTS = 200;
 
-    /** None is given twice before all were; each process begins elsewhere. */
-    private static int next = FIRST + new Random().nextInt(LAST - FIRST);
+    private static final int BLOCK = MemberEndpoints.PORTS_PER_MEMBER;
+    private static final BitSet RESERVED = new BitSet();
+
+    /**
+     * Each process starts elsewhere, and goes round its range. Blocks are aligned, because a member binds some of its
+     * ports only now and then: a block that overlapped just those would look free.
+     */
+    private static int next = FIRST + BLOCK * new Random().nextInt(PORTS_OF_A_FORK / BLOCK);
 
     private FreePorts() {}
 
@@ -34,15 +41,26 @@ public final class FreePorts {
      * @return the base port.
      */
     public static synchronized int basePort(final int members) {
-        final int count = members * MemberEndpoints.PORTS_PER_MEMBER;
+        final int count = members * BLOCK;
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             final int base = next + count > LAST ? FIRST : next;
             next = base + count;
-            if (areFree(base, count)) {
+            if (RESERVED.get(base, base + count).isEmpty() && areFree(base, count)) {
                 return base;
             }
         }
         throw new IllegalStateException("no " + count + " free ports in a row");
+    }
+
+    /** Like {@link #basePort}, but withholds the ports until their release, even while nothing is bound to them. */
+    static synchronized int reserve(final int members) {
+        final int base = basePort(members);
+        RESERVED.set(base, base + members * BLOCK);
+        return base;
+    }
+
+    static synchronized void release(final int base, final int members) {
+        RESERVED.clear(base, base + members * BLOCK);
     }
 
     private static boolean areFree(final int base, final int count) {

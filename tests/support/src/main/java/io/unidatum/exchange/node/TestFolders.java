@@ -19,7 +19,7 @@ public final class TestFolders {
      * @throws IOException if it cannot be made.
      */
     public static Path create(final String name) throws IOException {
-        return Files.isDirectory(MEMORY) && Files.getFileStore(MEMORY).getUsableSpace() > ROOM_BYTES
+        return Files.isWritable(MEMORY) && Files.getFileStore(MEMORY).getUsableSpace() > ROOM_BYTES
                 ? Files.createTempDirectory(MEMORY, name)
                 : Files.createTempDirectory(name);
     }
