@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.TestCommands;
-import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.testing.Slow;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -30,7 +31,7 @@ class CancelOnDisconnectTest {
     private static final long TELLING_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(90);
     /** Time-out of a session, and of its gateway. */
-    private static final long GATEWAY_GONE_NS = TimeUnit.SECONDS.toNanos(20);
+    private static final int GATEWAY_GONE_S = 20;
 
     private ExchangeTestCluster cluster;
     private ClientDriver driver;
@@ -44,6 +45,7 @@ class CancelOnDisconnectTest {
     }
 
     @Test
+    @Slow
     void shouldKeepOrdersWhenTheLeadersDiskStandsStill() {
         launch();
         placeOrder();
@@ -55,13 +57,15 @@ class CancelOnDisconnectTest {
         cluster.holdDisk(0, false);
 
         await("another session", () -> toldThrough != session);
+        passSeconds(GATEWAY_GONE_S / 2, gateway);
         await("the end of the old session", () -> health("sessions") == 1);
-        awaitThatNothingIsDue();
+        passSeconds(GATEWAY_GONE_S, gateway);
         assertThat(health("openOrders")).isEqualTo(1);
     }
 
     /** Its first act as leader is to end all sessions. */
     @Test
+    @Slow
     void shouldKeepOrdersWhenARestartedNodeLeads() {
         launch();
         placeOrder();
@@ -70,7 +74,7 @@ class CancelOnDisconnectTest {
         cluster.start(0);
 
         await("another session", () -> toldThrough != session);
-        awaitThatNothingIsDue();
+        passSeconds(GATEWAY_GONE_S, gateway);
         assertThat(health("openOrders")).isEqualTo(1);
     }
 
@@ -78,11 +82,17 @@ class CancelOnDisconnectTest {
     void shouldCancelOrdersWhenTheirGatewayIsGone() {
         launch();
         placeOrder();
-        final long beginNs = System.nanoTime();
         CloseHelper.quietClose(driver);
-        ExchangeTestCluster.await("the cancel", () -> health("openOrders") == 0);
-        assertThat(System.nanoTime() - beginNs)
-                .isBetween(GATEWAY_GONE_NS / 2, GATEWAY_GONE_NS + TimeUnit.SECONDS.toNanos(10));
+
+        final ClusterClientContext ctx = context();
+        ctx.aeronDirectoryName = cluster.clientAeronDirectoryName();
+        try (ClusterClient other = ClusterClient.launch(ctx)) {
+            passSeconds(GATEWAY_GONE_S / 2, other);
+            assertThat(health("openOrders")).isEqualTo(1);
+
+            passSeconds(GATEWAY_GONE_S, other);
+            assertThat(health("openOrders")).isZero();
+        }
     }
 
     private void launch() {
@@ -90,15 +100,16 @@ class CancelOnDisconnectTest {
         cluster = ExchangeTestCluster.launch(1, ctx -> ctx.fileSyncLevel = 1);
         cluster.bootstrap(1);
         driver = ClientDriver.launch(new ClientDriverContext());
-        gateway = client(cluster.gatewayKey());
+        final ClusterClientContext ctx = context();
+        ctx.driver = driver;
+        gateway = ClusterClient.launch(ctx);
     }
 
-    private ClusterClient client(final Ed25519Key key) {
+    private ClusterClientContext context() {
         final ClusterClientContext ctx = new ClusterClientContext();
         ctx.members = cluster.members();
-        ctx.driver = driver;
-        ctx.key = key;
-        return ClusterClient.launch(ctx);
+        ctx.key = cluster.gatewayKey();
+        return ctx;
     }
 
     private void placeOrder() {
@@ -112,10 +123,13 @@ class CancelOnDisconnectTest {
                 CONNECTION, TestCommands.limitOrder(ACCOUNT, ExchangeTestCluster.DEC_USD, Side.BUY, ONE, ONE));
     }
 
-    /** Waits as long as the cluster may take to find that a gateway is gone. */
-    private void awaitThatNothingIsDue() {
-        final long endNs = System.nanoTime() + GATEWAY_GONE_NS;
-        await("the time for a cancel to pass", () -> System.nanoTime() - endNs > 0);
+    /** Advances the cluster's clock, and keeps one client's session alive meanwhile. */
+    private void passSeconds(final int seconds, final ClusterClient client) {
+        for (int i = 0; i < seconds; i++) {
+            cluster.advanceTime(Duration.ofSeconds(1));
+            client.journalEnd(TIMEOUT_NS).join();
+        }
+        cluster.awaitSameJournals();
     }
 
     /** Does meanwhile what a gateway does: says that its client lives, in each session anew. */

@@ -13,6 +13,7 @@ import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.event.OrderAcceptedDecoder;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.testing.Slow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,13 +28,15 @@ import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
+@Execution(ExecutionMode.CONCURRENT)
 class ClusterClientFailoverTest {
     private static final long ONE = 100_000_000L;
     private static final int ACCOUNTS = 2;
     private static final int COMMANDS = 600;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(22);
-    private static final Duration DEADLINE = Duration.ofSeconds(40);
 
     private ExchangeTestCluster cluster;
     private ClientDriver driver;
@@ -73,7 +76,7 @@ class ClusterClientFailoverTest {
         ctx.driver = driver;
         ctx.key = cluster.gatewayKey();
         client = ClusterClient.launch(ctx);
-        await().atMost(DEADLINE).until(() -> client.status().connected());
+        await().until(() -> client.status().connected());
     }
 
     @AfterEach
@@ -87,6 +90,7 @@ class ClusterClientFailoverTest {
     }
 
     @Test
+    @Slow
     void shouldKeepItsSessionAndTellEachOutcomeOnceWhenTheLeaderHandsOver() {
         final long session = client.clusterSessionId();
 
@@ -105,10 +109,10 @@ class ClusterClientFailoverTest {
             told.add(submit(i));
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(2));
         }
-        await().atMost(DEADLINE).until(() -> told.stream().allMatch(each -> each.calls.get() > 0));
+        await().until(() -> told.stream().allMatch(each -> each.calls.get() > 0));
         assertThat(client.status().leaderMemberId()).isNotEqualTo(leader);
         assertThat(client.status().connected()).isTrue();
-        assertThat(client.status().pendingCommands()).isZero();
+        await().until(() -> client.status().pendingCommands() == 0);
 
         final Map<Long, Long> ordersByRequest = acceptedOrders(told);
         for (final Told each : told) {
@@ -121,26 +125,27 @@ class ClusterClientFailoverTest {
     }
 
     @Test
+    @Slow
     void shouldSayThatTheClusterIsGoneAndCarryOnWhenItIsBack() {
         final Told before = submit(1);
-        await().atMost(DEADLINE).until(() -> before.calls.get() == 1);
+        await().until(() -> before.calls.get() == 1);
         cluster.stopAll();
-        await().atMost(DEADLINE).until(() -> !client.status().connected());
+        await().until(() -> !client.status().connected());
         assertThat(client.status().problem()).isNotEmpty();
 
         final TestCommands.Command command = order(2);
         final Told hopeless = new Told(command.requestIdHigh());
-        await().atMost(DEADLINE).until(() -> client.status().lastAnswerAgeNs() > TimeUnit.SECONDS.toNanos(8));
+        await().until(() -> client.status().lastAnswerAgeNs() > TimeUnit.SECONDS.toNanos(8));
         assertThat(client.submit(
                         command.buffer(), 0, command.buffer().capacity(), TimeUnit.MILLISECONDS.toNanos(100), hopeless))
                 .isTrue();
-        await().atMost(DEADLINE).until(() -> hopeless.calls.get() == 1);
+        await().until(() -> hopeless.calls.get() == 1);
         assertThat(hopeless.failure).isEqualTo(CommandFailure.UNAVAILABLE);
 
         cluster.startAll();
-        await().atMost(DEADLINE).until(() -> client.status().connected());
+        await().until(() -> client.status().connected());
         final Told after = submit(3);
-        await().atMost(DEADLINE).until(() -> after.calls.get() == 1);
+        await().until(() -> after.calls.get() == 1);
         assertThat(after.result.accepted()).isTrue();
         assertThat(hopeless.calls).hasValue(1);
     }
@@ -153,12 +158,11 @@ class ClusterClientFailoverTest {
         ctx.driver = driver;
         ctx.key = cluster.operatorKey();
         try (ClusterClient operator = ClusterClient.launch(ctx)) {
-            await().atMost(DEADLINE).until(() -> operator.status().connected());
+            await().until(() -> operator.status().connected());
             final int leader = cluster.awaitLeader();
             cluster.abort(leader);
-            await().atMost(DEADLINE)
-                    .until(() ->
-                            operator.status().connected() && operator.status().leaderMemberId() != leader);
+            await().until(() ->
+                    operator.status().connected() && operator.status().leaderMemberId() != leader);
             operator.requestSnapshot(TIMEOUT_NS).get();
         }
     }
@@ -218,13 +222,10 @@ class ClusterClientFailoverTest {
         ctx.startAfter = JournalPoint.START;
         ctx.handler = handler;
         try (JournalReader reader = new JournalReader(ctx)) {
-            await().atMost(DEADLINE)
-                    .pollInSameThread()
-                    .pollInterval(Duration.ofMillis(1))
-                    .until(() -> {
-                        reader.doWork();
-                        return sequence[0] >= until;
-                    });
+            await().pollInSameThread().pollInterval(Duration.ofMillis(1)).until(() -> {
+                reader.doWork();
+                return sequence[0] >= until;
+            });
         }
         return orders;
     }

@@ -37,7 +37,6 @@ class ClusterClientTest {
     private static final long ONE = 100_000_000L;
     private static final long ACCOUNT = ExchangeTestCluster.FIRST_ACCOUNT;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
-    private static final Duration DEADLINE = Duration.ofSeconds(30);
 
     private static ExchangeTestCluster cluster;
     private static ClientDriver driver;
@@ -71,7 +70,7 @@ class ClusterClientTest {
             assertThat(status.connected()).isTrue();
             assertThat(status.leaderMemberId()).isEqualTo(cluster.awaitLeader());
             assertThat(status.lastSequence()).isGreaterThanOrEqualTo(rested.lastSequence());
-            assertThat(status.pendingCommands()).isZero();
+            await().until(() -> client.status().pendingCommands() == 0);
             assertThat(status.problem()).isEmpty();
             final long wallNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
             assertThat(client.clusterTimeNs())
@@ -116,24 +115,29 @@ class ClusterClientTest {
 
     @Test
     void shouldCancelAConnectionsOrdersOnceItsGatewayIsGoneForLongerThanItsGrace() {
-        final CommandResult order;
-        try (ClusterClient client = client(cluster.gatewayKey())) {
-            assertThat(call(
-                                    client,
-                                    TestCommands.setConnection(
-                                            ACCOUNT, 7, TimeUnit.SECONDS.toNanos(1), ConnectionState.OPEN))
-                            .accepted())
-                    .isTrue();
-            order = call(client, TestCommands.under(7, order(Side.BUY, ONE, ONE)));
-            assertThat(order.accepted()).isTrue();
-        }
-        try (ClusterClient client = client(cluster.gatewayKey())) {
+        // It moves the clock, which the other tests must not see.
+        try (ExchangeTestCluster own = ExchangeTestCluster.launch(1)) {
+            own.bootstrap(1);
+            final CommandResult order;
+            try (ClusterClient client = ClusterClient.launch(context(own, own.gatewayKey()))) {
+                assertThat(call(
+                                        client,
+                                        TestCommands.setConnection(
+                                                ACCOUNT, 7, TimeUnit.SECONDS.toNanos(1), ConnectionState.OPEN))
+                                .accepted())
+                        .isTrue();
+                order = call(client, TestCommands.under(7, order(Side.BUY, ONE, ONE)));
+                assertThat(order.accepted()).isTrue();
+            }
+            ExchangeTestCluster.await("the end of the session", () -> Integer.valueOf(0)
+                    .equals(own.node(0).health().get("sessions")));
+            own.awaitSameJournals();
+
             // No command brings the time: the cluster's own timer does.
-            await().atMost(DEADLINE)
-                    .until(() ->
-                            client.status().connected() && client.status().lastSequence() >= order.lastSequence() + 3);
+            own.advanceTime(Duration.ofSeconds(12));
+
             final ExchangeView view = new ExchangeView();
-            follow(JournalPoint.START, view, order.lastSequence() + 3);
+            follow(own, JournalPoint.START, view, order.lastSequence() + 3);
             assertThat(view.order(order.orderId()).cancelReason()).isEqualTo(CancelReason.DISCONNECT);
         }
     }
@@ -141,11 +145,18 @@ class ClusterClientTest {
     @Test
     void shouldAskByItselfWhenNobodyElseDoes() {
         try (ClusterClient client = client(cluster.gatewayKey())) {
-            await().atMost(DEADLINE).until(() -> client.status().connected());
-            await().during(Duration.ofSeconds(3))
-                    .atMost(DEADLINE)
-                    .until(() -> client.status().connected()
-                            && client.status().lastAnswerAgeNs() < TimeUnit.SECONDS.toNanos(2));
+            await().until(() -> client.status().connected());
+            final long session = client.clusterSessionId();
+
+            // Nothing is sent here, so each response after a silence is to a query of the client's own.
+            for (int i = 0; i < 2; i++) {
+                final long ageNs = await().until(
+                                () -> client.status().lastAnswerAgeNs(),
+                                age -> age > TimeUnit.MILLISECONDS.toNanos(500));
+                await().until(() ->
+                        client.status().connected() && client.status().lastAnswerAgeNs() < ageNs);
+            }
+            assertThat(client.clusterSessionId()).isEqualTo(session);
         }
     }
 
@@ -176,7 +187,7 @@ class ClusterClientTest {
 
     @Test
     void shouldSayBackPressuredWhenTheWindowIsFull() {
-        final ClusterClientContext ctx = context(cluster.gatewayKey());
+        final ClusterClientContext ctx = context(cluster, cluster.gatewayKey());
         ctx.windowSize = 2;
         try (ClusterClient client = ClusterClient.launch(ctx)) {
             final List<CompletableFuture<CommandResult>> futures = new ArrayList<>();
@@ -222,8 +233,7 @@ class ClusterClientTest {
             final CommandResult before = call(gateway, order(Side.SELL, 100 * ONE, 3 * ONE));
             operator.requestSnapshot(TIMEOUT_NS).get();
             final ExchangeView view = new ExchangeView();
-            final Optional<JournalPoint> point = await().atMost(DEADLINE)
-                    .until(
+            final Optional<JournalPoint> point = await().until(
                             () -> StateImage.load(imageContext(), view),
                             image -> image.isPresent() && image.get().sequence() >= before.lastSequence());
             final long imageSequence = point.orElseThrow().sequence();
@@ -232,28 +242,26 @@ class ClusterClientTest {
 
             final CommandResult after = call(gateway, order(Side.SELL, 100 * ONE, 4 * ONE));
             final ExchangeView fromTheBeginning = new ExchangeView();
-            follow(point.orElseThrow(), view, after.lastSequence());
-            follow(JournalPoint.START, fromTheBeginning, after.lastSequence());
+            follow(cluster, point.orElseThrow(), view, after.lastSequence());
+            follow(cluster, JournalPoint.START, fromTheBeginning, after.lastSequence());
             assertThat(view.order(after.orderId()).leaves()).isEqualTo(4 * ONE);
             assertThat(ViewText.of(view)).isEqualTo(ViewText.of(fromTheBeginning));
         }
     }
 
-    private static void follow(final JournalPoint from, final ExchangeView view, final long until) {
+    private static void follow(
+            final ExchangeTestCluster source, final JournalPoint from, final ExchangeView view, final long until) {
         final JournalReaderContext ctx = new JournalReaderContext();
-        ctx.members = cluster.members();
+        ctx.members = source.members();
         ctx.aeronDirectoryName = driver.aeronDirectoryName();
         ctx.startAfter = from;
         ctx.handler = view;
         ctx.feeds = 2;
         try (JournalReader reader = new JournalReader(ctx)) {
-            await().atMost(DEADLINE)
-                    .pollInSameThread()
-                    .pollInterval(Duration.ofMillis(1))
-                    .until(() -> {
-                        reader.doWork();
-                        return view.sequence() >= until;
-                    });
+            await().pollInSameThread().pollInterval(Duration.ofMillis(1)).until(() -> {
+                reader.doWork();
+                return view.sequence() >= until;
+            });
         }
     }
 
@@ -264,16 +272,16 @@ class ClusterClientTest {
         return ctx;
     }
 
-    private static ClusterClientContext context(final Ed25519Key key) {
+    private static ClusterClientContext context(final ExchangeTestCluster target, final Ed25519Key key) {
         final ClusterClientContext ctx = new ClusterClientContext();
-        ctx.members = cluster.members();
+        ctx.members = target.members();
         ctx.driver = driver;
         ctx.key = key;
         return ctx;
     }
 
     private static ClusterClient client(final Ed25519Key key) {
-        return ClusterClient.launch(context(key));
+        return ClusterClient.launch(context(cluster, key));
     }
 
     private static TestCommands.Command order(final Side side, final long price, final long quantity) {

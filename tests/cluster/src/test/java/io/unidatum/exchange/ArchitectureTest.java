@@ -3,18 +3,51 @@ package io.unidatum.exchange;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.unidatum.exchange.book.MatchingBook;
+import io.unidatum.exchange.node.ExchangeNode;
+import io.unidatum.exchange.node.ExchangeTestCluster;
+import io.unidatum.exchange.runtime.Ed25519Key;
+import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.testing.Slow;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Random;
 
 /** Which package may depend on which: the engine on no Aeron, clock or log. */
-@AnalyzeClasses(packages = "io.unidatum.exchange", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.unidatum.exchange", importOptions = ArchitectureTest.NodeModules.class)
 class ArchitectureTest {
+    private static final List<Class<?>> ONE_OF_EACH_MODULE =
+            List.of(ExchangeNode.class, MatchingBook.class, Ed25519Key.class, Side.class);
+
+    /** Selects the jars or folders that a node consists of. The fixtures on the class path share their packages. */
+    static final class NodeModules implements ImportOption {
+        private static final List<String> ROOTS = ONE_OF_EACH_MODULE.stream()
+                .map(type ->
+                        type.getProtectionDomain().getCodeSource().getLocation().getPath())
+                .toList();
+
+        @Override
+        public boolean includes(final Location location) {
+            return ROOTS.stream().anyMatch(location::contains);
+        }
+    }
+
+    @ArchTest
+    static void shouldJudgeTheNodesModulesAndNoFixture(final JavaClasses classes) {
+        assertThat(ONE_OF_EACH_MODULE).allMatch(classes::contain);
+        assertThat(List.of(ExchangeTestCluster.class, Slow.class, ArchitectureTest.class))
+                .noneMatch(classes::contain);
+    }
+
     @ArchTest
     static final ArchRule ENGINE_IS_PURE = classes()
             .that()

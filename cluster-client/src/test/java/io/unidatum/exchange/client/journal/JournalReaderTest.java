@@ -9,6 +9,7 @@ import io.unidatum.exchange.client.ClientDriverContext;
 import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.protocol.JournalLayout;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +21,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class JournalReaderTest {
-    private static final Duration DEADLINE = Duration.ofSeconds(30);
 
     private final List<TestMember> members = new ArrayList<>();
     private final List<MemberEndpoints> endpoints = MemberEndpoints.parse("127.0.0.1,127.0.0.1", FreePorts.basePort(2));
@@ -143,6 +143,7 @@ class JournalReaderTest {
     }
 
     @Test
+    @Slow
     void shouldNotEvenPauseWithTwoFeedsWhenAMemberDies() throws IOException {
         final TestMember first = member(0);
         final TestMember second = member(1);
@@ -163,6 +164,7 @@ class JournalReaderTest {
     }
 
     @Test
+    @Slow
     void shouldReadALongHistoryFromOneMemberUntilItsEndIsNear() throws IOException {
         final TestMember first = member(0);
         final TestMember second = member(1);
@@ -289,6 +291,7 @@ class JournalReaderTest {
     }
 
     @Test
+    @Slow
     void shouldGoOnAfterStandingStillForSoLongThatItsDriverGaveItUp() throws IOException {
         driver.close();
         final ClientDriverContext ctx = new ClientDriverContext();
@@ -303,7 +306,7 @@ class JournalReaderTest {
         stepUntil(() -> events.point().equals(frames.point()));
 
         final long standStillUntilNs = System.nanoTime() + 2_500_000_000L;
-        await().atMost(DEADLINE).until(() -> System.nanoTime() > standStillUntilNs);
+        await().until(() -> System.nanoTime() > standStillUntilNs);
         append(frames, 10, member);
         stepUntil(() -> events.point().equals(frames.point()));
     }
@@ -354,15 +357,11 @@ class JournalReaderTest {
     }
 
     private void stepUntil(final BooleanSupplier condition) {
-        await().atMost(DEADLINE)
-                .pollInSameThread()
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofNanos(100_000))
-                .until(() -> {
-                    for (int i = 0; i < 100 && reader.doWork() > 0; i++) {
-                        Thread.onSpinWait();
-                    }
-                    return condition.getAsBoolean();
-                });
+        await().pollInSameThread().pollInterval(Duration.ofNanos(100_000)).until(() -> {
+            for (int i = 0; i < 100 && reader.doWork() > 0; i++) {
+                Thread.onSpinWait();
+            }
+            return condition.getAsBoolean();
+        });
     }
 }

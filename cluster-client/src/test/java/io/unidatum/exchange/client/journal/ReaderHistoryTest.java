@@ -7,6 +7,7 @@ import io.unidatum.exchange.node.ClusterRollback;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.node.TestSession;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.util.function.Predicate;
 import org.agrona.CloseHelper;
@@ -14,8 +15,11 @@ import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A reader of three real nodes, which stay idle after they have lost history. */
+@Execution(ExecutionMode.CONCURRENT)
 class ReaderHistoryTest {
     private final ExchangeTestCluster cluster = ExchangeTestCluster.launch(3);
     private JournalReader reader;
@@ -45,6 +49,7 @@ class ReaderHistoryTest {
     }
 
     @Test
+    @Slow
     void shouldContinueThroughElectionsAndReplays() {
         cluster.bootstrap(1);
         read(JournalPoint.START);

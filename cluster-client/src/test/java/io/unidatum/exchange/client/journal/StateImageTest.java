@@ -9,6 +9,7 @@ import io.unidatum.exchange.client.ClientDriverContext;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -64,7 +65,9 @@ class StateImageTest {
         record(member, cutOff);
         record(member, List.of());
 
-        assertThat(StateImage.load(context(), view)).contains(OLD);
+        final StateImageContext withOneDown = context();
+        withOneDown.members = endpoints;
+        assertThat(StateImage.load(withOneDown, view)).contains(OLD);
         assertThat(view.sequence()).isEqualTo(10);
         assertThat(view.assets()).hasSize(1);
         assertThat(view.asset("OLD")).isNotNull();
@@ -82,6 +85,7 @@ class StateImageTest {
     }
 
     @Test
+    @Slow
     void shouldWaitForALargeSnapshotAsLongAsItGoesOn() throws IOException {
         final String[] assets = new String[20_000];
         Arrays.fill(assets, "MANY");
@@ -105,7 +109,10 @@ class StateImageTest {
     @Test
     void shouldFindNothingWhereNoSnapshotWasTaken() throws IOException {
         member(0);
-        assertThat(StateImage.load(context(), view)).isEmpty();
+        final StateImageContext withOneDown = context();
+        withOneDown.members = endpoints;
+
+        assertThat(StateImage.load(withOneDown, view)).isEmpty();
     }
 
     @Test
@@ -130,7 +137,8 @@ class StateImageTest {
     private StateImageContext context() {
         final StateImageContext ctx = new StateImageContext();
         ctx.aeronDirectoryName = driver.aeronDirectoryName();
-        ctx.members = endpoints;
+        // A member that does not run costs a second of waiting.
+        ctx.members = members.size() == 1 ? endpoints.subList(0, 1) : endpoints;
         return ctx;
     }
 

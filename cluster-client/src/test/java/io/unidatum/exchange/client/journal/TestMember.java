@@ -12,12 +12,11 @@ import io.aeron.archive.codecs.SourceLocation;
 import io.aeron.archive.status.RecordingPos;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.unidatum.exchange.node.TestFolders;
 import io.unidatum.exchange.protocol.JournalLayout;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -43,8 +42,8 @@ final class TestMember implements AutoCloseable {
 
     TestMember(final MemberEndpoints endpoints) throws IOException {
         this.endpoints = endpoints;
-        folder = Files.createTempDirectory("test-member");
-        final String directory = "/dev/shm/test-member-" + UUID.randomUUID();
+        folder = TestFolders.create("test-member");
+        final String directory = folder.resolve("aeron").toString();
         driver = MediaDriver.launch(new MediaDriver.Context()
                 .aeronDirectoryName(directory)
                 .threadingMode(ThreadingMode.INVOKER)

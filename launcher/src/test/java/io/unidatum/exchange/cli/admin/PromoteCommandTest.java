@@ -11,6 +11,7 @@ import io.unidatum.exchange.runtime.site.LeaseGrantor;
 import io.unidatum.exchange.runtime.site.LeaseGrantor.State;
 import io.unidatum.exchange.runtime.site.LeaseHolder;
 import io.unidatum.exchange.runtime.site.SiteLease;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.RandomAccessFile;
@@ -210,6 +211,7 @@ class PromoteCommandTest {
 
     @Test
     @Order(12)
+    @Slow
     void shouldTakeOverAndKeepTheFirstSiteDownAlthoughTheWitnessWasNotAsked() throws IOException {
         assertThat(promote(0, "--first-site-is-off", "--even-if-behind"))
                 .contains("The nodes run", "PostgreSQL is promoted", "The gateways take orders");

@@ -22,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +63,7 @@ final class TwoSites implements AutoCloseable {
         Files.createFile(folder.resolve("postgres/standby.signal"));
         Files.writeString(
                 folder.resolve("postgres/postgresql.auto.conf"),
-                "primary_conninfo = 'host=%s port=%d'%nwal_retrieve_retry_interval = 500ms%n"
+                "primary_conninfo = 'host=%s port=%d'%nwal_retrieve_retry_interval = 100ms%n"
                         .formatted(HOST, relayPort));
         replica = keep(startPostgres());
     }
@@ -166,7 +165,6 @@ final class TwoSites implements AutoCloseable {
             final LedgerAdapter ledger = LedgerAdapter.launch(ctx);
             try (ledger) {
                 Awaitility.await("the keys in the ledger")
-                        .atMost(Duration.ofMinutes(1))
                         .until(() -> Sql.is(connection, "SELECT count(*) > 1 FROM principals"));
             }
             Sql.execute(connection, """

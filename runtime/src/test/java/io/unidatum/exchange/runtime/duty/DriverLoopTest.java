@@ -8,7 +8,7 @@ import io.aeron.Publication;
 import io.aeron.Subscription;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.status.SystemCounterDescriptor;
-import java.util.UUID;
+import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -21,6 +21,7 @@ import org.agrona.concurrent.status.AtomicCounter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class DriverLoopTest {
     private static final int STREAM = 7;
@@ -29,10 +30,10 @@ class DriverLoopTest {
     private MediaDriver driver;
 
     @BeforeEach
-    void start() {
+    void start(@TempDir final Path folder) {
         loop = DriverLoop.start("loop-under-test", Thread::new);
         driver = loop.launch(new MediaDriver.Context()
-                .aeronDirectoryName("/dev/shm/exchange-test-" + UUID.randomUUID())
+                .aeronDirectoryName(folder.resolve("aeron").toString())
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true));
     }

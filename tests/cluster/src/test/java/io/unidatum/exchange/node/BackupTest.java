@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backups of a running cluster, and a cluster made of one. In order: the second test replaces the cluster's data. */
+/** Backups of a running cluster, and a cluster made of one. In order: the last two tests replace and stop it. */
 @Timeout(120)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BackupTest {
@@ -86,6 +86,54 @@ class BackupTest {
 
     @Test
     @Order(2)
+    void shouldFindWhatIsWrongWithABackup() throws IOException {
+        final Path folder = backup().take();
+        final BackupRestore restore = new BackupRestore(folder);
+        final String file = restore.manifest().files().keySet().stream()
+                .filter(name -> name.endsWith(".rec"))
+                .findFirst()
+                .orElseThrow();
+        try (FileChannel channel = FileChannel.open(folder.resolve(file), StandardOpenOption.WRITE)) {
+            channel.write(ByteBuffer.wrap(new byte[] {1}), 200);
+        }
+        assertThatThrownBy(restore::verify).isInstanceOf(BackupException.class).hasMessageContaining(file);
+        Files.delete(folder.resolve(file));
+        assertThatThrownBy(restore::verify).hasMessageContaining("is missing");
+        assertThatThrownBy(() -> new BackupRestore(directory)).hasMessageContaining("is not a complete backup");
+    }
+
+    @Test
+    @Order(3)
+    void shouldKeepTheNewestBackups() throws IOException {
+        final Path newest = backup().take();
+        assertThat(NodeBackup.list(directory)).hasSizeGreaterThan(1);
+        NodeBackup.prune(directory, 1);
+        assertThat(NodeBackup.list(directory)).containsExactly(newest);
+    }
+
+    @Test
+    @Order(4)
+    void shouldLeaveABackupAloneThatIsStillBeingMade() {
+        final AtomicReference<Throwable> second = new AtomicReference<>();
+        final Path first = new NodeBackup(
+                        cluster.members(),
+                        directory,
+                        cluster.clientAeronDirectoryName() + "-backup-first",
+                        "127.0.0.1",
+                        () -> {
+                            if (second.get() == null) {
+                                second.set(catchThrowable(() -> backup().take()));
+                            }
+                            return false;
+                        })
+                .take();
+
+        assertThat(second.get()).hasMessageContaining("another one is being made");
+        new BackupRestore(first).verify();
+    }
+
+    @Test
+    @Order(5)
     void shouldRestoreAllNodesOntoEmptyFolders() {
         trade(10);
         cluster.takeSnapshot();
@@ -117,54 +165,6 @@ class BackupTest {
         final List<TestJournal.Frame> first = cluster.journal(0);
         assertThat(cluster.journal(1)).isEqualTo(first);
         assertThat(cluster.journal(2)).isEqualTo(first);
-    }
-
-    @Test
-    @Order(3)
-    void shouldFindWhatIsWrongWithABackup() throws IOException {
-        final Path folder = backup().take();
-        final BackupRestore restore = new BackupRestore(folder);
-        final String file = restore.manifest().files().keySet().stream()
-                .filter(name -> name.endsWith(".rec"))
-                .findFirst()
-                .orElseThrow();
-        try (FileChannel channel = FileChannel.open(folder.resolve(file), StandardOpenOption.WRITE)) {
-            channel.write(ByteBuffer.wrap(new byte[] {1}), 200);
-        }
-        assertThatThrownBy(restore::verify).isInstanceOf(BackupException.class).hasMessageContaining(file);
-        Files.delete(folder.resolve(file));
-        assertThatThrownBy(restore::verify).hasMessageContaining("is missing");
-        assertThatThrownBy(() -> new BackupRestore(directory)).hasMessageContaining("is not a complete backup");
-    }
-
-    @Test
-    @Order(4)
-    void shouldKeepTheNewestBackups() throws IOException {
-        final Path newest = backup().take();
-        assertThat(NodeBackup.list(directory)).hasSizeGreaterThan(1);
-        NodeBackup.prune(directory, 1);
-        assertThat(NodeBackup.list(directory)).containsExactly(newest);
-    }
-
-    @Test
-    @Order(5)
-    void shouldLeaveABackupAloneThatIsStillBeingMade() {
-        final AtomicReference<Throwable> second = new AtomicReference<>();
-        final Path first = new NodeBackup(
-                        cluster.members(),
-                        directory,
-                        cluster.clientAeronDirectoryName() + "-backup-first",
-                        "127.0.0.1",
-                        () -> {
-                            if (second.get() == null) {
-                                second.set(catchThrowable(() -> backup().take()));
-                            }
-                            return false;
-                        })
-                .take();
-
-        assertThat(second.get()).hasMessageContaining("another one is being made");
-        new BackupRestore(first).verify();
     }
 
     @Test

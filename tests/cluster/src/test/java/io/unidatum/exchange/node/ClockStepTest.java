@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.runtime.time.SlewedClock;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.testing.Slow;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.agrona.concurrent.HighResolutionClock;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Somebody sets the clock of a machine with a node on it: nobody elects, and no session ends. */
 @Timeout(60)
+@Slow
 class ClockStepTest {
     private static final long ONE = 100_000_000L;
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);

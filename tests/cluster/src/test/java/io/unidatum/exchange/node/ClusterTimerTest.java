@@ -9,11 +9,13 @@ import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.event.InstrumentStatusChangedDecoder;
 import io.unidatum.exchange.sbe.event.JournalFrameDecoder;
+import io.unidatum.exchange.testing.Slow;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -21,19 +23,19 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** What has come due is done without any command, on all members alike, whatever happens to the leader meanwhile. */
 @Timeout(120)
 class ClusterTimerTest {
-    private static ExchangeTestCluster cluster;
+    private ExchangeTestCluster cluster;
 
     @RegisterExtension
     final LoggedErrors errors = new LoggedErrors();
 
-    @BeforeAll
-    static void launch() {
+    @BeforeEach
+    void launch() {
         cluster = ExchangeTestCluster.launch(3);
         cluster.bootstrap(1);
     }
 
-    @AfterAll
-    static void close() {
+    @AfterEach
+    void close() {
         cluster.close();
     }
 
@@ -46,6 +48,7 @@ class ClusterTimerTest {
     }
 
     @Test
+    @Slow
     void shouldEndAHaltUnderANewLeader() {
         final int leader = cluster.awaitLeader();
         final long last = halt(DEC_USD, 2_500);
@@ -59,6 +62,7 @@ class ClusterTimerTest {
     }
 
     @Test
+    @Slow
     void shouldEndAHaltAfterARestartFromASnapshot() {
         final long last = halt(DEC_USD, 5_000);
         cluster.takeSnapshot();
@@ -69,6 +73,7 @@ class ClusterTimerTest {
     }
 
     @Test
+    @Slow
     void shouldEndAHaltAfterARestartFromTheLog() {
         final long last = halt(DEC_USD, 2_000);
         cluster.stopAll();
@@ -79,7 +84,7 @@ class ClusterTimerTest {
     }
 
     /** Halts instruments, each for some milliseconds. Returns the last event's sequence. */
-    private static long halt(final long... instrumentsAndTimes) {
+    private long halt(final long... instrumentsAndTimes) {
         long last = 0;
         try (TestSession operator = cluster.connect(cluster.operatorKey())) {
             for (int i = 0; i < instrumentsAndTimes.length; i += 2) {
@@ -95,14 +100,16 @@ class ClusterTimerTest {
         return last;
     }
 
-    private static void awaitSequence(final long sequence) {
-        await(
-                "event " + sequence + " on a leader",
-                () -> cluster.node(cluster.awaitLeader()).facts().lastSequence() >= sequence);
+    /** Lets the clock run fast meanwhile, in steps far below the heartbeat timeout. */
+    private void awaitSequence(final long sequence) {
+        await("event " + sequence + " on a leader", () -> {
+            cluster.advanceTime(Duration.ofMillis(20));
+            return cluster.node(cluster.awaitLeader()).facts().lastSequence() >= sequence;
+        });
     }
 
     /** The last events, all of which are changes of a status, of all members alike. */
-    private static List<String> lastEvents(final int count) {
+    private List<String> lastEvents(final int count) {
         cluster.awaitSameJournals();
         final List<TestJournal.Frame> frames = cluster.journal(0);
         assertThat(cluster.journal(1)).isEqualTo(frames);

@@ -6,16 +6,17 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.driver.status.StreamCounter;
 import io.unidatum.exchange.node.service.ExchangeService;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.unidatum.exchange.testing.Slow;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A node follows a leader that is gone before the node's service has joined its log. */
+@Slow
 class EndedLogTest {
     private static final int NOBODY = -1;
 
@@ -24,15 +25,17 @@ class EndedLogTest {
 
     @Test
     @Timeout(180)
-    void shouldFollowTheNextLeaderWhenTheServiceWaitsForALogThatHasEnded() {
+    void shouldFollowTheNextLeaderWhenTheServiceWaitsForALogThatHasEnded() throws InterruptedException {
         try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(
-                3, ctx -> ctx.service = parts -> HoldableService.of(new ExchangeService(parts), () -> isHeld(ctx)))) {
+                3,
+                ctx -> ctx.service =
+                        parts -> HoldableService.of(new ExchangeService(parts), () -> held.test(ctx.memberId)))) {
             cluster.bootstrap(1);
             final int first = cluster.awaitLeader();
             final Set<Integer> firstLog = logs(cluster, (first + 1) % 3);
             // The next leader's service too: once it has joined, the leader writes to its log, and a log with something
             // that the waiting consensus module has not read does not end.
-            held = memberId -> true;
+            held = memberId -> memberId != first;
             cluster.abort(first);
             final AtomicInteger follower = new AtomicInteger(NOBODY);
             ExchangeTestCluster.await("a follower of the next leader", () -> {
@@ -42,8 +45,12 @@ class EndedLogTest {
             final int waiting = follower.get();
 
             final int second = 3 - first - waiting;
-            cluster.abort(second);
+            // Its service may go on as soon as nobody hears it. A held thread would delay the end by seconds.
+            final ExchangeNode ending = cluster.node(second);
+            final CompletableFuture<Void> aborted = CompletableFuture.runAsync(() -> cluster.abort(second));
+            ending.awaitTermination();
             held = memberId -> memberId == waiting;
+            aborted.join();
             cluster.startAll();
             ExchangeTestCluster.await("the next leader", () -> cluster.isLeading(first) || cluster.isLeading(second));
             // A driver lets subscribers join the log of a leader that is gone for some seconds more.
@@ -52,11 +59,6 @@ class EndedLogTest {
 
             cluster.awaitSameJournals();
         }
-    }
-
-    /** A node that is being ended is not held up. */
-    private boolean isHeld(final ExchangeNodeContext ctx) {
-        return held.test(ctx.memberId) && Files.exists(Path.of(ctx.aeronDirectoryName));
     }
 
     private static int follower(final ExchangeTestCluster cluster) {

@@ -10,6 +10,7 @@ import io.unidatum.exchange.node.archive.SnapshotList;
 import io.unidatum.exchange.node.disk.HousekeepingFacts;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.testing.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,7 @@ class HousekeepingTest {
     }
 
     @Test
+    @Slow
     void shouldKeepTheDiskBoundedWhileConsumersAcknowledge() {
         long most = 0;
         try (JournalLoad load = new JournalLoad(cluster)) {
@@ -120,6 +122,7 @@ class HousekeepingTest {
     }
 
     @Test
+    @Slow
     void shouldSayOfAMemberThatWasAwayForTooLongThatItCannotCatchUp() {
         final int away = (cluster.awaitLeader() + 1) % cluster.size();
         cluster.stop(away);

@@ -22,7 +22,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
@@ -79,7 +78,7 @@ final class JournalFixture implements AutoCloseable {
         ctx.memberId = 0;
         ctx.dataDir = dataDir;
         ctx.idleStrategy = IdleStrategies.BACKOFF;
-        ctx.aeronDirectoryName = "/dev/shm/exchange-test-" + UUID.randomUUID();
+        ctx.aeronDirectoryName = TestFolders.create("exchange-test").toString();
         ctx.storageChecks = false;
         settings.accept(ctx);
         ctx.conclude();

@@ -12,6 +12,7 @@ import io.unidatum.exchange.node.backup.NodeBackup;
 import io.unidatum.exchange.node.disk.HousekeepingFacts;
 import io.unidatum.exchange.node.membership.MemberCopy;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -82,6 +83,7 @@ class MemberJoiningTest {
     /** A long copy: meanwhile the others take snapshots, and delete the log up to them. */
     @Test
     @Order(2)
+    @Slow
     void shouldBackUpWhatANodeCanStartOnWhileTheLogIsTrimmed(@TempDir final Path directory) {
         fillSegments();
         final AtomicBoolean isTrimmed = new AtomicBoolean();
@@ -109,6 +111,7 @@ class MemberJoiningTest {
 
     @Test
     @Order(3)
+    @Slow
     void shouldRejoinWithoutItsDataWhereLogAndJournalAreTrimmed() {
         // The member that was restored has the journal from its start on, until the next snapshot.
         cluster.takeSnapshot();
@@ -132,6 +135,7 @@ class MemberJoiningTest {
 
     @Test
     @Order(4)
+    @Slow
     void shouldHoldWhatWasAcknowledgedWhenTheOthersDieAfterItIsBack() {
         final int lost = follower();
         wipe(lost);
@@ -171,6 +175,7 @@ class MemberJoiningTest {
 
     @Test
     @Order(6)
+    @Slow
     void shouldNotWaitForTheJournalOfAMemberThatIsDown() throws IOException {
         final long recordingId = journalRecordingId(2);
         cluster.stopAll();

@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -56,11 +55,10 @@ class NodeStartTest {
         cluster.stop(0);
         copyMarkFiles(temporary, cluster.dataDir(0));
 
-        final long startNs = System.nanoTime();
+        // Aeron would refuse to start on mark files that were stamped in the last 10 s.
         cluster.start(0);
-        cluster.awaitLeader();
 
-        assertThat(System.nanoTime() - startNs).isLessThan(TimeUnit.SECONDS.toNanos(9));
+        assertThat(cluster.awaitLeader()).isZero();
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.testing.Slow;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -83,7 +84,9 @@ class ReplicationTest {
         try (TestSession deaf = cluster.connect(cluster.gatewayKey());
                 TestSession gateway = cluster.connect(cluster.gatewayKey())) {
             ExchangeTestCluster.await("answers that cannot be sent", () -> {
-                deaf.offer(TestCommands.cancelOrder(FIRST_ACCOUNT, Long.MAX_VALUE));
+                for (int i = 0; i < 20; i++) {
+                    deaf.offer(TestCommands.cancelOrder(FIRST_ACCOUNT, Long.MAX_VALUE));
+                }
                 return cluster.node(leader).facts().egressDropped() > droppedBefore;
             });
             accept(gateway, sell(1));
@@ -110,6 +113,7 @@ class ReplicationTest {
     }
 
     @Test
+    @Slow
     void shouldLetAFollowerReturnThatHasMissedNothing() {
         final int follower = (cluster.awaitLeader() + 1) % 3;
 
@@ -132,6 +136,7 @@ class ReplicationTest {
     }
 
     @Test
+    @Slow
     void shouldResumeAllJournalsAfterARestartOfAllMembers() {
         trade(20);
         cluster.stopAll();

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aeron.archive.checksum.Checksum;
 import io.unidatum.exchange.node.archive.FrameChecksum;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.testing.Slow;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -49,6 +50,7 @@ class SlowDiskTest {
     }
 
     @Test
+    @Slow
     void shouldTradeOnWhenTheLeadersDiskIsSlow() {
         tradeWithSlowDiskOf(cluster.awaitLeader());
     }

@@ -51,7 +51,7 @@ class StandbyTest {
     static void launch() throws IOException {
         first = ExchangeTestCluster.launch(3);
         first.bootstrap(2);
-        second = new ExchangeTestCluster(3, ctx -> ctx.election.startupCanvassTimeoutNs = 4_000_000_000L);
+        second = new ExchangeTestCluster(3, ctx -> {});
     }
 
     @AfterAll

@@ -3,6 +3,7 @@ package io.unidatum.exchange.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.node.service.ExchangeService;
+import io.unidatum.exchange.testing.Slow;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Timeout;
  * A service that never joins the new leader's log. Here its thread stands still, which is the same to the node's
  * consensus module as a service that failed.
  */
+@Slow
 class StuckElectionTest {
     private volatile boolean isHeld;
 

@@ -11,19 +11,25 @@ import io.aeron.driver.MinMulticastFlowControlSupplier;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.unidatum.exchange.node.FreePorts;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.UUID;
 import org.agrona.CloseHelper;
 import org.agrona.collections.MutableLong;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A replay and, far ahead of it, the live log, which another follower keeps up with. */
 class LogReceiverTest {
     private static final int STREAM_ID = 100;
     private static final String LOG = "|session-id=7|term-length=1m|init-term-id=0|term-id=0|term-offset=";
     private static final String RECEIVERS = "fc-receivers";
+
+    @TempDir
+    static Path folder;
 
     private final int port = FreePorts.basePort(1);
     private final String replayEndpoint = "aeron:udp?endpoint=127.0.0.1:" + port;
@@ -98,7 +104,9 @@ class LogReceiverTest {
     }
 
     private static MediaDriver driver(final MediaDriver.Context context) {
-        return MediaDriver.launchEmbedded(context.threadingMode(ThreadingMode.SHARED)
+        return MediaDriver.launch(context.aeronDirectoryName(
+                        folder.resolve(UUID.randomUUID().toString()).toString())
+                .threadingMode(ThreadingMode.SHARED)
                 .termBufferSparseFile(true)
                 .dirDeleteOnShutdown(true));
     }

@@ -2,6 +2,7 @@ package io.unidatum.exchange.node.years;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.testing.Slow;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -22,8 +23,14 @@ class ConsensusTest {
         return Stream.of(Case.values()).flatMap(each -> Stream.of(Arguments.of(each, 3), Arguments.of(each, 5)));
     }
 
+    @Test
+    void shouldSurviveAForeignTail() throws Exception {
+        assertThat(run("foreign-tail", 3, 1, "")).doesNotContainKey("violation");
+    }
+
     @ParameterizedTest
     @MethodSource("cases")
+    @Slow
     void shouldSurviveScriptedFaults(final Case scripted, final int members) throws Exception {
         assertThat(run(Names.of(scripted), members, 1, "")).doesNotContainKey("violation");
     }
@@ -31,6 +38,7 @@ class ConsensusTest {
     /** Proves that the script still reaches its fault. A missed step or a stalled cluster does not count. */
     @ParameterizedTest
     @MethodSource("cases")
+    @Slow
     void shouldLoseSafetyWithoutTheRule(final Case scripted, final int members) throws Exception {
         assertThat((String) run(Names.of(scripted), members, 1, Names.of(scripted.rule))
                         .get("violation"))
@@ -48,6 +56,7 @@ class ConsensusTest {
 
     @ParameterizedTest
     @CsvSource({"3, 1", "3, 4", "5, 3", "5, 12"})
+    @Slow
     void shouldSurviveRandomFaults(final int members, final long seed) throws Exception {
         assertThat(run(Trial.SEARCH, members, seed, ""))
                 .doesNotContainKey("violation")
@@ -55,6 +64,7 @@ class ConsensusTest {
     }
 
     @Test
+    @Slow
     void shouldRepeatASearchRunExactlyInAnotherJvm() throws Exception {
         final Trial trial = new Trial(Trial.SEARCH, 3, 2, "");
         try (Worker worker = new Worker()) {

@@ -2,6 +2,7 @@ package io.unidatum.exchange.node.years;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.testing.Slow;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Short runs of {@code exchange drill years}. If one fails, the nodes' log stays in the temporary folder. */
+@Slow
 class YearsTest {
     private static final YearsDrill DRILL = new YearsDrill();
 
