@@ -138,7 +138,11 @@ public final class ConsensusDrill {
             System.out.println("  to repeat it: make -f Makefile.exchange drill NAME=consensus " + trial + " RUNS=1");
         } else {
             System.out.println(trial + " hash " + outcome.get("hash") + " ok");
-            Files.delete(log);
+            if (outcome.containsKey("node_exits") || outcome.containsKey("nodes_left_behind")) {
+                System.out.println("  a node exited or was left behind, and recovered: " + log);
+            } else {
+                Files.delete(log);
+            }
         }
     }
 
