@@ -217,7 +217,7 @@ class ClusterClientFailoverTest {
             }
         };
         final JournalReaderContext ctx = new JournalReaderContext();
-        ctx.members = cluster.members();
+        ctx.members = List.of(cluster.members().get(cluster.awaitLeader()));
         ctx.aeronDirectoryName = driver.aeronDirectoryName();
         ctx.startAfter = JournalPoint.START;
         ctx.handler = handler;

@@ -164,7 +164,8 @@ public final class Standby implements AutoCloseable {
         if (damaged.isPresent()) {
             throw damage(damaged.get());
         }
-        leases = LeaseGrantor.ofStandby(ctx.dataDir, ctx.memberId, ctx.members.size(), folder::hasCopy);
+        leases = LeaseGrantor.ofStandby(
+                ctx.dataDir, ctx.memberId, ctx.members.size(), folder::hasCopy, options.leaseClock);
         final MemberEndpoints own = ctx.endpoints();
         archive = new CopyArchive(
                 ctx.aeronDirectoryName, ctx.archiveDir(), own.host(), ctx.archiveSegmentLength, ctx.fileSyncLevel);

@@ -5,6 +5,7 @@ import io.unidatum.exchange.runtime.settings.Endpoints;
 import io.unidatum.exchange.runtime.settings.Setting;
 import java.time.Duration;
 import java.util.List;
+import org.agrona.concurrent.NanoClock;
 
 /** What a {@link Standby} needs beyond the settings of its node. */
 public final class StandbyOptions {
@@ -13,6 +14,9 @@ public final class StandbyOptions {
 
     /** Shown by whoever promotes it. */
     public String secret;
+
+    /** Measures the age of the last lease that was granted. */
+    public NanoClock leaseClock = System::nanoTime;
 
     @Setting(
             name = "STANDBY_POSTGRES",

@@ -60,7 +60,8 @@ public final class WitnessCommand extends DataCommand {
         return Serving.until(
                 Witness.NAME,
                 data,
-                serving -> new Witness(network.bindHost, witness.port, data.resolve(witness.file), shared));
+                serving -> new Witness(
+                        network.bindHost, witness.port, data.resolve(witness.file), shared, System::nanoTime));
     }
 
     private void enrol(final String shared) {

@@ -77,6 +77,7 @@ class PromoteCommandTest {
 
     @Test
     @Order(2)
+    @Slow
     void shouldRefuseIfOneStandbyHasAnotherSecret() {
         sites.restart(2, options -> options.secret = "a mistyped secret");
         try {
@@ -88,6 +89,7 @@ class PromoteCommandTest {
 
     @Test
     @Order(3)
+    @Slow
     void shouldRefuseKeysWithTheWrongRole() throws IOException {
         final Path key = folder.resolve("gateway.key");
         sites.first.gatewayKey().save(key);
@@ -101,12 +103,14 @@ class PromoteCommandTest {
 
     @Test
     @Order(4)
+    @Slow
     void shouldRefuseAUserWhoMayNotPromotePostgres() {
         assertRefuses("may not promote", askWitness, "--postgres-user=writer");
     }
 
     @Test
     @Order(5)
+    @Slow
     void shouldRefuseWithoutTheReplicasStandby() {
         sites.stop(0);
         try {
@@ -118,6 +122,7 @@ class PromoteCommandTest {
 
     @Test
     @Order(6)
+    @Slow
     void shouldNotCountAStandbyThatFindsADamagedFile() throws IOException {
         final Path file;
         try (Stream<Path> files = Files.list(sites.context(1).archiveDir())) {
@@ -140,6 +145,7 @@ class PromoteCommandTest {
 
     @Test
     @Order(7)
+    @Slow
     void shouldRememberTheLagThroughARestart() throws IOException {
         for (final int member : MEMBERS) {
             sites.stop(member);
@@ -156,6 +162,7 @@ class PromoteCommandTest {
 
     @Test
     @Order(8)
+    @Slow
     void shouldNotTakeTheUnknownLagOfAnOlderFolderForNone() throws IOException {
         for (final int member : MEMBERS) {
             sites.stop(member);
@@ -170,6 +177,7 @@ class PromoteCommandTest {
 
     @Test
     @Order(9)
+    @Slow
     void shouldCompareLogPositionsWithALeaderThatResponds() {
         // Without further leases, the lag alone shows no loss.
         lease.close();
@@ -185,6 +193,7 @@ class PromoteCommandTest {
 
     @Test
     @Order(10)
+    @Slow
     void shouldNotRelyOnLeasesThatTheFirstSiteNoLongerAsksFor() throws IOException {
         lease.close();
         MEMBERS.forEach(PromoteCommandTest::follow);
@@ -200,6 +209,7 @@ class PromoteCommandTest {
     @Test
     @Order(11)
     void shouldNotBelieveThatASiteIsOffWhileItRenewsItsLease() throws Exception {
+        lease.close();
         sites.first.abort(0);
         MEMBERS.forEach(member -> sites.awaitFact(member, "following", false));
 
@@ -211,8 +221,9 @@ class PromoteCommandTest {
 
     @Test
     @Order(12)
-    @Slow
     void shouldTakeOverAndKeepTheFirstSiteDownAlthoughTheWitnessWasNotAsked() throws IOException {
+        // The command has to wait for the rest of the last lease.
+        sites.ageLeases(SiteLease.LENGTH.minusSeconds(1));
         assertThat(promote(0, "--first-site-is-off", "--even-if-behind"))
                 .contains("The nodes run", "PostgreSQL is promoted", "The gateways take orders");
 
@@ -221,6 +232,8 @@ class PromoteCommandTest {
         assertThat(returning.isHeld()).isFalse();
         assertThat(LeaseGrantor.epochOfNode(sites.context(0).dataDir)).isEqualTo(LeaseHolder.FIRST_EPOCH + 1);
 
+        returning.close();
+        sites.ageLeases(SiteLease.LENGTH.plusSeconds(1));
         assertThat(promote(0, askWitness)).contains("The gateways take orders");
         assertThat(sites.witness.health()).containsEntry("leases", State.REVOKED);
     }

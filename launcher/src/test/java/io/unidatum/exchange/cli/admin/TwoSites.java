@@ -22,12 +22,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.NanoClock;
 import org.awaitility.Awaitility;
 import org.flywaydb.core.Flyway;
 
@@ -49,6 +52,8 @@ final class TwoSites implements AutoCloseable {
     final EmbeddedPostgres replica;
 
     private final Path folder;
+    private final AtomicLong leaseOffsetNs = new AtomicLong();
+    private final NanoClock leaseClock = () -> System.nanoTime() + leaseOffsetNs.get();
     private final int relayPort = FreePorts.basePort(1);
     private final Deque<AutoCloseable> parts = new ConcurrentLinkedDeque<>(List.of(first));
 
@@ -58,7 +63,7 @@ final class TwoSites implements AutoCloseable {
         final Path secrets = Files.createDirectories(folder.resolve("secrets"));
         Files.writeString(secrets.resolve("promotion.secret"), SECRET);
         first.operatorKey().save(secrets.resolve("operator.key"));
-        witness = keep(new Witness(HOST, 0, folder.resolve("witness"), SECRET));
+        witness = keep(new Witness(HOST, 0, folder.resolve("witness"), SECRET, leaseClock));
         writeLedger();
         Files.createFile(folder.resolve("postgres/standby.signal"));
         Files.writeString(
@@ -107,6 +112,11 @@ final class TwoSites implements AutoCloseable {
                 SiteLease.LENGTH));
     }
 
+    /** Advances the clocks of all grantors. */
+    void ageLeases(final Duration time) {
+        leaseOffsetNs.addAndGet(time.toNanos());
+    }
+
     void stop(final int member) {
         CloseHelper.close(standbys[member]);
         standbys[member] = null;
@@ -117,6 +127,7 @@ final class TwoSites implements AutoCloseable {
         final StandbyOptions options = new StandbyOptions();
         options.firstSite = first.members();
         options.secret = SECRET;
+        options.leaseClock = leaseClock;
         options.postgres = Endpoints.of(unreachable.ingress());
         options.postgresPort = relayPort + member;
         changes.accept(options);

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.agrona.concurrent.NanoClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,10 +26,11 @@ public final class LeaseGrantor {
     private final GrantorRecord record;
     private final Map<String, Object> identity;
     private final BooleanSupplier hasCopy;
+    private final NanoClock clock;
     private final Enrolment enrolment = new Enrolment();
 
     /** The process before this one may have granted a lease just now. */
-    private long grantedNs = System.nanoTime();
+    private long grantedNs;
 
     /** A grantor passes through these in order, and never goes back. */
     public enum State {
@@ -37,16 +39,19 @@ public final class LeaseGrantor {
         REVOKED
     }
 
-    private LeaseGrantor(final Path file, final Map<String, Object> identity, final BooleanSupplier hasCopy)
+    private LeaseGrantor(
+            final Path file, final Map<String, Object> identity, final BooleanSupplier hasCopy, final NanoClock clock)
             throws IOException {
         record = new GrantorRecord(file);
         this.identity = identity;
         this.hasCopy = hasCopy;
+        this.clock = clock;
+        grantedNs = clock.nanoTime();
     }
 
     /** Opens a witness's file, which need not exist. */
-    public static LeaseGrantor ofWitness(final Path file) throws IOException {
-        return new LeaseGrantor(file, Map.of(), () -> false);
+    public static LeaseGrantor ofWitness(final Path file, final NanoClock clock) throws IOException {
+        return new LeaseGrantor(file, Map.of(), () -> false, clock);
     }
 
     /**
@@ -55,10 +60,14 @@ public final class LeaseGrantor {
      * @param hasCopy whether the standby has copied the first site. That enrols it: a revoked site cannot be copied.
      */
     public static LeaseGrantor ofStandby(
-            final Path dataDir, final int memberId, final int members, final BooleanSupplier hasCopy)
+            final Path dataDir,
+            final int memberId,
+            final int members,
+            final BooleanSupplier hasCopy,
+            final NanoClock clock)
             throws IOException {
         return new LeaseGrantor(
-                dataDir.resolve(STANDBY_FILE), Map.of("memberId", memberId, "members", members), hasCopy);
+                dataDir.resolve(STANDBY_FILE), Map.of("memberId", memberId, "members", members), hasCopy, clock);
     }
 
     /** Lets a node that was a standby go on telling the first site that it is revoked. */
@@ -116,7 +125,7 @@ public final class LeaseGrantor {
         if (epoch != enrolledEpoch) {
             enrol(request.site(), epoch);
         }
-        grantedNs = System.nanoTime();
+        grantedNs = clock.nanoTime();
         record.lastGrantMs(System.currentTimeMillis());
         final Map<String, Object> lease = new HashMap<>(identity);
         lease.put("site", request.site());
@@ -130,7 +139,7 @@ public final class LeaseGrantor {
         // A site of an earlier epoch than one that is known here has been taken over from, whatever the operator says.
         final boolean isSuperseded = record.epochBySite().values().stream().anyMatch(epoch -> epoch > request.epoch());
         return awaitsName
-                || enrolment.isPermitted(System.nanoTime()) && !isSuperseded
+                || enrolment.isPermitted(clock.nanoTime()) && !isSuperseded
                 || hasCopy.getAsBoolean()
                 || enrolment.isConfirmedByStandbys(request)
                 || record.state() == State.UNUSED && enrolment.completesNewExchange(request);
@@ -141,7 +150,7 @@ public final class LeaseGrantor {
             return JsonAnswer.error(CONFLICT, REVOKED, TAKEN_OVER);
         }
         enrol(LeaseRequest.UNNAMED, LeaseHolder.FIRST_EPOCH);
-        enrolment.permitOneSite(System.nanoTime());
+        enrolment.permitOneSite(clock.nanoTime());
         return JsonAnswer.ok(Map.of());
     }
 
@@ -167,7 +176,7 @@ public final class LeaseGrantor {
     }
 
     private long grantedAgoMs() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - grantedNs);
+        return TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - grantedNs);
     }
 
     private static JsonAnswer revocation(final GrantorRecord record, final LeaseRequest request) {

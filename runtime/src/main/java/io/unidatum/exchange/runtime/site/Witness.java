@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.NanoClock;
 
 /** The grantor in a third place, which decides between two sites that cannot reach each other. Thread safe. */
 public final class Witness implements AutoCloseable {
@@ -17,8 +18,9 @@ public final class Witness implements AutoCloseable {
     private final StatusServer server;
 
     /** Opens its file, which need not exist, and begins to serve. */
-    public Witness(final String host, final int port, final Path file, final String secret) throws IOException {
-        leases = LeaseGrantor.ofWitness(file);
+    public Witness(final String host, final int port, final Path file, final String secret, final NanoClock clock)
+            throws IOException {
+        leases = LeaseGrantor.ofWitness(file, clock);
         metrics = new Metrics(NAME)
                 .gauge(
                         "exchange_witness_enrolled",

@@ -373,8 +373,9 @@ class SiteLeaseTest {
         silence(some);
         for (final int grantor : some) {
             grantors[grantor] = grantor == WITNESS
-                    ? LeaseGrantor.ofWitness(file(grantor))
-                    : LeaseGrantor.ofStandby(dataDir(grantor), grantor - 1, STANDBYS.length, () -> haveCopies);
+                    ? LeaseGrantor.ofWitness(file(grantor), System::nanoTime)
+                    : LeaseGrantor.ofStandby(
+                            dataDir(grantor), grantor - 1, STANDBYS.length, () -> haveCopies, System::nanoTime);
             grantors[grantor].serveAt(servers[grantor], SECRET);
         }
     }

@@ -16,6 +16,7 @@ import io.unidatum.exchange.node.standby.SiteSurvey;
 import io.unidatum.exchange.node.standby.Standby;
 import io.unidatum.exchange.node.standby.StandbyOptions;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A second site follows a first, and takes over. In order: each test goes on where the one before it has ended. */
 @Timeout(120)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Slow
 class StandbyTest {
     private static final long ONE = 100_000_000L;
     private static final String SECRET = "the promotion secret";
