@@ -108,7 +108,6 @@
     <embedded-redis.version>1.4.4</embedded-redis.version>
 
     <junit.version>5.14.4</junit.version>
-    <jqwik.version>1.10.1</jqwik.version>
     <archunit.version>1.4.2</archunit.version>
     <maven-artifact.version>3.9.16</maven-artifact.version>
     <binance-connector.version>3.4.1</binance-connector.version>
@@ -643,11 +642,6 @@
         <groupId>org.knowm.xchange</groupId>
         <artifactId>xchange-binance</artifactId>
         <version>${xchange.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>net.jqwik</groupId>
-        <artifactId>jqwik</artifactId>
-        <version>${jqwik.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

@@ -1,15 +1,14 @@
 package io.unidatum.exchange.ledger;
 
+import static io.unidatum.exchange.testing.property.Generators.integers;
+import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.testing.property.Property;
 import java.sql.SQLException;
 import java.util.List;
-import net.jqwik.api.Example;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Test;
 
 /** The tables against the state machine's own final state, over random flows and batch sizes. */
 class LedgerPropertyTest {
@@ -17,25 +16,28 @@ class LedgerPropertyTest {
 
     private final TestPostgres postgres = TestPostgres.shared();
 
-    @Property(tries = 5, shrinking = ShrinkingMode.OFF)
-    void shouldEndWithTheStateMachinesState(
-            @ForAll final long seed,
-            @ForAll @IntRange(min = 1, max = 2_000) final int maxBatchRows,
-            @ForAll @IntRange(min = 1, max = 50) final int framesPerPoll)
-            throws SQLException {
-        final RandomExchange exchange = new RandomExchange(seed, EncodingVersions.LISTS_AND_LIMITS);
-        final String database = write(exchange, maxBatchRows, framesPerPoll);
+    @Test
+    void shouldEndWithTheStateMachinesState() {
+        Property.tries(5).check(inputs -> {
+            final long seed = inputs.draw("seed", seeds());
+            final int maxBatchRows = inputs.draw("maxBatchRows", integers(1, 2_000));
+            final int framesPerPoll = inputs.draw("framesPerPoll", integers(1, 50));
 
-        assertThat(postgres.query(database, "SELECT * FROM trades")).hasSizeGreaterThan(50);
-        assertThat(postgres.query(database, "SELECT * FROM order_amendments")).hasSizeGreaterThan(3);
-        assertThat(postgres.query(database, "SELECT * FROM orders WHERE status = 4"))
-                .hasSizeGreaterThan(20);
-        assertSameState(exchange, database);
-        assertSameTerms(exchange, database);
+            final RandomExchange exchange = new RandomExchange(seed, EncodingVersions.LISTS_AND_LIMITS);
+            final String database = write(exchange, maxBatchRows, framesPerPoll);
+
+            assertThat(postgres.query(database, "SELECT * FROM trades")).hasSizeGreaterThan(50);
+            assertThat(postgres.query(database, "SELECT * FROM order_amendments"))
+                    .hasSizeGreaterThan(3);
+            assertThat(postgres.query(database, "SELECT * FROM orders WHERE status = 4"))
+                    .hasSizeGreaterThan(20);
+            assertSameState(exchange, database);
+            assertSameTerms(exchange, database);
+        });
     }
 
     /** The seed is one whose history has all that is asserted here. */
-    @Example
+    @Test
     void shouldKeepTheBooksOfFirms() throws SQLException {
         final RandomExchange exchange = new RandomExchange(3, EncodingVersions.FIRMS);
         exchange.run(2 * COMMANDS);
@@ -113,13 +115,15 @@ class LedgerPropertyTest {
                 exchange.instruments());
     }
 
-    @Property(tries = 2, shrinking = ShrinkingMode.OFF)
-    void shouldWriteAJournalOfEncodingVersionOneAsEver(@ForAll final long seed) throws SQLException {
-        final RandomExchange exchange = new RandomExchange(seed, 1);
-        final String database = write(exchange, 500, 20);
-        assertThat(postgres.query(database, "SELECT * FROM trades")).hasSizeGreaterThan(50);
-        assertThat(postgres.query(database, "SELECT * FROM positions")).isEmpty();
-        assertSameState(exchange, database);
+    @Test
+    void shouldWriteAJournalOfEncodingVersionOneAsEver() {
+        Property.tries(2).check(seeds(), seed -> {
+            final RandomExchange exchange = new RandomExchange(seed, 1);
+            final String database = write(exchange, 500, 20);
+            assertThat(postgres.query(database, "SELECT * FROM trades")).hasSizeGreaterThan(50);
+            assertThat(postgres.query(database, "SELECT * FROM positions")).isEmpty();
+            assertSameState(exchange, database);
+        });
     }
 
     private String write(final RandomExchange exchange, final int maxBatchRows, final int framesPerPoll)

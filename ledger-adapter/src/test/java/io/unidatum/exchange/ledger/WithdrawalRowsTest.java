@@ -1,5 +1,6 @@
 package io.unidatum.exchange.ledger;
 
+import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.sbe.common.BooleanType;
@@ -8,35 +9,35 @@ import io.unidatum.exchange.sbe.event.ConsumerChangedEncoder;
 import io.unidatum.exchange.sbe.event.JournalAcknowledgedEncoder;
 import io.unidatum.exchange.sbe.event.JournalSpaceChangedEncoder;
 import io.unidatum.exchange.sbe.event.RetentionChangedEncoder;
+import io.unidatum.exchange.testing.property.Property;
 import java.sql.SQLException;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.ShrinkingMode;
 import org.junit.jupiter.api.Test;
 
 /** Withdrawals, candles, partitions and what concerns the journal itself, from scripted events. */
 class WithdrawalRowsTest {
     private final TestPostgres postgres = TestPostgres.shared();
 
-    @Property(tries = 4, shrinking = ShrinkingMode.OFF)
-    void shouldHaveTheTablesOfAPlainModelWhateverTheBatches(@ForAll final long seed) throws SQLException {
-        final Random random = new Random(seed);
-        final ScriptedMarket market = new ScriptedMarket();
-        market.open();
-        market.trade(10);
-        market.withdraw(random, 60);
-        final String database = postgres.createDatabase();
-        write(market, database, 1 + random.nextInt(60));
-        market.script().later(TimeUnit.HOURS.toNanos(random.nextInt(24 * 60)));
-        market.withdraw(random, 40);
-        write(market, database, 1 + random.nextInt(300));
-        assertThat(ExpectedTables.differences(
-                        market.journal(), market.journal().end().sequence(), postgres, database))
-                .isEmpty();
-        assertThat(postgres.query(database, "SELECT DISTINCT state FROM withdrawals ORDER BY 1"))
-                .contains("2");
+    @Test
+    void shouldHaveTheTablesOfAPlainModelWhateverTheBatches() {
+        Property.tries(4).check(seeds(), seed -> {
+            final Random random = new Random(seed);
+            final ScriptedMarket market = new ScriptedMarket();
+            market.open();
+            market.trade(10);
+            market.withdraw(random, 60);
+            final String database = postgres.createDatabase();
+            write(market, database, 1 + random.nextInt(60));
+            market.script().later(TimeUnit.HOURS.toNanos(random.nextInt(24 * 60)));
+            market.withdraw(random, 40);
+            write(market, database, 1 + random.nextInt(300));
+            assertThat(ExpectedTables.differences(
+                            market.journal(), market.journal().end().sequence(), postgres, database))
+                    .isEmpty();
+            assertThat(postgres.query(database, "SELECT DISTINCT state FROM withdrawals ORDER BY 1"))
+                    .contains("2");
+        });
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.marketdata;
 
+import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.client.journal.JournalHandler;
@@ -8,6 +9,7 @@ import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.event.JournalFrameDecoder;
+import io.unidatum.exchange.testing.property.Property;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,11 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.ShrinkingMode;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
 
 /** The publisher's books against the real state machine's, over random histories of all features. */
 class BookHistoryTest implements JournalHandler, MarketListener {
@@ -29,50 +29,56 @@ class BookHistoryTest implements JournalHandler, MarketListener {
     private final Map<Integer, Integer> eventsByTemplate = new HashMap<>();
     private Markets markets = new Markets(this);
 
-    @Property(tries = 30, shrinking = ShrinkingMode.OFF)
-    void booksAreTheStateMachinesAfterEveryCommand(@ForAll final long seed) {
-        final BookHistoryTest follower = new BookHistoryTest();
-        final RandomHistory history = new RandomHistory(seed, EncodingVersions.LISTS_AND_LIMITS, follower::append);
-        follower.deliverFrom(0);
-        for (int i = 0; i < COMMANDS; i++) {
-            final int known = follower.journal.size();
-            history.step();
-            follower.deliverFrom(known);
-            follower.assertSameBooks(history);
-        }
-    }
-
-    @Property(tries = 20, shrinking = ShrinkingMode.OFF)
-    void booksFromAnImageInTheMiddleAreThoseOfTheWholeJournal(@ForAll final long seed) {
-        final BookHistoryTest follower = new BookHistoryTest();
-        final RandomHistory history = new RandomHistory(seed, EncodingVersions.LISTS_AND_LIMITS, follower::append);
-        history.run(new Random(seed).nextInt(COMMANDS));
-        final ImageLoader loader = new ImageLoader(() -> new Markets(follower));
-        history.machine().takeSnapshot((buffer, offset, length) -> {
-            final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset);
-            loader.onSnapshotMessage(
-                    header.templateId(),
-                    buffer,
-                    offset + MessageHeaderDecoder.ENCODED_LENGTH,
-                    header.blockLength(),
-                    header.version());
+    @Test
+    void booksAreTheStateMachinesAfterEveryCommand() {
+        Property.tries(30).check(seeds(), seed -> {
+            final BookHistoryTest follower = new BookHistoryTest();
+            final RandomHistory history = new RandomHistory(seed, EncodingVersions.LISTS_AND_LIMITS, follower::append);
+            follower.deliverFrom(0);
+            for (int i = 0; i < COMMANDS; i++) {
+                final int known = follower.journal.size();
+                history.step();
+                follower.deliverFrom(known);
+                follower.assertSameBooks(history);
+            }
         });
-        follower.markets = loader.markets();
-        follower.assertSameBooks(history);
-
-        history.run(COMMANDS);
-        follower.deliverFrom(0);
-
-        follower.assertSameBooks(history);
     }
 
-    @Property(tries = 5, shrinking = ShrinkingMode.OFF)
-    void booksOfEncodingVersionOneAreReadAsEver(@ForAll final long seed) {
-        final BookHistoryTest follower = new BookHistoryTest();
-        final RandomHistory history = new RandomHistory(seed, 1, follower::append);
-        history.run(COMMANDS);
-        follower.deliverFrom(0);
-        follower.assertSameBooks(history);
+    @Test
+    void booksFromAnImageInTheMiddleAreThoseOfTheWholeJournal() {
+        Property.tries(20).check(seeds(), seed -> {
+            final BookHistoryTest follower = new BookHistoryTest();
+            final RandomHistory history = new RandomHistory(seed, EncodingVersions.LISTS_AND_LIMITS, follower::append);
+            history.run(new Random(seed).nextInt(COMMANDS));
+            final ImageLoader loader = new ImageLoader(() -> new Markets(follower));
+            history.machine().takeSnapshot((buffer, offset, length) -> {
+                final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset);
+                loader.onSnapshotMessage(
+                        header.templateId(),
+                        buffer,
+                        offset + MessageHeaderDecoder.ENCODED_LENGTH,
+                        header.blockLength(),
+                        header.version());
+            });
+            follower.markets = loader.markets();
+            follower.assertSameBooks(history);
+
+            history.run(COMMANDS);
+            follower.deliverFrom(0);
+
+            follower.assertSameBooks(history);
+        });
+    }
+
+    @Test
+    void booksOfEncodingVersionOneAreReadAsEver() {
+        Property.tries(5).check(seeds(), seed -> {
+            final BookHistoryTest follower = new BookHistoryTest();
+            final RandomHistory history = new RandomHistory(seed, 1, follower::append);
+            history.run(COMMANDS);
+            follower.deliverFrom(0);
+            follower.assertSameBooks(history);
+        });
     }
 
     @Override

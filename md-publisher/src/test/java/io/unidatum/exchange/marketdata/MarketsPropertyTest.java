@@ -1,18 +1,19 @@
 package io.unidatum.exchange.marketdata;
 
+import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.testing.property.Property;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Test;
 
 class MarketsPropertyTest {
     private static final int COMMANDS = 300;
@@ -54,46 +55,50 @@ class MarketsPropertyTest {
         }
     }
 
-    @Property(tries = 60)
-    void aggregatedBookEqualsTheOneComputedFromTheOrders(@ForAll final long seed) {
-        final Random random = new Random(seed);
-        final ModelExchange model = new ModelExchange(new EventScript());
-        final Follower follower = new Follower();
-        model.genesis().forEach(frame -> frame.deliver(follower));
+    @Test
+    void aggregatedBookEqualsTheOneComputedFromTheOrders() {
+        Property.tries(60).check(seeds(), seed -> {
+            final Random random = new Random(seed);
+            final ModelExchange model = new ModelExchange(new EventScript());
+            final Follower follower = new Follower();
+            model.genesis().forEach(frame -> frame.deliver(follower));
 
-        for (int i = 0; i < COMMANDS; i++) {
-            model.randomCommand(random).forEach(frame -> frame.deliver(follower));
-            assertSameBooks(follower.markets, model);
-        }
-        for (int i = 1; i <= ModelExchange.SYMBOLS.length; i++) {
-            assertThat(follower.trades.getOrDefault(ModelExchange.SYMBOLS[i - 1], List.of()))
-                    .isEqualTo(model.trades(i));
-        }
+            for (int i = 0; i < COMMANDS; i++) {
+                model.randomCommand(random).forEach(frame -> frame.deliver(follower));
+                assertSameBooks(follower.markets, model);
+            }
+            for (int i = 1; i <= ModelExchange.SYMBOLS.length; i++) {
+                assertThat(follower.trades.getOrDefault(ModelExchange.SYMBOLS[i - 1], List.of()))
+                        .isEqualTo(model.trades(i));
+            }
+        });
     }
 
-    @Property(tries = 40)
-    void booksFromAnImageAndTradesFromTheStartComeToTheSame(@ForAll final long seed) {
-        final Random random = new Random(seed);
-        final ModelExchange model = new ModelExchange(new EventScript());
-        final Follower follower = new Follower();
-        final List<EventScript.Frame> journal = new ArrayList<>(model.genesis());
-        final int imageAt = random.nextInt(COMMANDS);
-        final ImageLoader loader = new ImageLoader(() -> new Markets(follower));
-        for (int i = 0; i < COMMANDS; i++) {
-            journal.addAll(model.randomCommand(random));
-            if (i == imageAt) {
-                model.image(loader);
+    @Test
+    void booksFromAnImageAndTradesFromTheStartComeToTheSame() {
+        Property.tries(40).check(seeds(), seed -> {
+            final Random random = new Random(seed);
+            final ModelExchange model = new ModelExchange(new EventScript());
+            final Follower follower = new Follower();
+            final List<EventScript.Frame> journal = new ArrayList<>(model.genesis());
+            final int imageAt = random.nextInt(COMMANDS);
+            final ImageLoader loader = new ImageLoader(() -> new Markets(follower));
+            for (int i = 0; i < COMMANDS; i++) {
+                journal.addAll(model.randomCommand(random));
+                if (i == imageAt) {
+                    model.image(loader);
+                }
             }
-        }
 
-        follower.markets = loader.markets();
-        journal.forEach(frame -> frame.deliver(follower));
+            follower.markets = loader.markets();
+            journal.forEach(frame -> frame.deliver(follower));
 
-        assertSameBooks(follower.markets, model);
-        for (int i = 1; i <= ModelExchange.SYMBOLS.length; i++) {
-            assertThat(follower.trades.getOrDefault(ModelExchange.SYMBOLS[i - 1], List.of()))
-                    .isEqualTo(model.trades(i));
-        }
+            assertSameBooks(follower.markets, model);
+            for (int i = 1; i <= ModelExchange.SYMBOLS.length; i++) {
+                assertThat(follower.trades.getOrDefault(ModelExchange.SYMBOLS[i - 1], List.of()))
+                        .isEqualTo(model.trades(i));
+            }
+        });
     }
 
     private static void assertSameBooks(final Markets markets, final ModelExchange model) {

@@ -2,33 +2,27 @@ package io.unidatum.exchange.book;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.testing.property.Property;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
-import net.jqwik.api.ShrinkingMode;
+import org.junit.jupiter.api.Test;
 
 /** The events tell everything: a book kept from them alone is the same, in the same order. */
 class EventMirrorTest {
-    @Property(tries = 200, shrinking = ShrinkingMode.BOUNDED)
-    void shouldTellEverythingByEvents(@ForAll("flows") final List<BookCommand> commands) {
-        final Mirror mirror = new Mirror();
-        final PooledOrderBook book = new PooledOrderBook(mirror);
-        for (final BookCommand command : commands) {
-            command.applyTo(book);
-        }
-        assertThat(mirror.lines(BookSide.BUY)).isEqualTo(OrderBookFixture.orders(book, BookSide.BUY));
-        assertThat(mirror.lines(BookSide.SELL)).isEqualTo(OrderBookFixture.orders(book, BookSide.SELL));
-    }
-
-    @Provide
-    Arbitrary<List<BookCommand>> flows() {
-        return BookCommands.nearTheTouch();
+    @Test
+    void shouldTellEverythingByEvents() {
+        Property.tries(200).check(BookCommands.nearTheTouch(), commands -> {
+            final Mirror mirror = new Mirror();
+            final PooledOrderBook book = new PooledOrderBook(mirror);
+            for (final BookCommand command : commands) {
+                command.applyTo(book);
+            }
+            assertThat(mirror.lines(BookSide.BUY)).isEqualTo(OrderBookFixture.orders(book, BookSide.BUY));
+            assertThat(mirror.lines(BookSide.SELL)).isEqualTo(OrderBookFixture.orders(book, BookSide.SELL));
+        });
     }
 
     /** What a reader of the events knows of an order. */

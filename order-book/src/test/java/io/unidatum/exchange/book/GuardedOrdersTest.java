@@ -1,18 +1,18 @@
 package io.unidatum.exchange.book;
 
+import static io.unidatum.exchange.testing.property.Generators.booleans;
+import static io.unidatum.exchange.testing.property.Generators.constantsOf;
+import static io.unidatum.exchange.testing.property.Generators.integers;
+import static io.unidatum.exchange.testing.property.Generators.longs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import io.unidatum.exchange.testing.property.Generator;
+import io.unidatum.exchange.testing.property.Property;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
+import org.junit.jupiter.api.Test;
 
 /**
  * Guarded orders, as reduce-only ones are: an owner's guarded orders together never trade more than it has, and what
@@ -24,63 +24,69 @@ class GuardedOrdersTest {
     /** An order, readable when a failing case is shown. Nobody's orders are not guarded. */
     record Maker(long price, long quantity, long display, int owner, boolean guarded, BookSide side) {}
 
-    @Property(tries = 1000)
-    void shouldFillWhatItSaysIsFillable(
-            @ForAll("makers") final List<Maker> makers,
-            @ForAll("positions") final List<Long> positions,
-            @ForAll("taker") final Maker taker,
-            @ForAll final Prevention prevention) {
-        final Positions listener = new Positions(positions);
-        final MatchingBook<BookOrder> book = new MatchingBook<>(listener);
-        makers.forEach(maker -> book.rest(order(maker, BookSide.SELL)));
-        final BookOrder order = order(taker, BookSide.BUY);
-        order.prevention(prevention);
+    @Test
+    void shouldFillWhatItSaysIsFillable() {
+        Property.tries(1000).check(inputs -> {
+            final List<Maker> makers = inputs.draw("makers", makers());
+            final List<Long> positions = inputs.draw("positions", positions());
+            final Maker taker = inputs.draw("taker", taker());
+            final Prevention prevention = inputs.draw("prevention", constantsOf(Prevention.class));
 
-        final long fillable = book.fillable(order, taker.price, taker.quantity);
-        final long some = book.fillable(order, taker.price, Math.min(3, taker.quantity));
-        book.match(order, taker.price);
+            final Positions listener = new Positions(positions);
+            final MatchingBook<BookOrder> book = new MatchingBook<>(listener);
+            makers.forEach(maker -> book.rest(order(maker, BookSide.SELL)));
+            final BookOrder order = order(taker, BookSide.BUY);
+            order.prevention(prevention);
 
-        assertThat(listener.traded)
-                .as(listener.events.toString())
-                .isGreaterThanOrEqualTo(fillable)
-                .isLessThanOrEqualTo(taker.quantity);
-        if (prevention != Prevention.DECREMENT_AND_CANCEL) {
-            assertThat(fillable).as(listener.events.toString()).isEqualTo(listener.traded);
-        }
-        assertThat(fillable == taker.quantity)
-                .as(listener.events.toString())
-                .isEqualTo(listener.traded == taker.quantity);
-        assertThat(some).isEqualTo(Math.min(3, fillable));
-        listener.assertNothingOversold();
+            final long fillable = book.fillable(order, taker.price, taker.quantity);
+            final long some = book.fillable(order, taker.price, Math.min(3, taker.quantity));
+            book.match(order, taker.price);
+
+            assertThat(listener.traded)
+                    .as(listener.events.toString())
+                    .isGreaterThanOrEqualTo(fillable)
+                    .isLessThanOrEqualTo(taker.quantity);
+            if (prevention != Prevention.DECREMENT_AND_CANCEL) {
+                assertThat(fillable).as(listener.events.toString()).isEqualTo(listener.traded);
+            }
+            assertThat(fillable == taker.quantity)
+                    .as(listener.events.toString())
+                    .isEqualTo(listener.traded == taker.quantity);
+            assertThat(some).isEqualTo(Math.min(3, fillable));
+            listener.assertNothingOversold();
+        });
     }
 
-    @Property(tries = 1000)
-    void shouldNotBeCrossedAfterAnAuction(
-            @ForAll("makers") final List<Maker> orders,
-            @ForAll("positions") final List<Long> positions,
-            @ForAll final boolean atAnyPrice) {
-        final Positions listener = new Positions(positions);
-        final MatchingBook<BookOrder> book = new MatchingBook<>(listener);
-        orders.forEach(order -> book.rest(order(order, order.side)));
-        final Auction auction = new Auction();
-        auction.find(book, 0);
+    @Test
+    void shouldNotBeCrossedAfterAnAuction() {
+        Property.tries(1000).check(inputs -> {
+            final List<Maker> orders = inputs.draw("orders", makers());
+            final List<Long> positions = inputs.draw("positions", positions());
+            final boolean atAnyPrice = inputs.draw("atAnyPrice", booleans());
 
-        book.uncross(atAnyPrice ? 100 : auction.price(), (bid, ask, price, quantity) -> {
-            assertThat(bid.price()).isGreaterThanOrEqualTo(price);
-            assertThat(ask.price()).isLessThanOrEqualTo(price);
-            listener.trade(bid, quantity);
-            listener.trade(ask, quantity);
+            final Positions listener = new Positions(positions);
+            final MatchingBook<BookOrder> book = new MatchingBook<>(listener);
+            orders.forEach(order -> book.rest(order(order, order.side)));
+            final Auction auction = new Auction();
+            auction.find(book, 0);
+
+            book.uncross(atAnyPrice ? 100 : auction.price(), (bid, ask, price, quantity) -> {
+                assertThat(bid.price()).isGreaterThanOrEqualTo(price);
+                assertThat(ask.price()).isLessThanOrEqualTo(price);
+                listener.trade(bid, quantity);
+                listener.trade(ask, quantity);
+            });
+
+            assertThat(book.isCrossed()).isFalse();
+            if (!atAnyPrice && orders.stream().noneMatch(Maker::guarded)) {
+                assertThat(listener.traded).isEqualTo(2 * auction.volume());
+            }
+            listener.assertNothingOversold();
         });
-
-        assertThat(book.isCrossed()).isFalse();
-        if (!atAnyPrice && orders.stream().noneMatch(Maker::guarded)) {
-            assertThat(listener.traded).isEqualTo(2 * auction.volume());
-        }
-        listener.assertNothingOversold();
     }
 
     /** Step by step for each of them it would be 2 * 10^10 steps, for any fill-or-kill order that anybody sends. */
-    @Example
+    @Test
     void shouldEstimateQuicklyHoweverManyAreGuarded() {
         final MatchingBook<BookOrder> book = new MatchingBook<>(new Positions(List.of(0L, 30L, 30L, 30L)));
         for (int i = 0; i < 200_000; i++) {
@@ -96,26 +102,22 @@ class GuardedOrdersTest {
                 .isEqualTo(30));
     }
 
-    @Provide
-    Arbitrary<List<Maker>> makers() {
-        return taker().list().ofMaxSize(25);
+    private static Generator<List<Maker>> makers() {
+        return taker().list(0, 25);
     }
 
-    @Provide
-    Arbitrary<Maker> taker() {
-        return Combinators.combine(
-                        Arbitraries.longs().between(98, 102),
-                        Arbitraries.longs().between(1, 40),
-                        Arbitraries.longs().between(0, 5),
-                        Arbitraries.integers().between(0, OWNERS - 1),
-                        Arbitraries.of(true, false),
-                        Arbitraries.of(BookSide.class))
-                .as(Maker::new);
+    private static Generator<Maker> taker() {
+        return choices -> new Maker(
+                longs(98, 102).next(choices),
+                longs(1, 40).next(choices),
+                longs(0, 5).next(choices),
+                integers(0, OWNERS - 1).next(choices),
+                booleans().next(choices),
+                constantsOf(BookSide.class).next(choices));
     }
 
-    @Provide
-    Arbitrary<List<Long>> positions() {
-        return Arbitraries.longs().between(0, 60).list().ofSize(OWNERS);
+    private static Generator<List<Long>> positions() {
+        return longs(0, 60).list(OWNERS, OWNERS);
     }
 
     private static BookOrder order(final Maker maker, final BookSide side) {

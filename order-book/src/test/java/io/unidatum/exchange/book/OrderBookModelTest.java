@@ -2,33 +2,20 @@ package io.unidatum.exchange.book;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.testing.property.Property;
 import java.util.List;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
-import net.jqwik.api.ShrinkingMode;
+import org.junit.jupiter.api.Test;
 
 /** The fast book and the plain one do the same, event by event, under any commands. */
 class OrderBookModelTest {
-    @Property(tries = 300, shrinking = ShrinkingMode.BOUNDED)
-    void shouldDoWhatTheReferenceDoesNearTheTouch(@ForAll("nearTheTouch") final List<BookCommand> commands) {
-        compare(commands);
+    @Test
+    void shouldDoWhatTheReferenceDoesNearTheTouch() {
+        Property.tries(300).check(BookCommands.nearTheTouch(), OrderBookModelTest::compare);
     }
 
-    @Property(tries = 150, shrinking = ShrinkingMode.BOUNDED)
-    void shouldDoWhatTheReferenceDoesOverAllPrices(@ForAll("overAllPrices") final List<BookCommand> commands) {
-        compare(commands);
-    }
-
-    @Provide
-    Arbitrary<List<BookCommand>> nearTheTouch() {
-        return BookCommands.nearTheTouch();
-    }
-
-    @Provide
-    Arbitrary<List<BookCommand>> overAllPrices() {
-        return BookCommands.overAllPrices();
+    @Test
+    void shouldDoWhatTheReferenceDoesOverAllPrices() {
+        Property.tries(150).check(BookCommands.overAllPrices(), OrderBookModelTest::compare);
     }
 
     private static void compare(final List<BookCommand> commands) {

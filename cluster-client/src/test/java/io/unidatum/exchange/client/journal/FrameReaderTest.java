@@ -1,14 +1,14 @@
 package io.unidatum.exchange.client.journal;
 
+import static io.unidatum.exchange.testing.property.Generators.byteArrays;
+import static io.unidatum.exchange.testing.property.Generators.bytes;
+import static io.unidatum.exchange.testing.property.Generators.integers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.protocol.ChainHash;
 import io.unidatum.exchange.protocol.EncodingVersions;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.Size;
+import io.unidatum.exchange.testing.property.Property;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -56,25 +56,28 @@ class FrameReaderTest {
         }
     }
 
-    @Property(tries = 2_000)
-    void shouldNeverReadOutsideRandomBytes(@ForAll @Size(max = 300) final byte[] bytes) {
-        readOrRefuse(bytes);
+    @Test
+    void shouldNeverReadOutsideRandomBytes() {
+        Property.tries(2_000).check(byteArrays(0, 300), this::readOrRefuse);
     }
 
-    @Property(tries = 5_000)
-    void shouldNeverReadOutsideADamagedFrame(
-            @ForAll @IntRange(min = 1, max = 4) final int events,
-            @ForAll @IntRange(min = 0, max = 250) final int damagedAt,
-            @ForAll final byte damage,
-            @ForAll @IntRange(min = 0, max = 250) final int cutTo) {
-        final TestFrames frames = new TestFrames();
-        final int length = frames.next(events, 7);
-        final byte[] bytes = new byte[Math.min(length, cutTo == 0 ? length : cutTo)];
-        frames.buffer().getBytes(0, bytes);
-        if (damagedAt < bytes.length) {
-            bytes[damagedAt] ^= damage;
-        }
-        readOrRefuse(bytes);
+    @Test
+    void shouldNeverReadOutsideADamagedFrame() {
+        Property.tries(5_000).check(inputs -> {
+            final int events = inputs.draw("events", integers(1, 4));
+            final int damagedAt = inputs.draw("damagedAt", integers(0, 250));
+            final byte damage = inputs.draw("damage", bytes());
+            final int cutTo = inputs.draw("cutTo", integers(0, 250));
+
+            final TestFrames frames = new TestFrames();
+            final int length = frames.next(events, 7);
+            final byte[] bytes = new byte[Math.min(length, cutTo == 0 ? length : cutTo)];
+            frames.buffer().getBytes(0, bytes);
+            if (damagedAt < bytes.length) {
+                bytes[damagedAt] ^= damage;
+            }
+            readOrRefuse(bytes);
+        });
     }
 
     /** The buffer is exactly as long as the frame, so a read outside throws something else than the reader's own. */

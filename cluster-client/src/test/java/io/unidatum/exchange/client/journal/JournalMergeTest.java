@@ -1,17 +1,16 @@
 package io.unidatum.exchange.client.journal;
 
+import static io.unidatum.exchange.testing.property.Generators.booleans;
+import static io.unidatum.exchange.testing.property.Generators.integers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.unidatum.exchange.client.AllocatedBytes;
+import io.unidatum.exchange.testing.property.Property;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.Size;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -24,26 +23,30 @@ class JournalMergeTest {
     private final CollectedEvents events = new CollectedEvents(0);
     private final JournalMerge merge = new JournalMerge(JournalPoint.START, events);
 
-    @Property(tries = 300)
-    void shouldPassOnEachEventOnceWhicheverFeedIsAhead(
-            @ForAll @Size(min = 1, max = 40) final List<@IntRange(min = 1, max = TEN) Integer> counts,
-            @ForAll @Size(max = 120) final List<Boolean> whoseTurn) {
-        final List<Frame> journal = journal(JournalPoint.START, 7, counts);
-        final CollectedEvents collected = new CollectedEvents(0);
-        final JournalMerge merged = new JournalMerge(JournalPoint.START, collected);
-        final FrameChain[] feeds = {chain(merged), chain(merged)};
-        final int[] next = new int[2];
-        for (final boolean second : whoseTurn) {
-            final int feed = second ? 1 : 0;
-            if (next[feed] < journal.size()) {
-                pass(merged, feeds[feed], journal.get(next[feed]++));
+    @Test
+    void shouldPassOnEachEventOnceWhicheverFeedIsAhead() {
+        Property.tries(300).check(inputs -> {
+            final List<Integer> counts = inputs.draw("counts", integers(1, TEN).list(1, 40));
+            final List<Boolean> whoseTurn = inputs.draw("whoseTurn", booleans().list(0, 120));
+
+            final List<Frame> journal = journal(JournalPoint.START, 7, counts);
+            final CollectedEvents collected = new CollectedEvents(0);
+            final JournalMerge merged = new JournalMerge(JournalPoint.START, collected);
+            final FrameChain[] feeds = {chain(merged), chain(merged)};
+            final int[] next = new int[2];
+            for (final boolean second : whoseTurn) {
+                final int feed = second ? 1 : 0;
+                if (next[feed] < journal.size()) {
+                    pass(merged, feeds[feed], journal.get(next[feed]++));
+                }
             }
-        }
-        final int furthest = Math.max(next[0], next[1]);
-        final JournalPoint expected =
-                furthest == 0 ? JournalPoint.START : journal.get(furthest - 1).end();
-        assertThat(merged.delivered().point()).isEqualTo(expected);
-        assertThat(collected.point()).isEqualTo(expected);
+            final int furthest = Math.max(next[0], next[1]);
+            final JournalPoint expected = furthest == 0
+                    ? JournalPoint.START
+                    : journal.get(furthest - 1).end();
+            assertThat(merged.delivered().point()).isEqualTo(expected);
+            assertThat(collected.point()).isEqualTo(expected);
+        });
     }
 
     @Test

@@ -1,13 +1,12 @@
 package io.unidatum.exchange.client.journal;
 
+import static io.unidatum.exchange.testing.property.Generators.integers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.unidatum.exchange.testing.property.Property;
 import java.util.ArrayList;
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -48,29 +47,32 @@ class SnapshotReaderTest {
         assertThatThrownBy(() -> pass(messages.get(1))).isInstanceOf(MalformedFrameException.class);
     }
 
-    @Property(tries = 5_000)
-    void shouldNoticeAnyFlippedBit(
-            @ForAll @IntRange(max = 3) final int message,
-            @ForAll @IntRange(max = 2_000) final int bit,
-            @ForAll @IntRange(max = 1) final int cut) {
-        final List<UnsafeBuffer> messages = new TestSnapshot(POINT, "DEC", "USD").messages();
-        final UnsafeBuffer damaged = messages.get(message);
-        final int index = bit / 8 % damaged.capacity();
-        damaged.putByte(index, (byte) (damaged.getByte(index) ^ (1 << (bit % 8))));
-        messages.set(message, new UnsafeBuffer(damaged, 0, damaged.capacity() - cut));
-        final SnapshotReader checked = new SnapshotReader((templateId, buffer, offset, blockLength, version) -> {});
-        try {
-            messages.forEach(each -> checked.onMessage(each, 0, each.capacity()));
-        } catch (final MalformedFrameException ex) {
-            assertThat(ex.getMessage()).isNotBlank();
-            return;
-        }
-        if (!checked.isComplete()) {
-            return;
-        }
-        // Only the end's own version field is not looked at.
-        assertThat(message).isEqualTo(3);
-        assertThat(index).isBetween(6, 7);
+    @Test
+    void shouldNoticeAnyFlippedBit() {
+        Property.tries(5_000).check(inputs -> {
+            final int message = inputs.draw("message", integers(0, 3));
+            final int bit = inputs.draw("bit", integers(0, 2_000));
+            final int cut = inputs.draw("cut", integers(0, 1));
+
+            final List<UnsafeBuffer> messages = new TestSnapshot(POINT, "DEC", "USD").messages();
+            final UnsafeBuffer damaged = messages.get(message);
+            final int index = bit / 8 % damaged.capacity();
+            damaged.putByte(index, (byte) (damaged.getByte(index) ^ (1 << (bit % 8))));
+            messages.set(message, new UnsafeBuffer(damaged, 0, damaged.capacity() - cut));
+            final SnapshotReader checked = new SnapshotReader((templateId, buffer, offset, blockLength, version) -> {});
+            try {
+                messages.forEach(each -> checked.onMessage(each, 0, each.capacity()));
+            } catch (final MalformedFrameException ex) {
+                assertThat(ex.getMessage()).isNotBlank();
+                return;
+            }
+            if (!checked.isComplete()) {
+                return;
+            }
+            // Only the end's own version field is not looked at.
+            assertThat(message).isEqualTo(3);
+            assertThat(index).isBetween(6, 7);
+        });
     }
 
     private void pass(final UnsafeBuffer message) {

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.client.view;
 
+import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.node.TestCommands;
@@ -10,11 +11,10 @@ import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
+import io.unidatum.exchange.testing.property.Property;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 class ExchangeViewTest {
@@ -22,23 +22,25 @@ class ExchangeViewTest {
     private static final long ALICE = StateMachineFixture.FIRST_ACCOUNT;
     private static final long BOB = ALICE + 1;
 
-    @Property(tries = 20)
-    void shouldBeWhatTheStateMachineIs(@ForAll final long seed) {
-        final Random random = new Random(seed);
-        final ExchangeView fromTheBeginning = new ExchangeView();
-        final StateMachineFixture exchange = new StateMachineFixture(fromTheBeginning, 4);
-        trade(exchange, random, 150);
+    @Test
+    void shouldBeWhatTheStateMachineIs() {
+        Property.tries(20).check(seeds(), seed -> {
+            final Random random = new Random(seed);
+            final ExchangeView fromTheBeginning = new ExchangeView();
+            final StateMachineFixture exchange = new StateMachineFixture(fromTheBeginning, 4);
+            trade(exchange, random, 150);
 
-        final ExchangeView fromAnImage = new ExchangeView();
-        exchange.snapshot(fromAnImage);
-        assertThat(ViewText.of(fromTheBeginning)).isEqualTo(ViewText.of(fromAnImage));
+            final ExchangeView fromAnImage = new ExchangeView();
+            exchange.snapshot(fromAnImage);
+            assertThat(ViewText.of(fromTheBeginning)).isEqualTo(ViewText.of(fromAnImage));
 
-        exchange.alsoTo(fromAnImage);
-        trade(exchange, random, 150);
-        final ExchangeView fromTheLastImage = new ExchangeView();
-        exchange.snapshot(fromTheLastImage);
-        assertThat(ViewText.of(fromTheBeginning)).isEqualTo(ViewText.of(fromTheLastImage));
-        assertThat(ViewText.of(fromAnImage)).isEqualTo(ViewText.of(fromTheLastImage));
+            exchange.alsoTo(fromAnImage);
+            trade(exchange, random, 150);
+            final ExchangeView fromTheLastImage = new ExchangeView();
+            exchange.snapshot(fromTheLastImage);
+            assertThat(ViewText.of(fromTheBeginning)).isEqualTo(ViewText.of(fromTheLastImage));
+            assertThat(ViewText.of(fromAnImage)).isEqualTo(ViewText.of(fromTheLastImage));
+        });
     }
 
     @Test

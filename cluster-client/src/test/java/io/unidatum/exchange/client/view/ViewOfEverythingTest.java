@@ -1,27 +1,28 @@
 package io.unidatum.exchange.client.view;
 
+import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.history.RandomHistory;
 import io.unidatum.exchange.protocol.EncodingVersions;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
+import io.unidatum.exchange.testing.property.Property;
+import org.junit.jupiter.api.Test;
 
 /** The view under random commands of every kind, of either encoding version. */
 class ViewOfEverythingTest {
-    @Property(tries = 25)
-    void shouldBeWhatTheStateMachineIs(@ForAll final long seed) {
-        check(seed, EncodingVersions.LAST);
+    @Test
+    void shouldBeWhatTheStateMachineIs() {
+        Property.tries(25).check(seeds(), seed -> check(seed, EncodingVersions.LAST));
     }
 
-    @Property(tries = 5)
-    void shouldBeWhatTheStateMachineIsBeforeTheSwitchToEncodingVersion3(@ForAll final long seed) {
-        check(seed, 2);
+    @Test
+    void shouldBeWhatTheStateMachineIsBeforeTheSwitchToEncodingVersion3() {
+        Property.tries(5).check(seeds(), seed -> check(seed, 2));
     }
 
-    @Property(tries = 5)
-    void shouldBeWhatTheStateMachineIsBeforeTheSwitchToEncodingVersion2(@ForAll final long seed) {
-        check(seed, 1);
+    @Test
+    void shouldBeWhatTheStateMachineIsBeforeTheSwitchToEncodingVersion2() {
+        Property.tries(5).check(seeds(), seed -> check(seed, 1));
     }
 
     private static void check(final long seed, final int encodingVersion) {

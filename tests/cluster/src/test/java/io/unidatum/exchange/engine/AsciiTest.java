@@ -1,31 +1,35 @@
 package io.unidatum.exchange.engine;
 
+import static io.unidatum.exchange.testing.property.Generators.byteArrays;
+import static io.unidatum.exchange.testing.property.Generators.bytes;
+import static io.unidatum.exchange.testing.property.Generators.integers;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.testing.property.Property;
 import java.util.Arrays;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.Size;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
 
 /** Whether a field is printable is what a look at one byte after the other says. */
 class AsciiTest {
     private static final int LENGTH = 36;
 
-    @Property
-    void shouldTakePrintableCharactersAndThenZeros(
-            @ForAll @Size(LENGTH) final byte[] text,
-            @ForAll @IntRange(max = LENGTH) final int length,
-            @ForAll @IntRange(max = LENGTH - 1) final int place,
-            @ForAll final byte value) {
-        final byte[] field = new byte[3 + LENGTH];
-        for (int i = 0; i < length; i++) {
-            field[3 + i] = (byte) (' ' + Math.floorMod(text[i], '~' - ' ' + 1));
-        }
-        assertThat(isPrintable(field)).isTrue();
-        field[3 + place] = value;
-        assertThat(isPrintable(field)).isEqualTo(isPrintableByteByByte(Arrays.copyOfRange(field, 3, field.length)));
+    @Test
+    void shouldTakePrintableCharactersAndThenZeros() {
+        Property.tries(1_000).check(inputs -> {
+            final byte[] text = inputs.draw("text", byteArrays(LENGTH, LENGTH));
+            final int length = inputs.draw("length", integers(0, LENGTH));
+            final int place = inputs.draw("place", integers(0, LENGTH - 1));
+            final byte value = inputs.draw("value", bytes());
+
+            final byte[] field = new byte[3 + LENGTH];
+            for (int i = 0; i < length; i++) {
+                field[3 + i] = (byte) (' ' + Math.floorMod(text[i], '~' - ' ' + 1));
+            }
+            assertThat(isPrintable(field)).isTrue();
+            field[3 + place] = value;
+            assertThat(isPrintable(field)).isEqualTo(isPrintableByteByByte(Arrays.copyOfRange(field, 3, field.length)));
+        });
     }
 
     private static boolean isPrintable(final byte[] field) {

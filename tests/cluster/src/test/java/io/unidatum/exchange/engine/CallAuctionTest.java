@@ -4,18 +4,16 @@ import static io.unidatum.exchange.engine.Exchange.SECOND;
 import static io.unidatum.exchange.engine.Exchange.accept;
 import static io.unidatum.exchange.engine.Exchange.d;
 import static io.unidatum.exchange.engine.Market.MAKER;
+import static io.unidatum.exchange.testing.property.Generators.integers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.testing.property.Property;
 import java.util.ArrayList;
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
 /** Call auctions: at which price, who trades with whom, and what both pay. */
@@ -110,46 +108,50 @@ class CallAuctionTest {
     }
 
     /** Orders of an auction: price, quantity, and above 50 a bid. */
-    @Property(tries = 300)
-    void shouldFindThePriceThatASearchOfAllPricesFinds(
-            @ForAll @Size(max = 20) final List<@IntRange(max = 99) Integer> prices,
-            @ForAll @Size(20) final List<@IntRange(min = 1, max = 9) Integer> quantities,
-            @ForAll @IntRange(max = 60) final int lastPrice) {
-        final Market each = new Market();
-        if (lastPrice > 0) {
-            each.lastPrice(Integer.toString(lastPrice));
-        }
-        each.set(InstrumentStatus.AUCTION);
-        final List<long[]> bids = new ArrayList<>();
-        final List<long[]> asks = new ArrayList<>();
-        for (int i = 0; i < prices.size(); i++) {
-            final long price = 1 + prices.get(i) % 50;
-            final long quantity = quantities.get(i);
-            final boolean bid = prices.get(i) >= 50;
-            (bid ? bids : asks).add(new long[] {price, quantity});
-            if (bid) {
-                each.buy(Long.toString(quantity), Long.toString(price));
-            } else {
-                each.sell(Long.toString(quantity), Long.toString(price));
-            }
-        }
-        each.exchange.journal.take();
-        each.set(InstrumentStatus.OPEN);
+    @Test
+    void shouldFindThePriceThatASearchOfAllPricesFinds() {
+        Property.tries(300).check(inputs -> {
+            final List<Integer> prices = inputs.draw("prices", integers(0, 99).list(0, 20));
+            final List<Integer> quantities =
+                    inputs.draw("quantities", integers(1, 9).list(20, 20));
+            final int lastPrice = inputs.draw("lastPrice", integers(0, 60));
 
-        final List<Event> events = each.exchange.journal.take();
-        final Event.Uncrossed result = (Event.Uncrossed) events.get(0);
-        final long[] best = search(bids, asks, lastPrice);
-        assertThat(new long[] {result.price(), result.volume(), result.surplus()})
-                .containsExactly(d(best[0] + ""), d(best[1] + ""), best[2] * d("1"));
-        final long traded = events.stream()
-                .filter(Event.AuctionTraded.class::isInstance)
-                .mapToLong(e -> ((Event.AuctionTraded) e).trade().quantity())
-                .sum();
-        assertThat(traded).isEqualTo(result.volume());
-        final PriceLevel bid = each.instrument().book.best(BookSide.BUY);
-        final PriceLevel ask = each.instrument().book.best(BookSide.SELL);
-        assertThat(bid == null || ask == null || bid.price() < ask.price()).isTrue();
-        Invariants.check(each.exchange.machine.state(), "after the auction");
+            final Market each = new Market();
+            if (lastPrice > 0) {
+                each.lastPrice(Integer.toString(lastPrice));
+            }
+            each.set(InstrumentStatus.AUCTION);
+            final List<long[]> bids = new ArrayList<>();
+            final List<long[]> asks = new ArrayList<>();
+            for (int i = 0; i < prices.size(); i++) {
+                final long price = 1 + prices.get(i) % 50;
+                final long quantity = quantities.get(i);
+                final boolean bid = prices.get(i) >= 50;
+                (bid ? bids : asks).add(new long[] {price, quantity});
+                if (bid) {
+                    each.buy(Long.toString(quantity), Long.toString(price));
+                } else {
+                    each.sell(Long.toString(quantity), Long.toString(price));
+                }
+            }
+            each.exchange.journal.take();
+            each.set(InstrumentStatus.OPEN);
+
+            final List<Event> events = each.exchange.journal.take();
+            final Event.Uncrossed result = (Event.Uncrossed) events.get(0);
+            final long[] best = search(bids, asks, lastPrice);
+            assertThat(new long[] {result.price(), result.volume(), result.surplus()})
+                    .containsExactly(d(best[0] + ""), d(best[1] + ""), best[2] * d("1"));
+            final long traded = events.stream()
+                    .filter(Event.AuctionTraded.class::isInstance)
+                    .mapToLong(e -> ((Event.AuctionTraded) e).trade().quantity())
+                    .sum();
+            assertThat(traded).isEqualTo(result.volume());
+            final PriceLevel bid = each.instrument().book.best(BookSide.BUY);
+            final PriceLevel ask = each.instrument().book.best(BookSide.SELL);
+            assertThat(bid == null || ask == null || bid.price() < ask.price()).isTrue();
+            Invariants.check(each.exchange.machine.state(), "after the auction");
+        });
     }
 
     /** Price, volume and surplus, found by looking at every price there is. */

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.engine;
 
 import static io.unidatum.exchange.engine.Exchange.DEC_USD;
+import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.engine.TraderCommands.Level;
@@ -11,12 +12,11 @@ import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.testing.property.Property;
 import java.util.Arrays;
 import java.util.Random;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.ShrinkingMode;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
 
 /**
  * Damaged commands of every template, with lengths, counts and nested headers that lie: never an exception, an answer
@@ -31,17 +31,19 @@ class CommandFuzzTest {
     private Random random;
     private Exchange exchange;
 
-    @Property(tries = 40, shrinking = ShrinkingMode.OFF)
-    void shouldAnswerEveryDamagedCommandAndChangeNothingIfItIsMalformed(@ForAll final long seed) {
-        random = new Random(seed);
-        exchange = SampleCommands.exchange();
-        for (int i = 0; i < 250; i++) {
-            final SampleCommands sample = SampleCommands.values()[random.nextInt(SampleCommands.values().length)];
-            final PrincipalKey key = random.nextInt(10) == 0 ? Exchange.OPERATOR : sample.key;
-            exchange.now += Exchange.SECOND / 20;
-            send(key, damage(encode(sample)), "seed " + seed + " message " + i);
-        }
-        Invariants.check(exchange.machine.state(), "seed " + seed);
+    @Test
+    void shouldAnswerEveryDamagedCommandAndChangeNothingIfItIsMalformed() {
+        Property.tries(40).check(seeds(), seed -> {
+            random = new Random(seed);
+            exchange = SampleCommands.exchange();
+            for (int i = 0; i < 250; i++) {
+                final SampleCommands sample = SampleCommands.values()[random.nextInt(SampleCommands.values().length)];
+                final PrincipalKey key = random.nextInt(10) == 0 ? Exchange.OPERATOR : sample.key;
+                exchange.now += Exchange.SECOND / 20;
+                send(key, damage(encode(sample)), "seed " + seed + " message " + i);
+            }
+            Invariants.check(exchange.machine.state(), "seed " + seed);
+        });
     }
 
     private byte[] encode(final SampleCommands sample) {

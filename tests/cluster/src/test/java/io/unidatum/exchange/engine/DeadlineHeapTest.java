@@ -1,14 +1,12 @@
 package io.unidatum.exchange.engine;
 
+import static io.unidatum.exchange.testing.property.Generators.integers;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.testing.property.Property;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
 /** What is due comes by time, then by ids, whatever was moved or taken out before. */
@@ -47,49 +45,50 @@ class DeadlineHeapTest {
         }
     }
 
-    private final Deadlines deadlines = new Deadlines();
-
     @SuppressWarnings("unchecked")
-    @Property(tries = 300)
-    void shouldGiveWhatASortedListGives(
-            @ForAll @Size(max = 300) final List<@IntRange(max = ITEMS * 20 - 1) Integer> changes) {
-        final DeadlineHeap<Timed> heap = (DeadlineHeap<Timed>) (DeadlineHeap<?>) deadlines.connections;
-        final List<Item> items = new ArrayList<>();
-        for (int i = 0; i < ITEMS; i++) {
-            items.add(new Item(i / 10, i % 10));
-        }
-        for (final int change : changes) {
-            final Item item = items.get(change / 20);
-            if (change % 20 == 0) {
-                item.time = Deadlines.NEVER;
-                heap.remove(item);
-            } else {
-                item.time = change % 20;
-                heap.set(item, item.time);
+    @Test
+    void shouldGiveWhatASortedListGives() {
+        Property.tries(300).check(integers(0, ITEMS * 20 - 1).list(0, 300), changes -> {
+            final Deadlines deadlines = new Deadlines();
+            final DeadlineHeap<Timed> heap = (DeadlineHeap<Timed>) (DeadlineHeap<?>) deadlines.connections;
+            final List<Item> items = new ArrayList<>();
+            for (int i = 0; i < ITEMS; i++) {
+                items.add(new Item(i / 10, i % 10));
             }
-            assertThat(heap.time(item)).isEqualTo(item.time);
-            assertThat(deadlines.next())
-                    .isEqualTo(items.stream().mapToLong(i -> i.time).min().orElseThrow());
-        }
-        final List<Item> expected = items.stream()
-                .filter(item -> item.time <= 10)
-                .sorted(Comparator.<Item>comparingLong(i -> i.time)
-                        .thenComparingLong(i -> i.id)
-                        .thenComparingLong(i -> i.subId))
-                .toList();
-        final List<Timed> taken = new ArrayList<>();
-        for (Timed item = heap.takeDue(10); item != null; item = heap.takeDue(10)) {
-            taken.add(item);
-        }
-        assertThat(taken).isEqualTo(expected);
-        assertThat(heap.size()).isEqualTo((int)
-                items.stream().filter(i -> i.time > 10 && i.time < 20).count());
-        items.forEach(heap::remove);
-        assertThat(deadlines.next()).isEqualTo(Deadlines.NEVER);
+            for (final int change : changes) {
+                final Item item = items.get(change / 20);
+                if (change % 20 == 0) {
+                    item.time = Deadlines.NEVER;
+                    heap.remove(item);
+                } else {
+                    item.time = change % 20;
+                    heap.set(item, item.time);
+                }
+                assertThat(heap.time(item)).isEqualTo(item.time);
+                assertThat(deadlines.next())
+                        .isEqualTo(items.stream().mapToLong(i -> i.time).min().orElseThrow());
+            }
+            final List<Item> expected = items.stream()
+                    .filter(item -> item.time <= 10)
+                    .sorted(Comparator.<Item>comparingLong(i -> i.time)
+                            .thenComparingLong(i -> i.id)
+                            .thenComparingLong(i -> i.subId))
+                    .toList();
+            final List<Timed> taken = new ArrayList<>();
+            for (Timed item = heap.takeDue(10); item != null; item = heap.takeDue(10)) {
+                taken.add(item);
+            }
+            assertThat(taken).isEqualTo(expected);
+            assertThat(heap.size()).isEqualTo((int)
+                    items.stream().filter(i -> i.time > 10 && i.time < 20).count());
+            items.forEach(heap::remove);
+            assertThat(deadlines.next()).isEqualTo(Deadlines.NEVER);
+        });
     }
 
     @Test
     void shouldDoWhatIsDueKindByKindUntilNothingIs() {
+        final Deadlines deadlines = new Deadlines();
         final List<String> done = new ArrayList<>();
         final EngineOrder first = order(1);
         final EngineOrder second = order(2);

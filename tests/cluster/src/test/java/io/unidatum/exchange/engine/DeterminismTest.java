@@ -1,40 +1,45 @@
 package io.unidatum.exchange.engine;
 
+import static io.unidatum.exchange.testing.property.Generators.integers;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.testing.property.Generator;
+import io.unidatum.exchange.testing.property.Property;
 import java.util.List;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
-import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Test;
 
 /** The same log gives the same frames, answers and state, with or without a snapshot on the way. */
 class DeterminismTest {
-    @Property(tries = 40, shrinking = ShrinkingMode.BOUNDED)
-    void shouldGoOnFromASnapshotAsIfItHadNeverStopped(
-            @ForAll("histories") final List<Step> history, @ForAll @IntRange(max = 1000) final int cut) {
-        final ModelledExchange original = new ModelledExchange();
-        history.forEach(original::step);
-        checkCut(original, cut);
+    @Test
+    void shouldGoOnFromASnapshotAsIfItHadNeverStopped() {
+        Property.tries(40).check(inputs -> {
+            final List<Step> history = inputs.draw("history", histories());
+            final int cut = inputs.draw("cut", integers(0, 1000));
+
+            final ModelledExchange original = new ModelledExchange();
+            history.forEach(original::step);
+            checkCut(original, cut);
+        });
     }
 
-    @Property(tries = 20, shrinking = ShrinkingMode.BOUNDED)
-    void shouldGoOnFromAnOlderSnapshotAndSwitchNewerVersionsOnLater(
-            @ForAll("histories") final List<Step> before,
-            @ForAll("histories") final List<Step> between,
-            @ForAll("histories") final List<Step> after,
-            @ForAll @IntRange(max = 1000) final int cut) {
-        final ModelledExchange original = new ModelledExchange(1);
-        before.forEach(original::step);
-        final int switched = original.log.size();
-        original.switchOn(2);
-        between.forEach(original::step);
-        original.switchOn(3);
-        after.forEach(original::step);
-        checkCut(original, cut * switched / original.log.size());
-        checkCut(original, cut);
+    @Test
+    void shouldGoOnFromAnOlderSnapshotAndSwitchNewerVersionsOnLater() {
+        Property.tries(20).check(inputs -> {
+            final List<Step> before = inputs.draw("before", histories());
+            final List<Step> between = inputs.draw("between", histories());
+            final List<Step> after = inputs.draw("after", histories());
+            final int cut = inputs.draw("cut", integers(0, 1000));
+
+            final ModelledExchange original = new ModelledExchange(1);
+            before.forEach(original::step);
+            final int switched = original.log.size();
+            original.switchOn(2);
+            between.forEach(original::step);
+            original.switchOn(3);
+            after.forEach(original::step);
+            checkCut(original, cut * switched / original.log.size());
+            checkCut(original, cut);
+        });
     }
 
     /** Stops a machine at a part of a log, in thousandths, and lets another go on from its snapshot. */
@@ -59,14 +64,16 @@ class DeterminismTest {
         Invariants.check(second.machine.state(), "restored");
     }
 
-    @Property(tries = 20, shrinking = ShrinkingMode.BOUNDED)
-    void shouldGiveTheSameFramesForTheSameLog(@ForAll("histories") final List<Step> history) {
-        final ModelledExchange original = new ModelledExchange();
-        history.forEach(original::step);
-        final EngineUnderTest again = new EngineUnderTest();
-        replay(again, original, 0, original.log.size());
-        assertThat(again.tape.frames).isEqualTo(original.engine.tape.frames);
-        assertThat(again.machine.stateHash()).isEqualTo(original.engine.machine.stateHash());
+    @Test
+    void shouldGiveTheSameFramesForTheSameLog() {
+        Property.tries(20).check(histories(), history -> {
+            final ModelledExchange original = new ModelledExchange();
+            history.forEach(original::step);
+            final EngineUnderTest again = new EngineUnderTest();
+            replay(again, original, 0, original.log.size());
+            assertThat(again.tape.frames).isEqualTo(original.engine.tape.frames);
+            assertThat(again.machine.stateHash()).isEqualTo(original.engine.machine.stateHash());
+        });
     }
 
     private static void replay(
@@ -76,8 +83,7 @@ class DeterminismTest {
         }
     }
 
-    @Provide
-    Arbitrary<List<Step>> histories() {
+    private static Generator<List<Step>> histories() {
         return Histories.upTo(150);
     }
 }

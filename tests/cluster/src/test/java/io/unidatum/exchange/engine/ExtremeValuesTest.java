@@ -1,14 +1,14 @@
 package io.unidatum.exchange.engine;
 
+import static io.unidatum.exchange.testing.property.Generators.byteArrays;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.testing.property.Property;
 import java.util.Arrays;
 import java.util.Random;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.Size;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -63,10 +63,12 @@ class ExtremeValuesTest {
         }
     }
 
-    @Property(tries = 1000)
-    void shouldRejectRandomBytes(@ForAll @Size(max = 300) final byte[] bytes) {
-        final Answer answer = sendAndCheck(Exchange.OPERATOR, bytes, "random bytes");
-        assertThat(answer.reason()).isNotEqualTo(RejectReason.NONE);
+    @Test
+    void shouldRejectRandomBytes() {
+        Property.tries(1000).check(byteArrays(0, 300), bytes -> {
+            final Answer answer = sendAndCheck(Exchange.OPERATOR, bytes, "random bytes");
+            assertThat(answer.reason()).isNotEqualTo(RejectReason.NONE);
+        });
     }
 
     private byte[] encode(final SampleCommands sample) {

@@ -1,35 +1,30 @@
 package io.unidatum.exchange.engine;
 
+import static io.unidatum.exchange.testing.property.Generators.booleans;
+import static io.unidatum.exchange.testing.property.Generators.elementsOf;
+import static io.unidatum.exchange.testing.property.Generators.uniformIntegers;
+
+import io.unidatum.exchange.testing.property.Generator;
 import java.util.List;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.RandomDistribution;
 
 /** Random histories for properties, which shrink to few steps of small numbers. */
 final class Histories {
     private Histories() {}
 
-    static Arbitrary<List<Step>> upTo(final int length) {
-        return Combinators.combine(
-                        Arbitraries.of(Steps.KINDS),
-                        Arbitraries.of(Steps.ACCOUNTS),
-                        Arbitraries.of(Steps.INSTRUMENTS),
-                        Arbitraries.of(false, true),
-                        numbers(),
-                        numbers(),
-                        numbers(),
-                        numbers())
-                .as(Step::new)
-                .list()
-                .ofMaxSize(length)
-                .withSizeDistribution(RandomDistribution.uniform());
+    static Generator<List<Step>> upTo(final int length) {
+        final Generator<Step> steps = choices -> new Step(
+                elementsOf(Steps.KINDS).next(choices),
+                elementsOf(Steps.ACCOUNTS).next(choices),
+                elementsOf(Steps.INSTRUMENTS).next(choices),
+                booleans().next(choices),
+                numbers().next(choices),
+                numbers().next(choices),
+                numbers().next(choices),
+                numbers().next(choices));
+        return steps.list(0, length);
     }
 
-    private static Arbitrary<Integer> numbers() {
-        return Arbitraries.integers()
-                .between(0, Steps.MAX)
-                .withDistribution(RandomDistribution.uniform())
-                .withoutEdgeCases();
+    private static Generator<Integer> numbers() {
+        return uniformIntegers(0, Steps.MAX);
     }
 }

@@ -1,72 +1,83 @@
 package io.unidatum.exchange.engine;
 
+import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.testing.property.Generator;
+import io.unidatum.exchange.testing.property.Property;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
-import net.jqwik.api.ShrinkingMode;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
 
 /** Hints make no difference, whether they come true or not, whatever bytes they are. */
 class LookaheadTest {
     private static final int[] LENGTHS = {Integer.MIN_VALUE, -1, 0, 1, 7, 8, 55, 56, 57, 100, 170, Integer.MAX_VALUE};
 
-    @Property(tries = 30, shrinking = ShrinkingMode.BOUNDED)
-    void shouldDoTheSameWithHintsThatComeTrue(@ForAll("histories") final List<Step> history, @ForAll final long seed) {
-        final ModelledExchange original = new ModelledExchange();
-        history.forEach(original::step);
-        final Random random = new Random(seed);
-        final EngineUnderTest engine = new EngineUnderTest();
-        int expected = 0;
-        for (int i = 0; i < original.log.size(); i++) {
-            if (i >= expected) {
-                expected = Math.min(original.log.size(), i + 1 + random.nextInt(ExpectedCommands.SIZE + 5));
-                for (int next = i; next < expected; next++) {
-                    expect(engine.machine, original.log.get(next).message());
+    @Test
+    void shouldDoTheSameWithHintsThatComeTrue() {
+        Property.tries(30).check(inputs -> {
+            final List<Step> history = inputs.draw("history", histories());
+            final long seed = inputs.draw("seed", seeds());
+
+            final ModelledExchange original = new ModelledExchange();
+            history.forEach(original::step);
+            final Random random = new Random(seed);
+            final EngineUnderTest engine = new EngineUnderTest();
+            int expected = 0;
+            for (int i = 0; i < original.log.size(); i++) {
+                if (i >= expected) {
+                    expected = Math.min(original.log.size(), i + 1 + random.nextInt(ExpectedCommands.SIZE + 5));
+                    for (int next = i; next < expected; next++) {
+                        expect(engine.machine, original.log.get(next).message());
+                    }
+                    engine.machine.prepare();
                 }
-                engine.machine.prepare();
+                assertThat(engine.apply(original.log.get(i))).isEqualTo(original.answers.get(i));
             }
-            assertThat(engine.apply(original.log.get(i))).isEqualTo(original.answers.get(i));
-        }
-        check(engine, original);
+            check(engine, original);
+        });
     }
 
-    @Property(tries = 30, shrinking = ShrinkingMode.BOUNDED)
-    void shouldDoTheSameWithHintsThatDoNot(@ForAll("histories") final List<Step> history, @ForAll final long seed) {
-        final ModelledExchange original = new ModelledExchange();
-        history.forEach(original::step);
-        final Random random = new Random(seed);
-        final EngineUnderTest engine = new EngineUnderTest();
-        for (int i = 0; i < original.log.size(); i++) {
-            for (int hints = random.nextInt(4); hints > 0; hints--) {
-                expectNonsense(engine.machine, original, random);
+    @Test
+    void shouldDoTheSameWithHintsThatDoNot() {
+        Property.tries(30).check(inputs -> {
+            final List<Step> history = inputs.draw("history", histories());
+            final long seed = inputs.draw("seed", seeds());
+
+            final ModelledExchange original = new ModelledExchange();
+            history.forEach(original::step);
+            final Random random = new Random(seed);
+            final EngineUnderTest engine = new EngineUnderTest();
+            for (int i = 0; i < original.log.size(); i++) {
+                for (int hints = random.nextInt(4); hints > 0; hints--) {
+                    expectNonsense(engine.machine, original, random);
+                }
+                if (random.nextInt(3) == 0) {
+                    engine.machine.prepare();
+                }
+                assertThat(engine.apply(original.log.get(i))).isEqualTo(original.answers.get(i));
             }
-            if (random.nextInt(3) == 0) {
-                engine.machine.prepare();
-            }
-            assertThat(engine.apply(original.log.get(i))).isEqualTo(original.answers.get(i));
-        }
-        check(engine, original);
+            check(engine, original);
+        });
     }
 
-    @Property(tries = 50, shrinking = ShrinkingMode.OFF)
-    void shouldTakeNoMoreThanAGroup(@ForAll final long seed) {
-        final Random random = new Random(seed);
-        final EngineUnderTest engine = new EngineUnderTest();
-        final byte[] bytes = new byte[200];
-        for (int i = 1; i <= 2 * ExpectedCommands.SIZE; i++) {
-            random.nextBytes(bytes);
+    @Test
+    void shouldTakeNoMoreThanAGroup() {
+        Property.tries(50).check(seeds(), seed -> {
+            final Random random = new Random(seed);
+            final EngineUnderTest engine = new EngineUnderTest();
+            final byte[] bytes = new byte[200];
+            for (int i = 1; i <= 2 * ExpectedCommands.SIZE; i++) {
+                random.nextBytes(bytes);
+                assertThat(engine.machine.expect(new UnsafeBuffer(bytes), 0, bytes.length))
+                        .isEqualTo(i < ExpectedCommands.SIZE);
+            }
+            engine.machine.prepare();
             assertThat(engine.machine.expect(new UnsafeBuffer(bytes), 0, bytes.length))
-                    .isEqualTo(i < ExpectedCommands.SIZE);
-        }
-        engine.machine.prepare();
-        assertThat(engine.machine.expect(new UnsafeBuffer(bytes), 0, bytes.length))
-                .isTrue();
+                    .isTrue();
+        });
     }
 
     private static void expect(final ExchangeStateMachine machine, final byte[] message) {
@@ -100,8 +111,7 @@ class LookaheadTest {
         Invariants.check(engine.machine.state(), "with hints");
     }
 
-    @Provide
-    Arbitrary<List<Step>> histories() {
+    private static Generator<List<Step>> histories() {
         return Histories.upTo(150);
     }
 }

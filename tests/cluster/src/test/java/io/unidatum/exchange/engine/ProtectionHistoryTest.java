@@ -5,6 +5,8 @@ import static io.unidatum.exchange.engine.Exchange.DEC_USD;
 import static io.unidatum.exchange.engine.Exchange.GATEWAY;
 import static io.unidatum.exchange.engine.Exchange.OPERATOR;
 import static io.unidatum.exchange.engine.Exchange.SECOND;
+import static io.unidatum.exchange.testing.property.Generators.integers;
+import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.engine.TraderCommands.Level;
@@ -18,15 +20,13 @@ import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.NewOcoEncoder;
 import io.unidatum.exchange.sbe.order.NewOrderEncoder;
+import io.unidatum.exchange.testing.property.Property;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.constraints.IntRange;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
 
 /**
  * Random histories of quotes, batches, limits, connections, timers, kill switches and sessions that end: the invariants
@@ -42,33 +42,37 @@ class ProtectionHistoryTest {
     private Exchange exchange;
     private List<Consumer<ExchangeStateMachine>> history;
 
-    @Property(tries = 60, shrinking = ShrinkingMode.OFF)
-    void shouldGoOnFromASnapshotAnywhereToTheSameFrames(
-            @ForAll final long seed, @ForAll @IntRange(max = STEPS) final int cut) {
-        random = new Random(seed);
-        history = new ArrayList<>();
-        exchange = Exchange.openedWithEverything();
-        for (int i = 0; i < ACCOUNTS; i++) {
-            exchange.fund(FIRST_ACCOUNT + i, "500", "50000");
-            exchange.deposit(FIRST_ACCOUNT + i, Exchange.BTC, "10");
-        }
-        final List<byte[]> start = exchange.snapshot();
-        final int framesBefore = exchange.journal.frames.size();
-        for (int i = 0; i < STEPS; i++) {
-            step();
-            Invariants.check(exchange.machine.state(), "seed " + seed + " step " + i);
-        }
+    @Test
+    void shouldGoOnFromASnapshotAnywhereToTheSameFrames() {
+        Property.tries(60).check(inputs -> {
+            final long seed = inputs.draw("seed", seeds());
+            final int cut = inputs.draw("cut", integers(0, STEPS));
 
-        final Restored first = new Restored(start);
-        first.run(history.subList(0, cut));
-        final Restored second = new Restored(Exchange.snapshotOf(first.machine));
-        second.run(history.subList(cut, STEPS));
-        Invariants.check(second.machine.state(), "restored");
-        final List<RecordedJournal.Frame> frames = new ArrayList<>(first.journal.frames);
-        frames.addAll(second.journal.frames);
-        assertThat(frames).isEqualTo(exchange.journal.frames.subList(framesBefore, exchange.journal.frames.size()));
-        assertThat(second.machine.stateHash()).isEqualTo(exchange.machine.stateHash());
-        assertThat(second.machine.nextDeadline()).isEqualTo(exchange.machine.nextDeadline());
+            random = new Random(seed);
+            history = new ArrayList<>();
+            exchange = Exchange.openedWithEverything();
+            for (int i = 0; i < ACCOUNTS; i++) {
+                exchange.fund(FIRST_ACCOUNT + i, "500", "50000");
+                exchange.deposit(FIRST_ACCOUNT + i, Exchange.BTC, "10");
+            }
+            final List<byte[]> start = exchange.snapshot();
+            final int framesBefore = exchange.journal.frames.size();
+            for (int i = 0; i < STEPS; i++) {
+                step();
+                Invariants.check(exchange.machine.state(), "seed " + seed + " step " + i);
+            }
+
+            final Restored first = new Restored(start);
+            first.run(history.subList(0, cut));
+            final Restored second = new Restored(Exchange.snapshotOf(first.machine));
+            second.run(history.subList(cut, STEPS));
+            Invariants.check(second.machine.state(), "restored");
+            final List<RecordedJournal.Frame> frames = new ArrayList<>(first.journal.frames);
+            frames.addAll(second.journal.frames);
+            assertThat(frames).isEqualTo(exchange.journal.frames.subList(framesBefore, exchange.journal.frames.size()));
+            assertThat(second.machine.stateHash()).isEqualTo(exchange.machine.stateHash());
+            assertThat(second.machine.nextDeadline()).isEqualTo(exchange.machine.nextDeadline());
+        });
     }
 
     /** A machine that a snapshot was restored into, and its journal. */

@@ -1,16 +1,16 @@
 package io.unidatum.exchange.engine;
 
+import static io.unidatum.exchange.testing.property.Generators.integers;
+import static io.unidatum.exchange.testing.property.Generators.longs;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.testing.property.Property;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.Size;
+import org.junit.jupiter.api.Test;
 
 /** The store remembers what plain maps and lists do, forgets it in the same tick, and is the same once restored. */
 class RequestStoreTest {
@@ -32,48 +32,55 @@ class RequestStoreTest {
     private final TreeMap<Long, List<Long>> ticks = new TreeMap<>();
     private final Outcome outcome = new Outcome();
 
-    @Property(tries = 300)
-    void shouldRememberWhatPlainMapsDo(
-            @ForAll final long key, @ForAll @Size(max = 300) final List<@IntRange(max = 1_000_000) Integer> steps) {
-        plain.clear();
-        ticks.clear();
-        RequestStore store = new RequestStore(CAPACITY, new KeyedHash(key));
-        long now = Exchange.START;
-        long orderId = 0;
-        for (final int step : steps) {
-            // Mostly parts of a millisecond, now and then seconds, or a leap over the whole wheel.
-            now += step % 50 == 0 ? 100_000 * MILLISECOND : step % 7 == 0 ? step % 9000 * MILLISECOND : step % 300_000;
-            expire(store, now);
-            if (step % 11 == 0) {
-                final long gap = step * MILLISECOND;
-                now += gap;
-                prolong(store, gap);
-                expire(store, now);
-            }
-            if (step % 20 == 0) {
-                store = restored(store, now);
-            }
+    @Test
+    void shouldRememberWhatPlainMapsDo() {
+        Property.tries(300).check(inputs -> {
+            final long key = inputs.draw("key", longs());
+            final List<Integer> steps =
+                    inputs.draw("steps", integers(0, 1_000_000).list(0, 300));
 
-            final long id = step % 97;
-            final long validUntil = now + (step % 3 == 0 ? step % 30_000 * MILLISECOND : step % 3_000_000);
-            final int record = store.find(id, ~id);
-            assertThat(record != RequestTable.NONE).isEqualTo(plain.containsKey(id));
-            if (record != RequestTable.NONE) {
-                store.extend(record, validUntil);
-                extend(id, validUntil);
-                store.recall(store.find(id, ~id), outcome);
-                assertThat(outcome.orderId).isEqualTo(plain.get(id).orderId);
-            } else if (!store.isFull()) {
-                outcome.reset(now);
-                outcome.orderId = ++orderId;
-                store.remember(id, ~id, 0, validUntil, 1, 1, outcome);
-                plain.put(id, new Remembered(validUntil, orderId));
-                list(validUntil).add(id);
+            plain.clear();
+            ticks.clear();
+            RequestStore store = new RequestStore(CAPACITY, new KeyedHash(key));
+            long now = Exchange.START;
+            long orderId = 0;
+            for (final int step : steps) {
+                // Mostly parts of a millisecond, now and then seconds, or a leap over the whole wheel.
+                now += step % 50 == 0
+                        ? 100_000 * MILLISECOND
+                        : step % 7 == 0 ? step % 9000 * MILLISECOND : step % 300_000;
+                expire(store, now);
+                if (step % 11 == 0) {
+                    final long gap = step * MILLISECOND;
+                    now += gap;
+                    prolong(store, gap);
+                    expire(store, now);
+                }
+                if (step % 20 == 0) {
+                    store = restored(store, now);
+                }
+
+                final long id = step % 97;
+                final long validUntil = now + (step % 3 == 0 ? step % 30_000 * MILLISECOND : step % 3_000_000);
+                final int record = store.find(id, ~id);
+                assertThat(record != RequestTable.NONE).isEqualTo(plain.containsKey(id));
+                if (record != RequestTable.NONE) {
+                    store.extend(record, validUntil);
+                    extend(id, validUntil);
+                    store.recall(store.find(id, ~id), outcome);
+                    assertThat(outcome.orderId).isEqualTo(plain.get(id).orderId);
+                } else if (!store.isFull()) {
+                    outcome.reset(now);
+                    outcome.orderId = ++orderId;
+                    store.remember(id, ~id, 0, validUntil, 1, 1, outcome);
+                    plain.put(id, new Remembered(validUntil, orderId));
+                    list(validUntil).add(id);
+                }
+                assertThat(store.size()).isEqualTo(plain.size()).isLessThanOrEqualTo(CAPACITY);
             }
-            assertThat(store.size()).isEqualTo(plain.size()).isLessThanOrEqualTo(CAPACITY);
-        }
-        assertThat(ids(store))
-                .isEqualTo(ticks.values().stream().flatMap(List::stream).toList());
+            assertThat(ids(store))
+                    .isEqualTo(ticks.values().stream().flatMap(List::stream).toList());
+        });
     }
 
     private void expire(final RequestStore store, final long now) {

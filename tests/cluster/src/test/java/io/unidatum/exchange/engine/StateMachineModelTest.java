@@ -2,54 +2,64 @@ package io.unidatum.exchange.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.testing.property.Generator;
+import io.unidatum.exchange.testing.property.Property;
 import java.util.List;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
-import net.jqwik.api.ShrinkingMode;
 import org.junit.jupiter.api.Test;
 
 /** The state machine does what the plain model does, to the last bit, under any commands. */
 class StateMachineModelTest {
-    @Property(tries = 80, shrinking = ShrinkingMode.BOUNDED)
-    void shouldDoWhatTheModelDoes(@ForAll("histories") final List<Step> history) {
-        final ModelledExchange exchange = new ModelledExchange();
-        history.forEach(exchange::step);
+    @Test
+    void shouldDoWhatTheModelDoes() {
+        Property.tries(80).check(histories(), history -> {
+            final ModelledExchange exchange = new ModelledExchange();
+            history.forEach(exchange::step);
+        });
     }
 
-    @Property(tries = 20, shrinking = ShrinkingMode.BOUNDED)
-    void shouldDoWhatTheModelDoesBeforeVersion2IsSwitchedOn(@ForAll("histories") final List<Step> history) {
-        final ModelledExchange exchange = new ModelledExchange(1);
-        history.forEach(exchange::step);
+    @Test
+    void shouldDoWhatTheModelDoesBeforeVersion2IsSwitchedOn() {
+        Property.tries(20).check(histories(), history -> {
+            final ModelledExchange exchange = new ModelledExchange(1);
+            history.forEach(exchange::step);
+        });
     }
 
-    @Property(tries = 20, shrinking = ShrinkingMode.BOUNDED)
-    void shouldDoWhatTheModelDoesBeforeVersion3IsSwitchedOn(@ForAll("histories") final List<Step> history) {
-        final ModelledExchange exchange = new ModelledExchange(2);
-        history.forEach(exchange::step);
+    @Test
+    void shouldDoWhatTheModelDoesBeforeVersion3IsSwitchedOn() {
+        Property.tries(20).check(histories(), history -> {
+            final ModelledExchange exchange = new ModelledExchange(2);
+            history.forEach(exchange::step);
+        });
     }
 
-    @Property(tries = 10, shrinking = ShrinkingMode.BOUNDED)
-    void shouldDoWhatTheModelDoesBeforeAndAfterFirmsAreSwitchedOn(
-            @ForAll("histories") final List<Step> before, @ForAll("histories") final List<Step> after) {
-        final ModelledExchange exchange = new ModelledExchange(7);
-        before.forEach(exchange::step);
-        exchange.switchOn(8);
-        after.forEach(exchange::step);
+    @Test
+    void shouldDoWhatTheModelDoesBeforeAndAfterFirmsAreSwitchedOn() {
+        Property.tries(10).check(inputs -> {
+            final List<Step> before = inputs.draw("before", histories());
+            final List<Step> after = inputs.draw("after", histories());
+
+            final ModelledExchange exchange = new ModelledExchange(7);
+            before.forEach(exchange::step);
+            exchange.switchOn(8);
+            after.forEach(exchange::step);
+        });
     }
 
-    @Property(tries = 10, shrinking = ShrinkingMode.BOUNDED)
-    void shouldDoWhatTheModelDoesWhenVersionsAreSwitchedOnLater(
-            @ForAll("histories") final List<Step> before,
-            @ForAll("histories") final List<Step> between,
-            @ForAll("histories") final List<Step> after) {
-        final ModelledExchange exchange = new ModelledExchange(1);
-        before.forEach(exchange::step);
-        exchange.switchOn(2);
-        between.forEach(exchange::step);
-        exchange.switchOn(3);
-        after.forEach(exchange::step);
+    @Test
+    void shouldDoWhatTheModelDoesWhenVersionsAreSwitchedOnLater() {
+        Property.tries(10).check(inputs -> {
+            final List<Step> before = inputs.draw("before", histories());
+            final List<Step> between = inputs.draw("between", histories());
+            final List<Step> after = inputs.draw("after", histories());
+
+            final ModelledExchange exchange = new ModelledExchange(1);
+            before.forEach(exchange::step);
+            exchange.switchOn(2);
+            between.forEach(exchange::step);
+            exchange.switchOn(3);
+            after.forEach(exchange::step);
+        });
     }
 
     /** More than random histories come to. */
@@ -67,8 +77,7 @@ class StateMachineModelTest {
         assertThat(exchange.seen).containsEntry("WithdrawalRequested", 17L);
     }
 
-    @Provide
-    Arbitrary<List<Step>> histories() {
+    private static Generator<List<Step>> histories() {
         return Histories.upTo(300);
     }
 }

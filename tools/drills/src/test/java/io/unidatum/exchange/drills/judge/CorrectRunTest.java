@@ -1,12 +1,12 @@
 package io.unidatum.exchange.drills.judge;
 
+import static io.unidatum.exchange.testing.property.Generators.integers;
+import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.drills.linearizability.AccountSearch;
+import io.unidatum.exchange.testing.property.Property;
 import java.time.Duration;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
 /** What a correct exchange does is found to be correct, however requests overlap. */
@@ -14,12 +14,15 @@ class CorrectRunTest {
     private static final long MAX_STEPS = 10_000_000;
     private static final Duration AT_MOST = Duration.ofSeconds(30);
 
-    @Property(tries = 150)
-    void shouldFindNothingWrong(
-            @ForAll final long seed,
-            @ForAll @IntRange(min = 1, max = 5) final int accounts,
-            @ForAll @IntRange(min = 1, max = 20) final int overlap) {
-        check(new RandomRun(seed, accounts, 150, overlap));
+    @Test
+    void shouldFindNothingWrong() {
+        Property.tries(150).check(inputs -> {
+            final long seed = inputs.draw("seed", seeds());
+            final int accounts = inputs.draw("accounts", integers(1, 5));
+            final int overlap = inputs.draw("overlap", integers(1, 20));
+
+            check(new RandomRun(seed, accounts, 150, overlap));
+        });
     }
 
     @Test

@@ -1,14 +1,14 @@
 package io.unidatum.exchange.drills.linearizability;
 
+import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.testing.property.Property;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 /** A register that is written, compared and set, and read: small histories are compared with every order there is. */
@@ -39,14 +39,16 @@ class LinearizabilityTest {
         }
     }
 
-    @Property(tries = 4000)
-    void shouldAgreeWithTryingEveryOrder(@ForAll final long seed) {
-        final List<Entry<Op>> entries = random(new Random(seed));
-        final Finding finding = Linearizability.check(new Register(), entries, MAX_STEPS, MAX_NS);
-        assertThat(finding.isLinearizable()).as("%s", entries).isEqualTo(anyOrder(entries, new ArrayList<>(), 0));
-        if (finding.isLinearizable()) {
-            assertThat(isAllowed(entries, finding.order())).isTrue();
-        }
+    @Test
+    void shouldAgreeWithTryingEveryOrder() {
+        Property.tries(4000).check(seeds(), seed -> {
+            final List<Entry<Op>> entries = random(new Random(seed));
+            final Finding finding = Linearizability.check(new Register(), entries, MAX_STEPS, MAX_NS);
+            assertThat(finding.isLinearizable()).as("%s", entries).isEqualTo(anyOrder(entries, new ArrayList<>(), 0));
+            if (finding.isLinearizable()) {
+                assertThat(isAllowed(entries, finding.order())).isTrue();
+            }
+        });
     }
 
     @Test
