@@ -111,7 +111,11 @@ public final class EdgeGateway implements AutoCloseable {
         parts.close();
     }
 
-    /** For tests that hold its view up. */
+    boolean isClosed() {
+        return parts.isClosed();
+    }
+
+    /** For tests that wait for the view or hold it up. */
     ReadModel readModel() {
         return views.readModel();
     }
@@ -152,7 +156,7 @@ public final class EdgeGateway implements AutoCloseable {
         fix.open(vertx, parts, views, trading, core, webSocket::loop);
         startFeeds(driver, views, hub);
 
-        final RestLoad load = new RestLoad(ctx.limits.drainQuiet);
+        final RestLoad load = new RestLoad(ctx.limits.drainQuiet, ctx.nanoClock);
         final HealthMonitor monitor = startHealth(vertx, client, views, hub, load);
         views.agent().historyLost().thenRun(() -> stopServing(load));
         if (views.history() != null) {

@@ -16,6 +16,8 @@ import io.unidatum.exchange.runtime.settings.TextForm;
 import io.unidatum.exchange.runtime.trace.TraceSettings;
 import java.nio.file.Path;
 import java.util.List;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SystemNanoClock;
 
 /** What an {@link EdgeGateway} needs to know. Not thread safe; not to be changed after the launch. */
 public final class GatewayContext extends ComponentContext {
@@ -89,6 +91,9 @@ public final class GatewayContext extends ComponentContext {
 
     /** The port of /health and /metrics for internal use; it is served only if there is a certificate. */
     public int statusPort = 9041;
+
+    /** The clock that refills the order rate limits and times the drain. */
+    public NanoClock nanoClock = SystemNanoClock.INSTANCE;
 
     public TraceSettings trace = TraceSettings.OFF;
 

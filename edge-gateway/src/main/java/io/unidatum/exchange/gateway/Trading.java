@@ -43,8 +43,8 @@ record Trading(
                 System::currentTimeMillis);
         final Authenticator authenticator =
                 new Authenticator(keys, testAccounts, System::currentTimeMillis).behindProxy(ctx.tlsByProxy);
-        final OrderRateLimit rateLimit =
-                new OrderRateLimit(ctx.maxOrdersPerSecond, ctx.maxOrdersPerSecondPerAccount, views.apiKeys()::firmOf);
+        final OrderRateLimit rateLimit = new OrderRateLimit(
+                ctx.maxOrdersPerSecond, ctx.maxOrdersPerSecondPerAccount, views.apiKeys()::firmOf, ctx.nanoClock);
         final Admission admission = new Admission(views.apiKeys(), rateLimit);
         final CommandSender sender = new CommandSender(
                 client, admission, limits.orderTimeout, limits.leaderTimeout, roundTrips, views.smallest());

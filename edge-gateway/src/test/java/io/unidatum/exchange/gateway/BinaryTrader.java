@@ -82,10 +82,14 @@ final class BinaryTrader implements BinaryEventListener, AutoCloseable {
 
     /** A limit order for 1 of instrument 2, with account and actor of somebody else in it. */
     static UnsafeBuffer order(final Side side, final long price, final String clientOrderId) {
+        return order(2, side, price, clientOrderId);
+    }
+
+    static UnsafeBuffer order(final int instrumentId, final Side side, final long price, final String clientOrderId) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[256]);
         final NewOrderEncoder order = new NewOrderEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
         stamp(order.header());
-        order.instrumentId(2)
+        order.instrumentId(instrumentId)
                 .side(side)
                 .orderType(OrderType.LIMIT)
                 .timeInForce(TimeInForce.GTC)

@@ -12,7 +12,7 @@ import org.agrona.CloseHelper;
  * thread safe.
  */
 final class Books implements AutoCloseable {
-    private static final Duration DEADLINE = Duration.ofSeconds(60);
+
     private static final Duration READ_WAIT = Duration.ofSeconds(10);
     private static final int TAKE_OVER_MS = 200;
 
@@ -42,6 +42,13 @@ final class Books implements AutoCloseable {
         return postgres.url(database);
     }
 
+    /** Lets a gateway use this database. */
+    void configure(final GatewayContext ctx) {
+        ctx.neighbours.postgresUrl = postgresUrl();
+        ctx.neighbours.postgresUser = SharedPostgres.USER;
+        ctx.limits.readWait = READ_WAIT;
+    }
+
     int statusPort() {
         return ledger.statusPort();
     }
@@ -52,14 +59,13 @@ final class Books implements AutoCloseable {
     }
 
     void awaitWritten(final long sequence) {
-        await().atMost(DEADLINE).until(() -> ledger.committedSequence() >= sequence);
+        await().until(() -> ledger.committedSequence() >= sequence);
     }
 
     /** A gateway that reads old orders here, waits for them so long, and may not have caught up yet. */
     EdgeGateway startGateway(final Duration readWait) {
-        return exchange.gateway(ctx -> {
-            ctx.neighbours.postgresUrl = postgresUrl();
-            ctx.neighbours.postgresUser = "postgres";
+        return exchange.startGateway(ctx -> {
+            configure(ctx);
 
             ctx.limits.readWait = readWait;
         });
@@ -73,8 +79,7 @@ final class Books implements AutoCloseable {
     /** A gateway that has caught up. */
     EdgeGateway gateway(final Duration readWait) {
         final EdgeGateway gateway = startGateway(readWait);
-        final RestClient rest = new RestClient(gateway.restPort());
-        await().atMost(DEADLINE).until(() -> rest.get("/api/v1/account/balance").status() == 200);
+        new RestClient(gateway.restPort()).awaitReady();
         return gateway;
     }
 

@@ -1,5 +1,8 @@
 package io.unidatum.exchange.gateway;
 
+import static org.awaitility.Awaitility.await;
+
+import io.unidatum.exchange.gateway.view.ReadModelStatus;
 import io.unidatum.exchange.marketdata.MarketDataContext;
 import io.unidatum.exchange.marketdata.MarketDataPublisher;
 import io.unidatum.exchange.node.ExchangeTestCluster;
@@ -17,21 +20,30 @@ import io.unidatum.exchange.sbe.order.SetApiKeyEncoder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A cluster of one real member, a real md-publisher and real gateways over them, for tests. Not thread safe. */
+/**
+ * A real cluster, a market data publisher and the gateways over them. Methods that change the exchange return once
+ * every running gateway has seen the change. Most tests use a {@link Sandbox} instead; only those that break a server
+ * or change exchange-wide state launch an exchange of their own. Not thread safe.
+ */
 final class Exchange implements AutoCloseable {
     static final byte[] MASTER_SECRET = "a master secret for tests only".getBytes(StandardCharsets.US_ASCII);
     static final int ACCOUNTS = 13;
 
+    private static final int NO_REDIS = 0;
+
     private static Exchange shared;
 
     private final ExchangeTestCluster cluster;
+    private final List<EdgeGateway> gateways = new CopyOnWriteArrayList<>();
     private final int feedPort;
     private MarketDataPublisher publisher;
 
@@ -45,10 +57,15 @@ final class Exchange implements AutoCloseable {
     /** One exchange for all tests of this JVM that do not break it. */
     static synchronized Exchange shared() {
         if (shared == null) {
-            shared = new Exchange(1, FreePorts.basePort(1));
+            shared = launch(1);
             Runtime.getRuntime().addShutdownHook(new Thread(shared::close));
         }
         return shared;
+    }
+
+    /** Launches an exchange without Redis. */
+    static Exchange launch(final int members) {
+        return new Exchange(members, NO_REDIS);
     }
 
     static Exchange launch(final int members, final int redisPort) {
@@ -69,7 +86,8 @@ final class Exchange implements AutoCloseable {
             context.members = cluster.members();
             context.feedPort = feedPort;
             context.statusPort = feedPort + 1;
-            context.redis = RedisAddress.of("127.0.0.1", redisPort);
+            // Without Redis, it retries a port in its own block, which no other test can be given.
+            context.redis = RedisAddress.of("127.0.0.1", redisPort == NO_REDIS ? feedPort + 2 : redisPort);
             publisher = MarketDataPublisher.launch(context);
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
@@ -85,8 +103,15 @@ final class Exchange implements AutoCloseable {
         publisher.close();
     }
 
-    /** A gateway in development mode unless the consumer says otherwise. */
+    /** Starts a gateway and waits until it takes orders and knows all order books. */
     EdgeGateway gateway(final Consumer<GatewayContext> settings) {
+        final EdgeGateway gateway = startGateway(settings);
+        new RestClient(gateway.restPort()).awaitReady();
+        return gateway;
+    }
+
+    /** Starts a gateway, in development mode by default, without waiting for it. It is closed with the exchange. */
+    EdgeGateway startGateway(final Consumer<GatewayContext> settings) {
         final GatewayContext ctx = new GatewayContext();
         ctx.restPort = 0;
         ctx.webSocketPort = 0;
@@ -96,9 +121,13 @@ final class Exchange implements AutoCloseable {
         ctx.apiMasterSecret = MASTER_SECRET;
 
         ctx.neighbours.feeds = feeds();
+        ctx.limits.drainQuiet = Duration.ZERO;
 
         settings.accept(ctx);
-        return EdgeGateway.launch(ctx);
+        final EdgeGateway gateway = EdgeGateway.launch(ctx);
+        gateways.removeIf(EdgeGateway::isClosed);
+        gateways.add(gateway);
+        return gateway;
     }
 
     /** Gives an account an API key; permissions are read and, if asked for, trade. */
@@ -186,14 +215,36 @@ final class Exchange implements AutoCloseable {
         operate(new TestCommands.Command(new UnsafeBuffer(command.buffer(), 0, command.length()), id, id));
     }
 
-    void operate(final TestCommands.Command command) {
+    void operate(final TestCommands.Command... commands) {
+        awaitSeen(commit(commands));
+    }
+
+    /** Sends operator commands without waiting for any gateway, and returns the sequence of their last event. */
+    long commit(final TestCommands.Command... commands) {
+        long sequence = 0;
         try (TestSession operator = cluster.connect(cluster.operatorKey())) {
-            ExchangeTestCluster.accept(operator, command);
+            for (final TestCommands.Command command : commands) {
+                sequence = Math.max(
+                        sequence, ExchangeTestCluster.accept(operator, command).lastSequence());
+            }
+        }
+        return sequence;
+    }
+
+    /** Waits until every running gateway has seen an event, such as that of an order placed at another gateway. */
+    void awaitSeen(final long sequence) {
+        for (final EdgeGateway gateway : gateways) {
+            await("a gateway to see event " + sequence).until(() -> {
+                final ReadModelStatus view = gateway.readModel().status();
+                return view.sequence() >= sequence || view.historyLost() || gateway.isClosed();
+            });
         }
     }
 
     @Override
     public void close() {
+        CloseHelper.quietCloseAll(gateways);
+        gateways.clear();
         CloseHelper.quietClose(publisher);
         cluster.close();
     }

@@ -149,7 +149,8 @@ final class GatewayProcess implements AutoCloseable {
     }
 
     private void signal(final String name) throws IOException, InterruptedException {
-        final int result = new ProcessBuilder("kill", "-" + name, Long.toString(process.pid()))
+        // The shell's built-in, because a kill program is not installed everywhere.
+        final int result = new ProcessBuilder("sh", "-c", "kill -s " + name + " " + process.pid())
                 .start()
                 .waitFor();
         if (result != 0) {

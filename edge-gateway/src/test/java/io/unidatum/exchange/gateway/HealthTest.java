@@ -205,7 +205,7 @@ class HealthTest {
 
     /** A gateway that starts now cannot ask how far the journal goes: the key may have been switched off since. */
     private static void shouldTakeCancelsAloneUntilItKnowsWhichKeysAreGood(final Exchange exchange, final long key) {
-        try (EdgeGateway late = exchange.gateway(ctx -> ctx.limits.leaderTimeout = Duration.ofMillis(2_500))) {
+        try (EdgeGateway late = exchange.startGateway(ctx -> ctx.limits.leaderTimeout = Duration.ofMillis(2_500))) {
             final RestClient trader = new RestClient(late.restPort());
             final String orders = "/api/v1/orders";
             final String order =

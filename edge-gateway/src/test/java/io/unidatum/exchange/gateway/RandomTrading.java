@@ -3,7 +3,6 @@ package io.unidatum.exchange.gateway;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -13,10 +12,9 @@ final class RandomTrading implements AutoCloseable {
     static final long FIRST_ACCOUNT = 1001;
     static final int ACCOUNTS = 3;
 
-    private static final Duration DEADLINE = Duration.ofSeconds(60);
-
     private final List<Placed> orders = new ArrayList<>();
     private final RestClient rest;
+    private final long firstAccount;
     private final Random random;
     private final Thread thread = new Thread(this::run, "random-trading");
     private volatile boolean closed;
@@ -33,13 +31,19 @@ final class RandomTrading implements AutoCloseable {
      */
     record Placed(long account, long orderId, String clientOrderId, boolean isClosed) {}
 
-    private RandomTrading(final RestClient rest, final long seed) {
+    private RandomTrading(final RestClient rest, final long firstAccount, final long seed) {
+        this.firstAccount = firstAccount;
         this.rest = rest;
         this.random = new Random(seed);
     }
 
     static RandomTrading begin(final RestClient rest, final long seed) {
-        final RandomTrading trading = new RandomTrading(rest, seed);
+        return begin(rest, FIRST_ACCOUNT, seed);
+    }
+
+    /** Trades in the client's market, for three consecutive accounts. */
+    static RandomTrading begin(final RestClient rest, final long firstAccount, final long seed) {
+        final RandomTrading trading = new RandomTrading(rest, firstAccount, seed);
         trading.thread.start();
         return trading;
     }
@@ -49,7 +53,7 @@ final class RandomTrading implements AutoCloseable {
         final int wanted = size() + count;
         for (int placed = size(); placed < wanted && failure == null; placed = size()) {
             final int before = placed;
-            await().atMost(DEADLINE).until(() -> size() > before || failure != null);
+            await().until(() -> size() > before || failure != null);
         }
         if (failure != null) {
             throw new AssertionError("trading has failed", failure);
@@ -96,7 +100,7 @@ final class RandomTrading implements AutoCloseable {
     }
 
     private void step() {
-        final long account = FIRST_ACCOUNT + random.nextInt(ACCOUNTS);
+        final long account = firstAccount + random.nextInt(ACCOUNTS);
         final RestClient trader = rest.as(account);
         final int kind = random.nextInt(10);
         if (kind == 0 && size() > 0) {
@@ -114,7 +118,7 @@ final class RandomTrading implements AutoCloseable {
         final String clientOrderId = "c" + random.nextInt(100);
         final RestClient.Answer answer = trader.post(
                 "/api/v1/orders",
-                "{\"symbol\":\"DEC/USD\",\"side\":\"" + (random.nextBoolean() ? "buy" : "sell")
+                "{\"symbol\":\"" + rest.symbol() + "\",\"side\":\"" + (random.nextBoolean() ? "buy" : "sell")
                         + "\",\"type\":\"limit\",\"quantity\":" + (1 + random.nextInt(9)) + ",\"price\":"
                         + (95 + random.nextInt(10)) + ",\"time_in_force\":\"" + (kind < 4 ? "IOC" : "GTC")
                         + "\",\"client_order_id\":\"" + clientOrderId + "\"}");

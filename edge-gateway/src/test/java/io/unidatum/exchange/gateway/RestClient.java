@@ -1,5 +1,8 @@
 package io.unidatum.exchange.gateway;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -25,11 +28,20 @@ final class RestClient {
             .connectTimeout(Duration.ofSeconds(10))
             .build();
 
+    private static final String TEST_ACCOUNT = "X-Test-Account";
+
     private final int port;
+    private final String symbol;
     private final List<String> headers = new ArrayList<>();
 
     RestClient(final int port) {
+        this(port, "DEC/USD");
+    }
+
+    /** Constructs a client whose {@link #order} trades in the given market. */
+    RestClient(final int port, final String symbol) {
         this.port = port;
+        this.symbol = symbol;
     }
 
     /** An answer with its JSON. */
@@ -49,15 +61,41 @@ final class RestClient {
 
     /** The same, with a header on each request. */
     RestClient with(final String name, final String value) {
-        final RestClient client = new RestClient(port);
+        final RestClient client = new RestClient(port, symbol);
         client.headers.addAll(headers);
         client.headers.add(name);
         client.headers.add(value);
         return client;
     }
 
+    /** The same client for a test account, in place of any that it acted for before. */
     RestClient as(final long account) {
-        return with("X-Test-Account", Long.toString(account));
+        return anonymous().with(TEST_ACCOUNT, Long.toString(account));
+    }
+
+    /** The same client without a test account. */
+    RestClient anonymous() {
+        final RestClient client = new RestClient(port, symbol);
+        for (int i = 0; i < headers.size(); i += 2) {
+            if (!headers.get(i).equals(TEST_ACCOUNT)) {
+                client.headers.addAll(headers.subList(i, i + 2));
+            }
+        }
+        return client;
+    }
+
+    String symbol() {
+        return symbol;
+    }
+
+    /** Waits until the gateway takes orders and knows the order book of every market. */
+    void awaitReady() {
+        await("a ready gateway").untilAsserted(() -> {
+            final Answer health = get("/health");
+            assertThat(health.status()).as("%s", health.json()).isEqualTo(200);
+            assertThat(get("/api/v1/market/best-prices").json().path("best_prices"))
+                    .hasSameSizeAs(get("/api/v1/market/symbols").json().get("symbols"));
+        });
     }
 
     Answer get(final String path) {
@@ -79,7 +117,7 @@ final class RestClient {
     Answer order(final String side, final String quantity, final String price) {
         return post(
                 "/api/v1/orders",
-                "{\"symbol\":\"DEC/USD\",\"side\":\"" + side + "\",\"type\":\"limit\",\"quantity\":" + quantity
+                "{\"symbol\":\"" + symbol + "\",\"side\":\"" + side + "\",\"type\":\"limit\",\"quantity\":" + quantity
                         + ",\"price\":" + price + "}");
     }
 
@@ -102,7 +140,8 @@ final class RestClient {
             final String body,
             final String idempotencyKey) {
         final String signature = signature(apiKeyId, 1, timestamp, method, path, body, idempotencyKey);
-        RestClient client = with("X-API-Key", Long.toString(apiKeyId))
+        RestClient client = anonymous()
+                .with("X-API-Key", Long.toString(apiKeyId))
                 .with("X-Timestamp", timestamp)
                 .with("X-Signature", signature);
         if (idempotencyKey != null) {

@@ -18,8 +18,13 @@ final class SpotApiClient {
 
     /** An order's parameters as most clients send them. */
     static String limit(final String side, final String quantity, final String price, final String more) {
-        return "symbol=DECUSD&side=" + side + "&type=LIMIT&timeInForce=GTC&quantity=" + quantity + "&price=" + price
-                + more;
+        return limit("DECUSD", side, quantity, price, more);
+    }
+
+    static String limit(
+            final String symbol, final String side, final String quantity, final String price, final String more) {
+        return "symbol=" + symbol + "&side=" + side + "&type=LIMIT&timeInForce=GTC&quantity=" + quantity + "&price="
+                + price + more;
     }
 
     /** Signs and sends, all in the query. */

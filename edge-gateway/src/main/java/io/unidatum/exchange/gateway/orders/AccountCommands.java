@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
+import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * Commands that concern an account or a firm as a whole. Thread safe; never blocks.
@@ -24,8 +25,8 @@ public final class AccountCommands {
     private static final int CHANGES_PER_SECOND_PER_FIRM = 20;
 
     /** Every node checks the signature of a change of a sub-account, which holds up matching. */
-    private final OrderRateLimit changes =
-            new OrderRateLimit(CHANGES_PER_SECOND, CHANGES_PER_SECOND_PER_FIRM, LongUnaryOperator.identity());
+    private final OrderRateLimit changes = new OrderRateLimit(
+            CHANGES_PER_SECOND, CHANGES_PER_SECOND_PER_FIRM, LongUnaryOperator.identity(), SystemNanoClock.INSTANCE);
 
     private final CommandSender sender;
     private final ReadModel readModel;

@@ -2,11 +2,13 @@ package io.unidatum.exchange.gateway.orders;
 
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.ConsumptionProbe;
+import io.github.bucket4j.TimeMeter;
 import io.unidatum.exchange.gateway.api.ApiError;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongUnaryOperator;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * Admits new and amended orders: so many a second through this gateway and, if set, so many a firm. Cancels are
@@ -16,6 +18,7 @@ public final class OrderRateLimit {
     private static final int MAX_ACCOUNTS = 50_000;
     private static final Duration SECOND = Duration.ofSeconds(1);
 
+    private final TimeMeter time;
     private final Bucket all;
     private final int perSecond;
     private final int perAccountPerSecond;
@@ -29,7 +32,9 @@ public final class OrderRateLimit {
      * @param perAccountPerSecond orders a second of one account; 0 for no such limit.
      * @param firmOf gives the account whose limit another shares.
      */
-    public OrderRateLimit(final int perSecond, final int perAccountPerSecond, final LongUnaryOperator firmOf) {
+    public OrderRateLimit(
+            final int perSecond, final int perAccountPerSecond, final LongUnaryOperator firmOf, final NanoClock clock) {
+        this.time = new ClockMeter(clock);
         this.firmOf = firmOf;
         this.perSecond = perSecond;
         this.perAccountPerSecond = perAccountPerSecond;
@@ -122,9 +127,22 @@ public final class OrderRateLimit {
         }
     }
 
-    private static Bucket bucket(final int perSecond) {
+    private Bucket bucket(final int perSecond) {
         return Bucket.builder()
+                .withCustomTimePrecision(time)
                 .addLimit(limit -> limit.capacity(perSecond).refillGreedy(perSecond, SECOND))
                 .build();
+    }
+
+    private record ClockMeter(NanoClock clock) implements TimeMeter {
+        @Override
+        public long currentTimeNanos() {
+            return clock.nanoTime();
+        }
+
+        @Override
+        public boolean isWallClockBased() {
+            return false;
+        }
     }
 }

@@ -5,6 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import org.agrona.concurrent.NanoClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,22 +21,25 @@ public final class RestLoad {
     final AtomicInteger connections = new AtomicInteger();
     final AtomicInteger inFlight = new AtomicInteger();
     private final AtomicInteger refused = new AtomicInteger();
-    private final AtomicLong nextWarningNs = new AtomicLong(System.nanoTime());
+    private final AtomicLong nextWarningNs;
+    private final NanoClock clock;
     private final long quietNs;
     private volatile boolean isDraining;
     private volatile boolean isHistoryLost;
     private volatile long lastRequestNs;
 
     /** Constructs with how long nobody must have asked until the gateway may stop. */
-    public RestLoad(final Duration drainQuiet) {
+    public RestLoad(final Duration drainQuiet, final NanoClock clock) {
+        this.clock = clock;
+        nextWarningNs = new AtomicLong(clock.nanoTime());
         quietNs = drainQuiet.toNanos();
-        lastRequestNs = System.nanoTime() - quietNs;
+        lastRequestNs = clock.nanoTime() - quietNs;
     }
 
     /** A client that connects over and over must not fill the log: one line a second says how many there were. */
     void onRefused(final int limit) {
         refused.incrementAndGet();
-        final long nowNs = System.nanoTime();
+        final long nowNs = clock.nanoTime();
         final long dueNs = nextWarningNs.get();
         if (nowNs - dueNs >= 0 && nextWarningNs.compareAndSet(dueNs, nowNs + WARNING_INTERVAL_NS)) {
             LOGGER.warn("event=rest_refused reason=connections limit={} refused={}", limit, refused.getAndSet(0));
@@ -53,7 +57,7 @@ public final class RestLoad {
 
     /** Notes a request; returns true if its answer is to be the last one on its connection. */
     boolean onRequest() {
-        lastRequestNs = System.nanoTime();
+        lastRequestNs = clock.nanoTime();
         return isDraining;
     }
 
@@ -80,11 +84,11 @@ public final class RestLoad {
      *     request over a connection that is being closed, and would have to call the outcome unknown.
      */
     public void drain(final Duration limit, final boolean isBehindBalancer) {
-        final long startNs = System.nanoTime();
+        final long startNs = clock.nanoTime();
         final long noticedNs = startNs + (isBehindBalancer ? BALANCER_NOTICE_NS : 0);
         isDraining = true;
-        while ((inFlight.get() > 0 || System.nanoTime() - lastRequestNs < quietNs || System.nanoTime() - noticedNs < 0)
-                && System.nanoTime() - startNs < limit.toNanos()) {
+        while ((inFlight.get() > 0 || clock.nanoTime() - lastRequestNs < quietNs || clock.nanoTime() - noticedNs < 0)
+                && clock.nanoTime() - startNs < limit.toNanos()) {
             LockSupport.parkNanos(LOOK_NS);
         }
     }

@@ -17,7 +17,7 @@ class FirmLimitsTest {
 
     @Test
     void shouldShareOrdersASecond() {
-        final OrderRateLimit limit = new OrderRateLimit(100, 1, keys::firmOf);
+        final OrderRateLimit limit = new OrderRateLimit(100, 1, keys::firmOf, () -> 0);
         assertThat(limit.tryAdmit(2001, 1)).isTrue();
         assertThat(limit.tryAdmit(2002, 1) && limit.tryAdmit(1001, 1)).isFalse();
         assertThat(limit.tryAdmit(1002, 1)).isTrue();
