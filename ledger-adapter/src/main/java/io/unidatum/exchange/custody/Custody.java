@@ -9,7 +9,9 @@ import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.runtime.FactMetrics;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.Watchdog;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +22,9 @@ import javax.sql.DataSource;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.agrona.concurrent.SystemNanoClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +39,8 @@ public final class Custody implements LedgerCompanion {
     private final CustodianApi custodian;
     private final Set<String> paidHere = new HashSet<>();
     private final List<NetworkWatch> watches;
+    private final Map<NetworkWatch, Watchdog> watchdogs = new HashMap<>();
+    private final Watchdog screening;
     private final List<AgentRunner> runners = new ArrayList<>();
     private final ExecutorService executor = ClusterCommands.threads("withdrawal-checks");
     private CommandGateway gateway;
@@ -42,6 +48,10 @@ public final class Custody implements LedgerCompanion {
 
     /** Prepares; nothing runs yet. */
     public Custody(final CustodyContext context) {
+        this(context, SystemNanoClock.INSTANCE);
+    }
+
+    Custody(final CustodyContext context, final NanoClock clock) {
         this.context = context;
         watches = new ArrayList<>();
         custodian = new CustodianApi(context.custodianSecret);
@@ -54,6 +64,8 @@ public final class Custody implements LedgerCompanion {
             }
             watches.add(new NetworkWatch(network, context, committed));
         }
+        watches.forEach(watch -> watchdogs.put(watch, new Watchdog(watch.roleName(), Watchdog.DEFAULT_LIMIT, clock)));
+        screening = new Watchdog("withdrawal-checks", Watchdog.DEFAULT_LIMIT, clock);
         paidHere.addAll(context.vaultAssets());
         final List<DepositRoute> routes = new ArrayList<>(context.routes);
         watches.forEach(watch -> routes.addAll(watch.routes()));
@@ -91,10 +103,10 @@ public final class Custody implements LedgerCompanion {
         }
         final ClusterCommands refusals = new ClusterCommands(
                 context.guard(gateway), executor, context.retryMs, context.commandTimeoutMs, () -> {}, () -> {});
-        run(new OtherChecks(context, refusals, dataSource, terms));
+        run(screening.watch(new OtherChecks(context, refusals, dataSource, terms)));
         for (final NetworkWatch watch : watches) {
             watch.start(dataSource, terms, gateway);
-            run(watch);
+            run(watchdogs.get(watch).watch(watch));
         }
     }
 
@@ -132,6 +144,8 @@ public final class Custody implements LedgerCompanion {
 
     @Override
     public void measure(final Metrics metrics) {
+        screening.measure(metrics);
+        watchdogs.values().forEach(watchdog -> watchdog.measure(metrics));
         final FactMetrics facts = new FactMetrics(metrics, this::health);
         for (final NetworkWatch watch : watches) {
             final String name = watch.name();
@@ -154,14 +168,15 @@ public final class Custody implements LedgerCompanion {
         final Map<String, Object> facts = new LinkedHashMap<>();
         facts.put("status", UP);
         for (final NetworkWatch watch : watches) {
-            final Map<String, Object> network = watch.health();
+            final Map<String, Object> network = watchdogs.get(watch).health(watch.health());
             facts.put(watch.name(), network);
             if (!UP.equals(network.get("status"))) {
-                facts.put("status", "DEGRADED");
+                facts.replace("status", UP, "DEGRADED");
                 facts.putIfAbsent("message", watch.name() + ": " + network.get("message"));
             }
+            Watchdog.propagate(network, facts);
         }
-        return facts;
+        return screening.health(facts);
     }
 
     @Override

@@ -3,9 +3,9 @@ package io.unidatum.exchange.custody;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.runtime.http.BoundedHttpClient;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -18,15 +18,18 @@ public final class VaultClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int OK = 200;
     private static final int REFUSED = 409;
+    private static final int MAX_RESPONSE_BYTES = 64 * 1024 * 1024;
 
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(TIMEOUT)
-            .build();
+    private final BoundedHttpClient http;
     private final URI url;
     private final String secret;
 
     public VaultClient(final URI url, final String secret) {
+        this(url, secret, TIMEOUT);
+    }
+
+    VaultClient(final URI url, final String secret, final Duration timeout) {
+        http = new BoundedHttpClient(timeout, MAX_RESPONSE_BYTES);
         this.url = url;
         this.secret = secret;
     }
@@ -38,13 +41,10 @@ public final class VaultClient {
      */
     public <T> List<T> ask(final String action, final Object request, final Class<T> type) throws NodeException {
         try {
-            final HttpResponse<String> response = http.send(
-                    HttpRequest.newBuilder(url.resolve("/vault/" + action))
-                            .timeout(TIMEOUT)
-                            .header("Authorization", "Bearer " + secret)
-                            .POST(HttpRequest.BodyPublishers.ofString(MAPPER.writeValueAsString(request)))
-                            .build(),
-                    HttpResponse.BodyHandlers.ofString());
+            final HttpResponse<String> response = http.send(HttpRequest.newBuilder(url.resolve("/vault/" + action))
+                    .header("Authorization", "Bearer " + secret)
+                    .POST(HttpRequest.BodyPublishers.ofString(MAPPER.writeValueAsString(request)))
+                    .build());
             if (response.statusCode() != OK) {
                 throw new NodeException(
                         "the vault does not sign: "
@@ -58,9 +58,6 @@ public final class VaultClient {
             throw ex;
         } catch (final IOException ex) {
             throw new NodeException("the vault at " + url + " does not answer: " + ex, ex);
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
-            throw new NodeException("interrupted", ex);
         }
     }
 }

@@ -2,6 +2,8 @@ package io.unidatum.exchange.ledger;
 
 import io.unidatum.exchange.client.journal.JournalReaderStatus;
 import io.unidatum.exchange.ledger.fence.Terms;
+import io.unidatum.exchange.runtime.Watchdog;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,10 +89,12 @@ final class LedgerHealth {
             facts.putAll(acknowledger.facts());
         }
 
+        final List<Map<String, Object>> parts = new ArrayList<>();
         String unwell = "";
         for (final HealthSection section : sections) {
             final Map<String, Object> sectionFacts = section.health();
             facts.put(section.name(), sectionFacts);
+            parts.add(sectionFacts);
             if (!UP.equals(sectionFacts.get("status"))) {
                 unwell += (unwell.isEmpty() ? "" : ", ") + section.name() + " is " + sectionFacts.get("status");
             }
@@ -108,6 +112,9 @@ final class LedgerHealth {
             if (problem.isEmpty() && journalUp) {
                 facts.put("message", "the ledger is written; " + unwell);
             }
+        }
+        if (fault == null) {
+            parts.forEach(part -> Watchdog.propagate(part, facts));
         }
         return facts;
     }

@@ -5,6 +5,7 @@ import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.Watchdog;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.agrona.concurrent.AgentRunner;
@@ -16,6 +17,7 @@ public final class Settlement implements LedgerCompanion {
     private static final Logger LOGGER = LoggerFactory.getLogger(Settlement.class);
 
     private final SettlementContext context;
+    private final Watchdog watchdog = new Watchdog("decoin", Watchdog.DEFAULT_LIMIT);
     private AgentRunner runner;
     private Terms terms = Terms.always();
     private volatile SettlementAgent agent;
@@ -41,7 +43,9 @@ public final class Settlement implements LedgerCompanion {
         if (context.nodeUrl == null) {
             return SettlementHealth.waiting("there is no DeCoin node: set DECOIN_NODE_URL");
         }
-        return agent == null ? SettlementHealth.waiting("PostgreSQL is not available yet") : agent.health();
+        return agent == null
+                ? SettlementHealth.waiting("PostgreSQL is not available yet")
+                : watchdog.health(agent.health());
     }
 
     @Override
@@ -58,6 +62,7 @@ public final class Settlement implements LedgerCompanion {
     @Override
     public void measure(final Metrics metrics) {
         SettlementMetrics.register(metrics, this::health);
+        watchdog.measure(metrics);
     }
 
     @Override
@@ -77,7 +82,7 @@ public final class Settlement implements LedgerCompanion {
                 context.idleStrategySupplier == null ? agent.wakeup() : context.idleStrategySupplier.get(),
                 ex -> LOGGER.error("unhandled error in the settlement thread", ex),
                 null,
-                agent);
+                watchdog.watch(agent));
         AgentRunner.startOnThread(runner, Daemons.named("settlement"));
     }
 

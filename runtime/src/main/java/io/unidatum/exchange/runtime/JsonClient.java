@@ -3,32 +3,26 @@ package io.unidatum.exchange.runtime;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.unidatum.exchange.runtime.http.BoundedHttpClient;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** Asks the {@link StatusServer} of another process. Blocks for a bounded time; thread safe. */
 public final class JsonClient {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final int SLOWEST_BYTES_PER_MS = 500;
+    private static final int MAX_RESPONSE_BYTES = 64 * 1024 * 1024;
 
     private final Duration timeout;
-    private final HttpClient http;
+    private final BoundedHttpClient http;
 
     public JsonClient(final Duration timeout) {
         this.timeout = timeout;
-        http = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(timeout)
-                .build();
+        http = new BoundedHttpClient(timeout, MAX_RESPONSE_BYTES);
     }
 
     /**
@@ -78,23 +72,15 @@ public final class JsonClient {
 
     private JsonNode send(final String endpoint, final HttpRequest.Builder request, final Duration atMost)
             throws IOException {
-        // A request's own timeout ends with the headers, and a host can lose its power before the body.
-        final Future<HttpResponse<String>> answer =
-                http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString());
         final HttpResponse<String> response;
         try {
-            response = answer.get(atMost.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (final ExecutionException | TimeoutException ex) {
-            throw new IOException(
-                    endpoint + " does not answer (" + (ex.getCause() == null ? ex : ex.getCause()) + ")", ex);
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", ex);
-        } finally {
-            answer.cancel(true);
+            response = http.send(request.timeout(atMost).build());
+        } catch (final IOException ex) {
+            throw new IOException(endpoint + " does not answer (" + ex + ")", ex);
         }
         final JsonNode body = response.body().startsWith("{") ? MAPPER.readTree(response.body()) : MAPPER.missingNode();
-        if (response.statusCode() != HttpURLConnection.HTTP_OK) {
+        // A node with a stuck background worker still takes part in the cluster, and its other facts are current.
+        if (response.statusCode() != HttpURLConnection.HTTP_OK && !body.has(Watchdog.STUCK)) {
             throw new JsonRefusal(endpoint, response.statusCode(), body.path("error"));
         }
         return body;

@@ -3,17 +3,14 @@ package io.unidatum.exchange.runtime;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.ByteArrayOutputStream;
+import io.unidatum.exchange.runtime.http.BoundedHttpClient;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,8 +27,7 @@ public final class OperatorChecks {
 
     private final URI url;
     private final String secret;
-    private final Duration timeout;
-    private final HttpClient client;
+    private final BoundedHttpClient client;
 
     /** What becomes of it. */
     public enum Decision {
@@ -63,13 +59,7 @@ public final class OperatorChecks {
     OperatorChecks(final URI url, final String secret, final Duration timeout) {
         this.url = url;
         this.secret = secret == null ? "" : secret;
-        this.timeout = timeout;
-        client = url == null
-                ? null
-                : HttpClient.newBuilder()
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .connectTimeout(timeout)
-                        .build();
+        client = url == null ? null : new BoundedHttpClient(timeout, MAX_ANSWER);
         if (url != null && this.secret.isEmpty()) {
             throw new IllegalArgumentException("the operator's checks need a secret to sign requests with");
         }
@@ -90,17 +80,8 @@ public final class OperatorChecks {
         if (url == null) {
             return CompletableFuture.completedFuture(new Answer(Decision.ACCEPTED, ""));
         }
-        final ByteArrayOutputStream body = new ByteArrayOutputStream();
-        return client.sendAsync(
-                        request(facts),
-                        HttpResponse.BodyHandlers.ofByteArrayConsumer(part -> part.ifPresent(bytes -> {
-                            if (body.size() + bytes.length > MAX_ANSWER) {
-                                throw new IllegalStateException("the answer is longer than " + MAX_ANSWER + " bytes");
-                            }
-                            body.writeBytes(bytes);
-                        })))
-                .thenApply(response -> read(response.statusCode(), body.toByteArray()))
-                .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+        return client.sendAsync(request(facts))
+                .thenApply(response -> read(response.statusCode(), response.body()))
                 .exceptionally(failure -> {
                     LOGGER.warn("event=operator_check_failed url={} reason={}", url, failure.toString());
                     return new Answer(Decision.WAITING, "the operator's checks did not answer");
@@ -112,7 +93,6 @@ public final class OperatorChecks {
             final String body = MAPPER.writeValueAsString(facts);
             final String timestamp = Long.toString(System.currentTimeMillis());
             return HttpRequest.newBuilder(url)
-                    .timeout(timeout)
                     .header("Content-Type", "application/json")
                     .header("X-Timestamp", timestamp)
                     .header("X-Signature", Hmac.sign(secret, timestamp + "\n" + body))
@@ -123,7 +103,7 @@ public final class OperatorChecks {
         }
     }
 
-    private static Answer read(final int status, final byte[] body) {
+    private static Answer read(final int status, final String body) {
         try {
             final JsonNode answer = MAPPER.readTree(body);
             final String decision = answer.path("decision").asText();

@@ -16,7 +16,8 @@ public final class Watchdog {
     /** Several times the longest deadline of a single call to a node, the vault or the cluster. */
     public static final Duration DEFAULT_LIMIT = Duration.ofMinutes(2);
 
-    private static final String STUCK = "stuck";
+    /** The field that marks a health report as DOWN because of a stuck worker. */
+    static final String STUCK = "stuck";
 
     private final String worker;
     private final long limitNs;

@@ -4,11 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.node.membership.LocalMember;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.http.BoundedHttpClient;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,10 +15,10 @@ import java.util.List;
 /** What the other members say of themselves. Blocks for a second a member at most. Not thread safe. */
 final class PeerHealth {
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
+    private static final int MAX_RESPONSE_BYTES = 1024 * 1024;
 
     private final ObjectMapper mapper = new ObjectMapper();
-    private final HttpClient client =
-            HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
+    private final BoundedHttpClient client = new BoundedHttpClient(TIMEOUT, MAX_RESPONSE_BYTES);
     private final LocalMember self;
 
     PeerHealth(final LocalMember self) {
@@ -73,15 +72,10 @@ final class PeerHealth {
 
     private JsonNode ask(final MemberEndpoints member) {
         final HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + member.status() + "/health"))
-                .timeout(TIMEOUT)
                 .build();
         try {
-            return mapper.readTree(
-                    client.send(request, HttpResponse.BodyHandlers.ofString()).body());
+            return mapper.readTree(client.send(request).body());
         } catch (final IOException ex) {
-            return null;
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
             return null;
         }
     }

@@ -1,12 +1,11 @@
 package io.unidatum.exchange.cli.deploy;
 
+import io.unidatum.exchange.runtime.http.BoundedHttpClient;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -24,12 +23,12 @@ final class FirstTrade implements WebSocket.Listener {
     private static final int CREATED = 201;
     private static final int CONNECTIONS = 48;
     private static final int MAX_ANSWER = 16 * 1024;
+    private static final int MAX_RESPONSE_BYTES = 1024 * 1024;
     private static final String TRADES = "{\"type\":\"subscribe\",\"channel\":\"trades\",\"symbol\":\"DEC/USD\"}";
     private static final String ORDER =
             "{\"symbol\":\"DEC/USD\",\"side\":\"%s\",\"type\":\"limit\",\"quantity\":1,\"price\":100}";
 
-    private final HttpClient client =
-            HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
+    private final BoundedHttpClient client = new BoundedHttpClient(TIMEOUT, MAX_RESPONSE_BYTES);
     private final CountDownLatch messages = new CountDownLatch(4);
     private final String rest;
 
@@ -49,10 +48,7 @@ final class FirstTrade implements WebSocket.Listener {
             }
             Thread.sleep(RETRY_MS);
         }
-        final WebSocket socket = client.newWebSocketBuilder()
-                .connectTimeout(TIMEOUT)
-                .buildAsync(URI.create("ws://" + rest + "/api/v1/websocket"), this)
-                .join();
+        final WebSocket socket = client.openWebSocket(URI.create("ws://" + rest + "/api/v1/websocket"), this);
         socket.sendText(TRADES, true).join();
         socket.sendText(TRADES.replace("trades", "orderbook"), true).join();
         order(1002, "buy");
@@ -102,18 +98,14 @@ final class FirstTrade implements WebSocket.Listener {
         return WebSocket.Listener.super.onText(socket, data, isLast);
     }
 
-    private int order(final int account, final String side) throws IOException, InterruptedException {
+    private int order(final int account, final String side) throws IOException {
         return send(HttpRequest.newBuilder().POST(BodyPublishers.ofString(ORDER.formatted(side))), "orders", account);
     }
 
-    private int send(final HttpRequest.Builder request, final String path, final int account)
-            throws IOException, InterruptedException {
-        return client.send(
-                        request.uri(URI.create("http://" + rest + "/api/v1/" + path))
-                                .timeout(TIMEOUT)
-                                .header("X-Test-Account", Integer.toString(account))
-                                .build(),
-                        BodyHandlers.discarding())
+    private int send(final HttpRequest.Builder request, final String path, final int account) throws IOException {
+        return client.send(request.uri(URI.create("http://" + rest + "/api/v1/" + path))
+                        .header("X-Test-Account", Integer.toString(account))
+                        .build())
                 .statusCode();
     }
 }

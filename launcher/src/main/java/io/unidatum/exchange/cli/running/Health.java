@@ -3,17 +3,20 @@ package io.unidatum.exchange.cli.running;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.unidatum.exchange.runtime.http.BoundedHttpClient;
+import io.unidatum.exchange.runtime.http.Requests;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.HttpURLConnection;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
+import java.net.http.HttpResponse;
+import java.time.Duration;
 
 /** Asks processes for their {@code /health}. Stateless and safe from any thread. */
 public final class Health {
     private static final ObjectMapper MAPPER = new ObjectMapper();
-    private static final int CONNECT_TIMEOUT_MS = 500;
-    private static final int READ_TIMEOUT_MS = 2_000;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final int MAX_RESPONSE_BYTES = 16 * 1024 * 1024;
+    private static final BoundedHttpClient HTTP = client();
 
     private Health() {}
 
@@ -43,18 +46,8 @@ public final class Health {
     /** Asks once. */
     public static Answer get(final String url) {
         try {
-            final HttpURLConnection connection =
-                    (HttpURLConnection) URI.create(url).toURL().openConnection();
-            connection.setConnectTimeout(CONNECT_TIMEOUT_MS);
-            connection.setReadTimeout(READ_TIMEOUT_MS);
-            final int code = connection.getResponseCode();
-            try (InputStream body = code >= HttpURLConnection.HTTP_BAD_REQUEST
-                    ? connection.getErrorStream()
-                    : connection.getInputStream()) {
-                return new Answer(code, body == null ? MissingNode.getInstance() : MAPPER.readTree(body));
-            } finally {
-                connection.disconnect();
-            }
+            final HttpResponse<String> response = HTTP.send(Requests.to(url).build());
+            return new Answer(response.statusCode(), MAPPER.readTree(response.body()));
         } catch (final IOException ex) {
             return new Answer(0, MissingNode.getInstance());
         }
@@ -63,17 +56,17 @@ public final class Health {
     /** Asks a host:port once for its metrics, in Prometheus' text format; empty if there was no answer. */
     public static String metrics(final String endpoint) {
         try {
-            final HttpURLConnection connection = (HttpURLConnection)
-                    URI.create("http://" + endpoint + "/metrics").toURL().openConnection();
-            connection.setConnectTimeout(CONNECT_TIMEOUT_MS);
-            connection.setReadTimeout(READ_TIMEOUT_MS);
-            try (InputStream body = connection.getInputStream()) {
-                return new String(body.readAllBytes(), StandardCharsets.UTF_8);
-            } finally {
-                connection.disconnect();
-            }
+            final HttpResponse<String> response =
+                    HTTP.send(Requests.to("http://" + endpoint + "/metrics").build());
+            return response.statusCode() == HttpURLConnection.HTTP_OK ? response.body() : "";
         } catch (final IOException ex) {
             return "";
         }
+    }
+
+    private static BoundedHttpClient client() {
+        final BoundedHttpClient.Context limits = new BoundedHttpClient.Context(TIMEOUT, MAX_RESPONSE_BYTES);
+        limits.connectTimeout = CONNECT_TIMEOUT;
+        return new BoundedHttpClient(limits);
     }
 }

@@ -2,13 +2,11 @@ package io.unidatum.exchange.settlement.decoin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.http.BoundedHttpClient;
 import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A DeCoin node over HTTP. Every call returns at once; its future always completes, within the timeout and a second.
@@ -31,12 +28,15 @@ public final class DecoinNodeClient implements AutoCloseable {
     private static final int FIRST_ERROR = 500;
     private static final long GRACE_MS = 1_000;
 
+    /** The node returns the whole history of an address in one response. */
+    private static final int MAX_RESPONSE_BYTES = 256 * 1024 * 1024;
+
     private final String url;
     private final Duration timeout;
     private final Runnable onAnswer;
     private final GateAccess gate;
     private final ExecutorService executor;
-    private final HttpClient http;
+    private final BoundedHttpClient http;
     private volatile long token;
     private volatile long greatestToken;
 
@@ -67,12 +67,9 @@ public final class DecoinNodeClient implements AutoCloseable {
         this.url = text.endsWith("/") ? text.substring(0, text.length() - 1) : text;
         this.timeout = timeout;
         executor = Executors.newFixedThreadPool(THREADS, Daemons.named("decoin-client"));
-        http = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .followRedirects(HttpClient.Redirect.NEVER)
-                .connectTimeout(timeout)
-                .executor(executor)
-                .build();
+        final BoundedHttpClient.Context limits = new BoundedHttpClient.Context(timeout, MAX_RESPONSE_BYTES);
+        limits.executor = executor;
+        http = new BoundedHttpClient(limits);
     }
 
     /** The node's URL without a trailing slash. */
@@ -111,7 +108,7 @@ public final class DecoinNodeClient implements AutoCloseable {
                 .timeout(timeout.multipliedBy(2))
                 .POST(HttpRequest.BodyPublishers.noBody())
                 .build();
-        return announced(http.sendAsync(request, BodyHandlers.ofString()).handle((response, failure) -> {
+        return announced(http.sendAsync(request).handle((response, failure) -> {
             if (failure != null) {
                 return "the gate does not answer (" + NodeAnswers.shortened(String.valueOf(failure.getCause())) + ")";
             }
@@ -167,7 +164,7 @@ public final class DecoinNodeClient implements AutoCloseable {
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(body))
                 .build();
-        return announced(send(request, atMost).handle((response, failure) -> {
+        return announced(http.sendAsync(request).handle((response, failure) -> {
             if (failure != null) {
                 return outcomeOf(failure, gate == null ? "" : "the gate at " + gate.url() + " does not answer: ");
             }
@@ -294,23 +291,12 @@ public final class DecoinNodeClient implements AutoCloseable {
     }
 
     private CompletableFuture<HttpResponse<String>> get(final String path) {
-        return send(
-                HttpRequest.newBuilder(URI.create(url + path))
-                        .timeout(timeout)
-                        .GET()
-                        .build(),
-                timeout);
-    }
-
-    /** The request's own timeout ends with the answer's head; the second one also bounds its body. */
-    private CompletableFuture<HttpResponse<String>> send(final HttpRequest request, final Duration atMost) {
-        return http.sendAsync(request, BodyHandlers.ofString())
-                .orTimeout(atMost.toMillis() + GRACE_MS, TimeUnit.MILLISECONDS);
+        return http.sendAsync(HttpRequest.newBuilder(URI.create(url + path)).build());
     }
 
     private static PostOutcome outcomeOf(final Throwable failure, final String whose) {
         final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        final boolean connected = !(cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException);
+        final boolean connected = !(cause instanceof ConnectException);
         return new PostOutcome(
                 connected ? PostOutcome.Kind.IN_DOUBT : PostOutcome.Kind.NOT_SENT,
                 whose + NodeAnswers.shortened(String.valueOf(cause)));

@@ -1,32 +1,25 @@
 package io.unidatum.exchange.settlement.gate;
 
+import io.unidatum.exchange.runtime.http.BoundedHttpClient;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 
 /** The node behind the gate. Blocks; thread safe. Nothing is sent twice. */
 final class GatedNode {
     private static final String JSON = "application/json";
+    private static final int MAX_RESPONSE_BYTES = 64 * 1024 * 1024;
 
     private final String url;
-    private final Duration timeout;
-    private final HttpClient http;
+    private final BoundedHttpClient http;
     private volatile boolean answers = true;
 
     GatedNode(final URI url, final long timeoutMs) {
         this.url = url.toString();
-        timeout = Duration.ofMillis(timeoutMs);
-        http = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .followRedirects(HttpClient.Redirect.NEVER)
-                .connectTimeout(timeout)
-                .build();
+        http = new BoundedHttpClient(Duration.ofMillis(timeoutMs), MAX_RESPONSE_BYTES);
     }
 
     /** Whether the last question was answered. */
@@ -41,13 +34,9 @@ final class GatedNode {
      * @throws IOException if it may have arrived.
      */
     GateAnswer post(final PostedTransfer transfer) throws IOException {
-        try {
-            return send(HttpRequest.newBuilder(URI.create(url + "/transaction"))
-                    .header("Content-Type", JSON)
-                    .POST(HttpRequest.BodyPublishers.ofByteArray(transfer.body())));
-        } catch (final HttpConnectTimeoutException ex) {
-            throw (ConnectException) new ConnectException(ex.getMessage()).initCause(ex);
-        }
+        return send(HttpRequest.newBuilder(URI.create(url + "/transaction"))
+                .header("Content-Type", JSON)
+                .POST(HttpRequest.BodyPublishers.ofByteArray(transfer.body())));
     }
 
     /** Whether the node has a transfer, pending or in a block. */
@@ -65,8 +54,7 @@ final class GatedNode {
 
     private GateAnswer send(final HttpRequest.Builder request) throws IOException {
         try {
-            final HttpResponse<byte[]> response =
-                    http.send(request.timeout(timeout).build(), BodyHandlers.ofByteArray());
+            final HttpResponse<byte[]> response = http.sendForBytes(request.build());
             answers = true;
             return GateAnswer.ofNode(
                     response.statusCode(),
@@ -75,9 +63,6 @@ final class GatedNode {
         } catch (final IOException ex) {
             answers = false;
             throw ex;
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", ex);
         }
     }
 }

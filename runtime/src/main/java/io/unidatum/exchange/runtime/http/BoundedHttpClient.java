@@ -136,11 +136,12 @@ public final class BoundedHttpClient {
         final Duration timeout = timeoutOf(request);
         final BodyHandler<T> limited = headers -> new LimitedBody<>(handler.apply(headers), maxBytes);
         final CompletableFuture<HttpResponse<T>> outcome = new CompletableFuture<>();
-        outcome.orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        final long deadlineNs = System.nanoTime() + timeout.toNanos();
         queues.computeIfAbsent(
                         request.uri().getAuthority(),
                         server -> new CallQueue(context.maxConnections, context.maxWaiting))
                 .submit(() -> start(request, limited, outcome), outcome);
+        outcome.orTimeout(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS);
 
         final CompletableFuture<HttpResponse<T>> result = outcome.exceptionally(failure -> {
             throw new CompletionException(
@@ -199,6 +200,10 @@ public final class BoundedHttpClient {
         final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         if (cause instanceof HttpConnectTimeoutException) {
             return (IOException) new ConnectException(cause.getMessage()).initCause(cause);
+        }
+        if (cause instanceof ConnectException && cause.getMessage() == null) {
+            // The JDK gives no message, and operators read it in health reports.
+            return (IOException) new ConnectException("Connection refused, or host not found").initCause(cause);
         }
         return cause instanceof IOException io ? io : new IOException(cause);
     }

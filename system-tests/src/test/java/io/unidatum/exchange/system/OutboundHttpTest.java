@@ -1,0 +1,52 @@
+package io.unidatum.exchange.system;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+import io.unidatum.exchange.runtime.http.BoundedHttpClient;
+import java.util.regex.Pattern;
+
+/** The product makes HTTP calls through one client, which limits the time and size of the whole response. */
+@AnalyzeClasses(
+        packages = "io.unidatum.exchange",
+        importOptions = {ImportOption.DoNotIncludeTests.class, WithoutBenchmarks.class})
+class OutboundHttpTest {
+    private static final Pattern OTHER_CLIENTS = Pattern.compile(String.join(
+            "|",
+            "java\\.net\\.http\\.HttpClient\\W.*",
+            "java\\.net\\.URL\\.(openConnection|openStream|getContent)\\(.*",
+            "io\\.vertx\\.core\\.Vertx\\.(createHttpClient|httpClientBuilder)\\(.*",
+            "io\\.vertx\\.ext\\.web\\.client\\..*"));
+
+    /** Load generators, drills and test support, which are not part of a production installation. */
+    private static final String[] DEVELOPMENT_TOOLS = {
+        "..cli.demo..", "..cli.rest..", "..drills..", "..anvil..", "..simulation.."
+    };
+
+    /**
+     * Webhooks must go to the very IP address that was checked, under the customer's host name, which the JDK's client
+     * cannot do. {@code CourierTest} covers their deadline and size limit.
+     */
+    private static final String WEBHOOK_DELIVERY = "io.unidatum.exchange.webhooks.WebhookSender";
+
+    @ArchTest
+    static final ArchRule ONLY_THE_BOUNDED_CLIENT_MAKES_CALLS = noClasses()
+            .that()
+            .resideOutsideOfPackages(DEVELOPMENT_TOOLS)
+            .and()
+            .doNotBelongToAnyOf(BoundedHttpClient.class)
+            .and()
+            .doNotHaveFullyQualifiedName(WEBHOOK_DELIVERY)
+            .should()
+            .accessTargetWhere(
+                    DescribedPredicate.describe("another HTTP client is used", OutboundHttpTest::usesOtherClient));
+
+    private static boolean usesOtherClient(final JavaAccess<?> access) {
+        return OTHER_CLIENTS.matcher(access.getTarget().getFullName()).matches();
+    }
+}
