@@ -147,7 +147,9 @@
     <test.compiler>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.compiler>
     <!-- As the launcher has them, for the same reasons. -->
     <test.driver>-Daeron.driver.async.executor.enabled=false -Daeron.counters.buffer.length=1m -Dio.netty.jfr.enabled=false</test.driver>
-    <test.forks>2</test.forks>
+    <test.forks>1</test.forks>
+    <!-- Surefire's default is the order of the file system, which differs between clones. -->
+    <test.order>reversealphabetical</test.order>
     <!-- Where a distribution's or a library's jar lies with all that it needs. -->
     <distribution.lib>${project.build.directory}/exchange/lib</distribution.lib>
     <!-- Resources in target/classes that have no file of this name in src/main/resources. -->
@@ -801,16 +803,14 @@
           <version>${surefire.version}</version>
           <configuration>
             <argLine>${aeron.jvm.opens} -Xmx1g -XX:+UseSerialGC ${test.compiler} ${test.driver} -Dtest.fork=${surefire.forkNumber} ${test.jvm.args}</argLine>
-            <!-- Most tests wait for other processes now and then: two side by side fill two cores. -->
+            <!-- One process for each module, so that its classes share their servers. -->
             <forkCount>${test.forks}</forkCount>
             <!-- Left to itself the launcher takes the newest JDK: the suite tests the one that it runs on. -->
             <environmentVariables>
               <JAVA_HOME>${java.home}</JAVA_HOME>
             </environmentVariables>
             <trimStackTrace>false</trimStackTrace>
-            <!-- The same order everywhere: by default it is the file system's, and so another one in each clone. From the
-                 end of the alphabet, since most of the long ones are there: what is last should be short. -->
-            <runOrder>reversealphabetical</runOrder>
+            <runOrder>${test.order}</runOrder>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
           </configuration>
         </plugin>

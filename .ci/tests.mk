@@ -1,10 +1,9 @@
-# Checks and tests the modules that 'make -f Makefile.exchange test' or 'quick' has built, two at a time: most tests wait
-# for other processes now and then, so those of one module leave two cores idle for a quarter of the time.
+# Checks and tests the modules that Makefile.exchange has built. .ci/tier calls it, with the target's name in TIER.
 
 # Variables of make's command line are settings of the exchange: none replaces one of these.
+override BUILT := $(CURDIR)/target/repository
 override comma := ,
-# What is not named here is tested as 'others'.
-override LONG := edge-gateway system-tests ledger-adapter cluster-service
+override space := $() $()
 
 # The modules find each other in BUILT, which also takes what only the checks and tests download. Everything else is where
 # Maven keeps it.
@@ -20,19 +19,28 @@ override TEST := $(MVN) surefire:test --fail-at-end \
         -Dorg.slf4j.simpleLogger.log.org.apache.maven.plugins.surefire.SurefireMojo=info \
         -Dorg.slf4j.simpleLogger.log.org.apache.maven.plugin.surefire.SurefireMojo=info \
         -Dorg.slf4j.simpleLogger.log.org.apache.maven.plugin.surefire.SurefirePlugin=info
+override TEST += $(if $(filter test-slow,$(TIER)),-Dgroups=slow,-Dgroups='!slow')
+override TEST += $(if $(TEST_ORDER),-Dtest.order=random -Dsurefire.runOrder.random.seed=$(TEST_ORDER))
 
-override QUICK := -Dtest.forks=1 -Dsurefire.failIfNoSpecifiedTests=false "-Dtest=$$(grep -v '^\#' .ci/quick-tests | paste -sd,)"
+# These modules have a lane each. The remaining ones share the lane 'others'.
+override LONG := edge-gateway system-tests ledger-adapter tests/cluster
+override MARKER := $(if $(filter test-slow,$(TIER)),@Slow,@Test)
+override MODULES := $(sort $(shell grep -rl $(MARKER) */src/test/java */*/src/test/java | sed 's|/src/test/.*||'))
+override OTHERS := $(subst $(space),$(comma),$(filter-out $(LONG),$(MODULES)))
 
-.PHONY: test quick quick-engine quick-others style lint shell model tests modules others $(LONG)
-test: style lint shell model tests
+override QUICK := -Dsurefire.failIfNoSpecifiedTests=false "-Dtest=$$(grep -v '^\#' .ci/quick-tests | paste -sd,)"
+
+.PHONY: test test-slow quick quick-engine quick-others style lint shell model tests modules others $(LONG)
+test: style lint shell tests
+test-slow: model tests
 quick: style quick-engine quick-others
 
 # Two halves that take about the same time.
 quick-engine:
-	@$(TEST) $(QUICK) -pl cluster-service,system-tests -Dtest.lane=0
+	@$(TEST) $(QUICK) -pl tests/cluster,system-tests -Dtest.lane=0
 
 quick-others:
-	@$(TEST) $(QUICK) -pl '!.,!cluster-service,!system-tests' -Dtest.lane=1
+	@$(TEST) $(QUICK) -pl edge-gateway,$(OTHERS) -Dtest.lane=1
 
 # The tests have the right of way: style takes what they leave idle.
 style:
@@ -46,30 +54,28 @@ shell:
 	@$(MVN) -q -N shellcheck:check@shell-check
 
 model:
-	@if command -v spin >/dev/null && command -v cc >/dev/null; then \
+	@if .ci/tools has spin cc; then \
 	    nice -n 19 aeron-patch/src/test/spin/check >target/model.txt 2>&1 || { cat target/model.txt; exit 1; }; \
-	else \
-	    echo 'The model of consensus was not checked: that needs spin and a C compiler'; \
 	fi
 
-# Two at a time, however many jobs 'test' runs.
+# Tests often wait for other processes, so it takes three lanes at a time to fill two cores.
 tests:
-	@MAKEFLAGS= $(MAKE) --no-print-directory -f .ci/tests.mk -j2 -k BUILT=$(BUILT) modules
+	@MAKEFLAGS= $(MAKE) --no-print-directory -f .ci/tests.mk -j3 -k TIER=$(TIER) TEST_ORDER=$(TEST_ORDER) modules
 
-# In this order, so that the last two end at about the same time.
-modules: edge-gateway others system-tests ledger-adapter cluster-service
+# The longest lanes start first, so that all end at about the same time.
+modules: others edge-gateway system-tests ledger-adapter tests/cluster
 
 edge-gateway:
 	@$(TEST) -pl $@ -Dtest.lane=0
 
 others:
-	@$(TEST) -pl '!.$(LONG:%=$(comma)!%)' -Dtest.lane=1 -Dtest.forks=1
+	@$(TEST) -pl $(OTHERS) -Dtest.lane=1
 
 system-tests:
 	@$(TEST) -pl $@ -Dtest.lane=2
 
 ledger-adapter:
-	@$(TEST) -pl $@ -Dtest.lane=3 -Dtest.forks=1
+	@$(TEST) -pl $@ -Dtest.lane=3
 
-cluster-service:
+tests/cluster:
 	@$(TEST) -pl $@ -Dtest.lane=4

@@ -11,11 +11,6 @@
   <name>system-tests</name>
   <description>Tests over the running whole</description>
 
-  <properties>
-    <!-- Each test fills the machine with a whole exchange under load. -->
-    <test.forks>1</test.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.unidatum.exchange</groupId>

@@ -3,15 +3,14 @@ package io.unidatum.exchange.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.drills.exchange.Await;
+import io.unidatum.exchange.drills.exchange.Database;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.exchange.Trader;
 import java.time.Duration;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The API as it is described, of an exchange that has been through something. */
-@Order(4)
+/** Every operation of the API behaves as the OpenAPI file describes it. */
 @ExtendWith(SharedExchange.class)
 class EveryOperationTest {
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -29,5 +28,11 @@ class EveryOperationTest {
                 () -> buyer.get("/api/v1/settlement/trades/" + tradeId).status() == 200);
 
         assertThat(new EveryOperation(exchange).ask(tradeId)).isEmpty();
+        // The next class must not see the ledger entries of this one's withdrawal among its own.
+        final Database database = new Database(exchange);
+        Await.until(
+                "the withdrawal has ended",
+                SOON,
+                () -> database.number("SELECT count(*) FROM withdrawals WHERE state = 1") == 0);
     }
 }

@@ -11,10 +11,11 @@ import io.unidatum.exchange.drills.fault.Wipe;
 import io.unidatum.exchange.drills.judge.FundsJudge;
 import io.unidatum.exchange.drills.load.FundsLoad;
 import io.unidatum.exchange.drills.load.LoadSettings;
+import io.unidatum.exchange.testing.Slow;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,10 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
  * gateway, adapters and DeCoin node. Then every acknowledged order, cancel, trade, deposit and withdrawal must be there
  * exactly once, and all nodes, PostgreSQL and the DeCoin node's chain must agree.
  */
-@Order(3)
 @ExtendWith(SharedExchange.class)
 class FaultsUnderLoadTest {
-    private static final int FIRST_ACCOUNT = 1021;
+    private static final int FIRST_ACCOUNT = 1031;
+    private static final int FIRST_LEADER_KILL_ACCOUNT = 1041;
     private static final int ACCOUNTS = 10;
     private static final int REQUESTS_PER_SECOND = 100;
     private static final int LEAST_ORDERS = 1_000;
@@ -45,6 +46,29 @@ class FaultsUnderLoadTest {
         this.exchange = exchange;
     }
 
+    /** The load trades in the default markets, where other classes would meet its orders. */
+    @AfterEach
+    void cancelOrders() {
+        for (int i = 0; i < ACCOUNTS; i++) {
+            exchange.trader(FIRST_ACCOUNT + i).cancelAllAsync().join();
+            exchange.trader(FIRST_LEADER_KILL_ACCOUNT + i).cancelAllAsync().join();
+        }
+    }
+
+    @Test
+    void shouldLoseAndDoubleNothingWhenTheLeaderIsKilled(@TempDir final Path folder) throws Exception {
+        final LoadSettings settings =
+                LoadSettings.of("k", ACCOUNTS, REQUESTS_PER_SECOND / 2, SEED).from(FIRST_LEADER_KILL_ACCOUNT);
+        try (DrillSession session = DrillSession.begin(exchange, settings, folder)) {
+            session.inject(
+                    new Kill(exchange, "leader", List.of(exchange.cluster().leader(TIMEOUT))), SHORTLY);
+            session.withCustody();
+
+            assertThat(session.judge().violations()).isEmpty();
+        }
+    }
+
+    @Slow
     @Test
     void shouldLoseAndDoubleNothingThatWasAcknowledged(@TempDir final Path folder) throws Exception {
         final LoadSettings settings =

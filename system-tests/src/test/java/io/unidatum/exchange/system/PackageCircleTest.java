@@ -4,7 +4,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
@@ -15,7 +14,7 @@ import com.tngtech.archunit.lang.ArchRule;
  */
 @AnalyzeClasses(
         packages = "io.unidatum.exchange",
-        importOptions = {ImportOption.DoNotIncludeTests.class, PackageCircleTest.WithoutTestJars.class})
+        importOptions = {ImportOption.DoNotIncludeTests.class, WithoutTestSupport.class})
 class PackageCircleTest {
     @ArchTest
     static final ArchRule NO_CIRCLES_BETWEEN_PACKAGES =
@@ -41,12 +40,4 @@ class PackageCircleTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.unidatum.exchange.client..");
-
-    /** Leaves out the jars of tests that other modules use. */
-    static final class WithoutTestJars implements ImportOption {
-        @Override
-        public boolean includes(final Location location) {
-            return !location.contains("-tests.jar");
-        }
-    }
 }

@@ -12,6 +12,9 @@ import io.unidatum.exchange.gateway.Browser;
 import io.unidatum.exchange.network.proof.Statement;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.settlement.decoin.DecoinAddress;
+import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Slow;
+import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,14 +33,13 @@ import org.bouncycastle.crypto.params.ECPublicKeyParameters;
 import org.bouncycastle.crypto.signers.DSADigestSigner;
 import org.bouncycastle.crypto.signers.ECDSASigner;
 import org.bouncycastle.crypto.signers.PlainDSAEncoding;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A customer checks real proofs, and forged ones, with the program and with the page. */
-@Order(6)
 @ExtendWith(SharedExchange.class)
 class ProofOfReservesTest {
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -68,7 +70,13 @@ class ProofOfReservesTest {
         key = field(proof, "key");
     }
 
+    @AfterAll
+    static void cancelTheOrder() {
+        exchange.trader(ACCOUNT).cancelAllAsync().join();
+    }
+
     @Test
+    @Needs(Tool.PYTHON)
     void shouldProveBalancesToTheProgram() throws Exception {
         assertThat(program(0, key, "" + ACCOUNT, "BTC=10000", "USD=100000000"))
                 .contains("DEC 1000000.00000000")
@@ -118,13 +126,15 @@ class ProofOfReservesTest {
 
     @Test
     void shouldListReservesWithSignatures() {
-        final JsonNode newest =
-                await(PUBLIC, found -> found.path("reserves").toString().contains("decoin"));
+        final List<String> assets = exchange.ethereum().isPresent() ? List.of("DEC", "ETH", "USD") : List.of("DEC");
+        // The first statements of a new exchange can precede the opening of a network.
+        final JsonNode newest = await(
+                PUBLIC,
+                found -> found.path("reserves").findValuesAsText("asset").containsAll(assets));
         final String message = newest.path("reserves_message").asText();
 
         assertThat(message).endsWith(Statement.hash(newest.path("statement").asText()));
-        assertThat(newest.path("reserves").findValuesAsText("asset"))
-                .containsAll(exchange.ethereum().isPresent() ? List.of("DEC", "ETH", "USD") : List.of("DEC"));
+        assertThat(newest.path("reserves").toString()).contains("decoin");
         assertThat(newest.path("reserves")).allSatisfy(reserve -> {
             assertThat(reserve.path("signature").isTextual()).isTrue();
             // The development wallets have more USD than 64 bits count.
@@ -136,6 +146,8 @@ class ProofOfReservesTest {
     }
 
     @Test
+    @Slow
+    @Needs(Tool.PYTHON)
     void shouldContinueTheHistoryAfterAdaptersAndVaultWereKilled() throws Exception {
         final JsonNode before = await(PUBLIC, found -> true);
         final List<String> names = exchange.processes().all().keySet().stream()

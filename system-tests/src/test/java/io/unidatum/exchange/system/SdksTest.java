@@ -1,9 +1,10 @@
 package io.unidatum.exchange.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,19 +14,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code clients/build} makes, used as its packages are installed, and a program that only has the address. */
-@Order(5)
+@Needs({Tool.NODE, Tool.PYTHON})
 @ExtendWith(SharedExchange.class)
 class SdksTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final Path BUILT = ROOT.resolve("target/clients");
     private static final String PYTHON = BUILT.resolve("venv/bin/python").toString();
-    private static final int TOOLS_MISSING = 3;
     private static final Map<String, String> ENVIRONMENT = new HashMap<>();
 
     @TempDir
@@ -40,11 +39,7 @@ class SdksTest {
 
     @BeforeAll
     static void build(final RunningExchange exchange) throws Exception {
-        final Run build = run(Map.of(), ROOT.resolve("clients/build").toString());
-        assumeFalse(build.status() == TOOLS_MISSING, build.output());
-        build.successfully();
-        exchange.trader(1020).cancelAllAsync().join();
-        exchange.trader(1021).cancelAllAsync().join();
+        run(Map.of(), ROOT.resolve("clients/build").toString()).successfully();
         final String key = exchange.run(0, "admin", "api-key", "1020");
         final Path secret = Files.writeString(folder.resolve("secret"), found("secret: *(\\w+)", key));
         ENVIRONMENT.put(

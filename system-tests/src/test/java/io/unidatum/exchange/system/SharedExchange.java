@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import org.agrona.IoUtil;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 /**
  * Gives all test classes the same exchange as a parameter, since its dozen processes take half a minute to start. It
  * has a standby of the ledger adapter. Each test leaves it running and healthy, and has accounts of its own.
+ * Classes run in any order, so a test that asserts on a whole book creates its own market.
  */
 final class SharedExchange implements ParameterResolver {
     /** Nothing runs long enough here to earn back what the second compiler costs. */
@@ -28,12 +30,14 @@ final class SharedExchange implements ParameterResolver {
         Whole() {
             final Map<String, String> settings = new HashMap<>(RunningExchange.copies(1, 1, 2));
             settings.putAll(QUICK_START);
-            settings.put("PROOF_INTERVAL_S", "8");
+            settings.put("PROOF_INTERVAL_S", "4");
             try {
                 folder = TestFolders.create("system-tests");
             } catch (final IOException ex) {
                 throw new UncheckedIOException(ex);
             }
+            // The default is /dev/shm, which is too small in a container.
+            settings.put("AERON_DIR", folder.toString());
             exchange = new RunningExchange(Launcher.prepared(), folder.resolve("data"), settings);
             try {
                 exchange.start();
@@ -48,6 +52,13 @@ final class SharedExchange implements ParameterResolver {
             exchange.close();
             IoUtil.delete(folder.toFile(), true);
         }
+    }
+
+    /** Creates a market with the rules of another, and returns once the gateway serves its book. */
+    static void createMarket(final RunningExchange exchange, final int id, final String symbol, final String like) {
+        exchange.run(0, "admin", "create-instrument", Integer.toString(id), symbol, "--like", like);
+        final String book = "/api/v1/market/" + symbol.replace('/', '-') + "/orderbook";
+        Awaitility.await().until(() -> exchange.trader(1001).get(book).status() == 200);
     }
 
     @Override

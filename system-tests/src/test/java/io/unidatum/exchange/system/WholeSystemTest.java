@@ -16,11 +16,12 @@ import io.unidatum.exchange.drills.exchange.Trader;
 import io.unidatum.exchange.drills.judge.ChainJudge;
 import io.unidatum.exchange.drills.judge.Verdict;
 import io.unidatum.exchange.drills.load.ChainLoad;
+import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Tool;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -28,14 +29,12 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** From REST to PostgreSQL, Redis, the WebSocket and the DeCoin chain; then all stopped and started again. */
-@Order(1)
+/** From REST to PostgreSQL, Redis, the WebSocket and the DeCoin chain. */
 @ExtendWith(SharedExchange.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WholeSystemTest {
     private static final Duration SOON = Duration.ofSeconds(60);
 
-    private static String buyId;
     private static String restingId;
     private static long tradeSequence;
 
@@ -48,24 +47,25 @@ class WholeSystemTest {
     @Test
     @Order(1)
     void shouldCarryATradeFromRestToEveryPlaceItBelongs() throws Exception {
+        SharedExchange.createMarket(exchange, 40, "DEC/ETH", "DEC/USD");
         try (FeedClient feed = new FeedClient(exchange.http(), exchange.ports().webSocket(0))) {
-            feed.send("{\"type\":\"subscribe\",\"channel\":\"orderbook\",\"symbol\":\"DEC/USD\",\"depth\":20}");
-            feed.send("{\"type\":\"subscribe\",\"channel\":\"trades\",\"symbol\":\"DEC/USD\"}");
+            feed.send("{\"type\":\"subscribe\",\"channel\":\"orderbook\",\"symbol\":\"DEC/ETH\",\"depth\":20}");
+            feed.send("{\"type\":\"subscribe\",\"channel\":\"trades\",\"symbol\":\"DEC/ETH\"}");
             Await.until(
                     "subscribed",
                     SOON,
                     () -> feed.seen(m -> m.path("type").asText().equals("subscribed")));
 
-            final Trader seller = exchange.trader(1001);
-            final Trader buyer = exchange.trader(1002);
-            final Trader.Answer sell = seller.place(Trader.limit("DEC/USD", "sell", "10", "100.00"));
+            final Trader seller = exchange.trader(1007);
+            final Trader buyer = exchange.trader(1008);
+            final Trader.Answer sell = seller.place(Trader.limit("DEC/ETH", "sell", "10", "100.00"));
             assertThat(sell.status()).as(sell.toString()).isEqualTo(201);
             assertThat(sell.text("status")).isEqualTo("new");
             restingId = sell.text("order_id");
 
-            final Trader.Answer buy = buyer.place(Trader.limit("DEC/USD", "buy", "4", "101"));
+            final Trader.Answer buy = buyer.place(Trader.limit("DEC/ETH", "buy", "4", "101"));
             assertThat(buy.status()).as(buy.toString()).isEqualTo(201);
-            buyId = buy.text("order_id");
+            final String buyId = buy.text("order_id");
             assertThat(buy.text("status")).isEqualTo("filled");
             assertThat(buy.text("filled_quantity")).isEqualTo("4");
             assertThat(buy.text("average_price")).isEqualTo("100");
@@ -84,7 +84,7 @@ class WholeSystemTest {
                     () -> feed.seen(m -> m.toString().contains("\"" + tradeId + "\"")));
             Await.until("the book on the WebSocket", SOON, () -> feed.book().equals("|100x6 "));
             assertThat(FeedClient.restBook(
-                            seller.get("/api/v1/market/DEC-USD/orderbook").body()))
+                            seller.get("/api/v1/market/DEC-ETH/orderbook").body()))
                     .isEqualTo("|100x6 ");
 
             tradeSequence = Long.parseLong(buy.text("sequence"));
@@ -92,7 +92,7 @@ class WholeSystemTest {
             database.awaitSequence(tradeSequence, Duration.ofSeconds(90));
             assertThat(database.number("SELECT count(*) FROM trades WHERE trade_id = " + tradeId))
                     .isEqualTo(1);
-            assertThat(database.pairs("SELECT order_id, filled_quantity FROM orders"))
+            assertThat(database.pairs("SELECT order_id, filled_quantity FROM orders WHERE instrument_id = 40"))
                     .isEqualTo(Map.of(restingId, "400000000", buyId, "400000000"));
             assertThat(database.number("SELECT count(*) FROM ledger_imbalances"))
                     .isZero();
@@ -107,7 +107,7 @@ class WholeSystemTest {
             try (RedisClient client = RedisClient.create(redis);
                     StatefulRedisConnection<String, String> connection = client.connect()) {
                 Await.until("the last price in Redis", SOON, () -> {
-                    final String ticker = String.valueOf(connection.sync().get("md:ticker:DEC/USD"));
+                    final String ticker = String.valueOf(connection.sync().get("md:ticker:DEC/ETH"));
                     return ticker.contains("\"100\"");
                 });
             }
@@ -131,9 +131,8 @@ class WholeSystemTest {
 
     @Test
     @Order(2)
+    @Needs(Tool.ANVIL)
     void shouldCreditAndPayEtherAndTokensThroughTheVault() throws Exception {
-        Assumptions.assumeTrue(
-                exchange.ethereum().isPresent() || System.getenv("CI") != null, "anvil is not installed");
         final EthereumDevnet node = exchange.ethereum().orElseThrow();
         final long sequence = new Database(exchange).sequence();
         final ChainLoad load = new ChainLoad(exchange, node, 2);
@@ -148,16 +147,16 @@ class WholeSystemTest {
     @Test
     @Order(3)
     void shouldSettleATransferToASubAccountAndARebate() throws Exception {
-        exchange.run(0, "admin", "create-instrument", "41", "ETH/DEC", "--like", "ETH/USD");
+        SharedExchange.createMarket(exchange, 41, "ETH/DEC", "ETH/USD");
         exchange.run(0, "admin", "market-fees", "ETH/DEC", "0", "-0.1%", "0.3%");
-        final String sub = exchange.run(0, "admin", "sub-account", "1091", "desk")
+        final String sub = exchange.run(0, "admin", "sub-account", "1095", "desk")
                 .replaceFirst("(?s).*Sub-account ([0-9]+) .*", "$1");
-        final Trader master = exchange.trader(1091);
+        final Trader master = exchange.trader(1095);
         final Trader.Answer transfer = master.post(
                 "/api/v1/account/transfers",
                 JsonNodeFactory.instance
                         .objectNode()
-                        .put("from_account", "1091")
+                        .put("from_account", "1095")
                         .put("to_account", sub)
                         .put("asset", "DEC")
                         .put("amount", "250"),
@@ -165,7 +164,7 @@ class WholeSystemTest {
         assertThat(transfer.status()).as(transfer.toString()).isEqualTo(201);
         assertThat(master.place(Trader.limit("ETH/DEC", "sell", "10", "100")).status())
                 .isEqualTo(201);
-        final Trader.Answer buy = exchange.trader(1092).place(Trader.limit("ETH/DEC", "buy", "10", "100"));
+        final Trader.Answer buy = exchange.trader(1096).place(Trader.limit("ETH/DEC", "buy", "10", "100"));
         assertThat(buy.text("status")).as(buy.toString()).isEqualTo("filled");
 
         awaitSettled(Long.parseLong(buy.text("sequence")));
@@ -173,17 +172,17 @@ class WholeSystemTest {
         assertThat(database.pairs("SELECT account_id || ' ' || kind, sum(amount)::float FROM ledger_entries_decimal"
                         + " WHERE asset = 'DEC' AND sequence >= " + transfer.text("transfer_id") + " GROUP BY 1"))
                 .isEqualTo(Map.of(
-                        "1091 transfer",
+                        "1095 transfer",
                         "-250",
                         sub + " transfer",
                         "250",
-                        "1091 trade",
+                        "1095 trade",
                         "1000",
-                        "1092 trade",
+                        "1096 trade",
                         "-1000",
-                        "1091 fee",
+                        "1095 fee",
                         "1",
-                        "1092 fee",
+                        "1096 fee",
                         "-3",
                         "1 fee",
                         "2"));
@@ -228,7 +227,6 @@ class WholeSystemTest {
                 .isEmpty());
     }
 
-    /** A launcher that was killed leaves its processes behind: the next one ends them, and starts from the log. */
     @Test
     @Order(4)
     void shouldSayWhatKeepsThisHostFromRealMoney() {
@@ -240,53 +238,5 @@ class WholeSystemTest {
                         || line.startsWith("FAILED  DECOIN_DEVELOPMENT_FUNDING"))
                 .hasSize(3);
         assertThat(said).contains("OK      PostgreSQL: version", "OK      Redis: ", "node's ports: already running");
-    }
-
-    @Test
-    @Order(5)
-    void shouldBeAsItWasAfterItsLauncherWasKilled() {
-        final Trader seller = exchange.trader(1001);
-        final String balances =
-                seller.get("/api/v1/account/balance").body().path("balances").toString();
-        final long oldNode = exchange.processes().pid("node-0");
-        exchange.killLauncher();
-        assertThat(ProcessHandle.of(oldNode).map(ProcessHandle::isAlive)).contains(true);
-
-        exchange.start();
-
-        assertThat(ProcessHandle.of(oldNode).map(ProcessHandle::isAlive).orElse(false))
-                .isFalse();
-        assertThat(FeedClient.restBook(
-                        seller.get("/api/v1/market/DEC-USD/orderbook").body()))
-                .isEqualTo("|100x6 ");
-        assertThat(seller.get("/api/v1/account/balance").body().path("balances").toString())
-                .isEqualTo(balances);
-        final Trader.Answer history = exchange.trader(1002).get("/api/v1/orders/" + buyId);
-        assertThat(history.status()).isEqualTo(200);
-        assertThat(history.text("status")).isEqualTo("filled");
-        final Trader.Answer cancel = seller.cancel(restingId);
-        assertThat(cancel.status()).as(cancel.toString()).isEqualTo(200);
-        assertThat(cancel.text("status")).isEqualTo("cancelled");
-    }
-
-    @Test
-    @Order(6)
-    void shouldTakeASnapshotAndStartFromIt() {
-        exchange.run(0, "admin", "snapshot");
-        final Trader seller = exchange.trader(1001);
-        final Trader.Answer order = seller.place(Trader.limit("DEC/USD", "sell", "3", "105"));
-        assertThat(order.status()).isEqualTo(201);
-        final String balances =
-                seller.get("/api/v1/account/balance").body().path("balances").toString();
-
-        exchange.stop();
-        exchange.start();
-
-        assertThat(FeedClient.restBook(
-                        seller.get("/api/v1/market/DEC-USD/orderbook").body()))
-                .isEqualTo("|105x3 ");
-        assertThat(seller.get("/api/v1/account/balance").body().path("balances").toString())
-                .isEqualTo(balances);
-        assertThat(seller.cancel(order.text("order_id")).status()).isEqualTo(200);
     }
 }

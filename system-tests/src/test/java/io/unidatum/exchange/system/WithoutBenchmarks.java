@@ -5,7 +5,7 @@ import com.tngtech.archunit.core.importer.Location;
 
 /**
  * Leaves out what lies in {@code tools/benchmarks}: some is in the package of what it measures, and it may use all
- * parts of the exchange. The jar of tests that they use is left out, too.
+ * parts of the exchange. The fixtures that they use are left out, too.
  */
 public final class WithoutBenchmarks implements ImportOption {
     /** Creates the option. */
@@ -15,6 +15,6 @@ public final class WithoutBenchmarks implements ImportOption {
     public boolean includes(final Location location) {
         return !location.contains("/tools/benchmarks/")
                 && !location.contains("/benchmarks-")
-                && !location.contains("-tests.jar");
+                && new WithoutTestSupport().includes(location);
     }
 }

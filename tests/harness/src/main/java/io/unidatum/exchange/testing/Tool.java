@@ -15,6 +15,7 @@ public enum Tool {
     COMPOSE_SCHEMA,
     CURL,
     HAPROXY,
+    JQ,
     NODE,
     OPENSSL,
     PROMTOOL,

@@ -121,7 +121,9 @@ public final class Processes {
     /** Stops a process where it is, as if its machine had frozen, or lets it go on: SIGSTOP, SIGCONT. */
     public void freeze(final long pid, final boolean frozen) {
         Unchecked.run(() -> {
-            final Process signal = new ProcessBuilder("kill", frozen ? "-STOP" : "-CONT", Long.toString(pid)).start();
+            // The shell has kill built in, whereas a minimal system lacks the program.
+            final Process signal =
+                    new ProcessBuilder("sh", "-c", "kill " + (frozen ? "-STOP " : "-CONT ") + pid).start();
             if (signal.waitFor() != 0) {
                 throw new IllegalStateException("process " + pid + " could not be signalled");
             }
