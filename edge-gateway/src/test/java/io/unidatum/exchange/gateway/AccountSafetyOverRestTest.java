@@ -7,30 +7,28 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.gateway.RestClient.Answer;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.sbe.common.AccountStatus;
-import java.time.Duration;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Many orders at once, quotes, positions and the switches that end all of it, over REST on a real cluster. */
 class AccountSafetyOverRestTest {
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(11);
+
+    private static final int BTC_USD = 112;
+
     private static EdgeGateway gateway;
     private static RestClient rest;
 
-    private final RestClient other = rest.as(1009);
-    private final RestClient trader = rest.as(1012);
+    private final RestClient other = rest.as(11009);
+    private final RestClient trader = rest.as(11012);
 
     @BeforeAll
     static void start() {
-        gateway = Exchange.shared().gateway(ctx -> {});
-        rest = new RestClient(gateway.restPort());
-        OrdersOverRestTest.awaitReady(rest);
-    }
-
-    @AfterAll
-    static void stop() {
-        gateway.close();
+        gateway = SANDBOX.sharedGateway();
+        rest = SANDBOX.rest();
     }
 
     @AfterEach
@@ -42,17 +40,17 @@ class AccountSafetyOverRestTest {
     @Test
     void shouldCarryOutABatchEntryByEntry() {
         final String batch = "{\"orders\":["
-                + "{\"symbol\":\"DEC/BTC\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":3,\"price\":0.005,"
+                + "{\"symbol\":\"DEC11/BTC11\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":3,\"price\":0.005,"
                 + "\"client_order_id\":\"b-1\"},"
                 + "{\"op\":\"amend\",\"client_order_id\":\"b-1\",\"quantity\":2},"
-                + "{\"op\":\"new\",\"symbol\":\"DEC/BTC\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,"
+                + "{\"op\":\"new\",\"symbol\":\"DEC11/BTC11\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,"
                 + "\"price\":0.0050001},"
                 + "{\"op\":\"cancel\",\"order_id\":\"999999999\"},"
                 + "{\"op\":\"cancel\",\"client_order_id\":\"b-1\"},"
-                + "{\"op\":\"new\",\"symbol\":\"DEC/BTC\",\"colour\":\"red\"},"
-                + "{\"op\":\"oco\",\"symbol\":\"DEC/BTC\",\"side\":\"sell\",\"quantity\":1,\"price\":0.02,"
+                + "{\"op\":\"new\",\"symbol\":\"DEC11/BTC11\",\"colour\":\"red\"},"
+                + "{\"op\":\"oco\",\"symbol\":\"DEC11/BTC11\",\"side\":\"sell\",\"quantity\":1,\"price\":0.02,"
                 + "\"stop_price\":0.000001}]}";
-        final RestClient once = trader.with("Idempotency-Key", "batch-" + System.nanoTime());
+        final RestClient once = trader.with("Idempotency-Key", "batch");
         final Answer answer = once.post("/api/v1/orders/batch", batch);
 
         assertThat(answer.status()).isEqualTo(200);
@@ -78,15 +76,15 @@ class AccountSafetyOverRestTest {
 
     @Test
     void shouldCancelBySymbolAndBySide() {
-        order("buy", "DEC/BTC", "0.005");
-        order("sell", "DEC/BTC", "0.05");
-        order("buy", "BTC/USD", "5");
+        order("buy", "DEC11/BTC11", "0.005");
+        order("sell", "DEC11/BTC11", "0.05");
+        order("buy", "BTC11/USD", "5");
 
         assertThat(trader.delete("/api/v1/orders").code()).isEqualTo("MISSING_FIELD");
         assertThat(trader.delete("/api/v1/orders?side=up").code()).isEqualTo("INVALID_SIDE");
-        final Answer bids = trader.delete("/api/v1/orders?side=buy&symbol=DEC-BTC");
+        final Answer bids = trader.delete("/api/v1/orders?side=buy&symbol=DEC11-BTC11");
         assertThat(bids.json().get("cancelled_orders").asInt()).isEqualTo(1);
-        final Answer symbol = trader.delete("/api/v1/orders?symbol=DEC-BTC");
+        final Answer symbol = trader.delete("/api/v1/orders?symbol=DEC11-BTC11");
         assertThat(symbol.json().get("cancelled_orders").asInt()).isEqualTo(1);
         final Answer all = trader.delete("/api/v1/orders?all=true");
         assertThat(all.json().get("cancelled_orders").asInt()).isEqualTo(1);
@@ -105,7 +103,7 @@ class AccountSafetyOverRestTest {
     @Test
     void shouldReplaceQuotesInOneMessage() {
         final Answer first = trader.put(
-                "/api/v1/quotes/DEC-BTC",
+                "/api/v1/quotes/DEC11-BTC11",
                 "{\"bids\":[[0.004,5],[\"0.003\",\"7\"]],\"asks\":[{\"price\":0.06,\"quantity\":3}],"
                         + "\"post_only\":true}");
         assertThat(first.status()).isEqualTo(200);
@@ -113,20 +111,21 @@ class AccountSafetyOverRestTest {
         assertThat(levels(first.json().get("asks"))).isEqualTo("3@0.06 ");
         assertThat(first.json().at("/bids/0/mass_quote").asBoolean()).isTrue();
 
-        final Answer second = trader.put("/api/v1/quotes/DEC/BTC", "{\"bids\":[[0.004,4],[0.0035,1]],\"asks\":[]}");
+        final Answer second = trader.put("/api/v1/quotes/DEC11/BTC11", "{\"bids\":[[0.004,4],[0.0035,1]],\"asks\":[]}");
         assertThat(levels(second.json().get("bids"))).isEqualTo("4@0.004 1@0.0035 ");
         assertThat(second.json().get("asks")).isEmpty();
         assertThat(second.json().at("/bids/0/order_id")).isEqualTo(first.json().at("/bids/0/order_id"));
-        assertThat(levels(trader.get("/api/v1/quotes/DEC-BTC").json().get("bids")))
+        assertThat(levels(trader.get("/api/v1/quotes/DEC11-BTC11").json().get("bids")))
                 .isEqualTo("4@0.004 1@0.0035 ");
 
-        final Answer crossed = trader.put("/api/v1/quotes/DEC-BTC", "{\"bids\":[[0.05,1]],\"asks\":[[0.05,1]]}");
+        final Answer crossed = trader.put("/api/v1/quotes/DEC11-BTC11", "{\"bids\":[[0.05,1]],\"asks\":[[0.05,1]]}");
         assertThat(crossed.status()).isEqualTo(400);
         assertThat(crossed.code()).isEqualTo("INVALID_QUOTE");
-        assertThat(trader.put("/api/v1/quotes/DEC-BTC", "{\"bids\":[[0.05]],\"asks\":[]}")
+        assertThat(trader.put("/api/v1/quotes/DEC11-BTC11", "{\"bids\":[[0.05]],\"asks\":[]}")
                         .code())
                 .isEqualTo("INVALID_QUOTE");
-        assertThat(trader.delete("/api/v1/quotes/DEC-BTC").json().get("bids")).isEmpty();
+        assertThat(trader.delete("/api/v1/quotes/DEC11-BTC11").json().get("bids"))
+                .isEmpty();
         assertThat(trader.get("/api/v1/orders?status=open").json().get("orders"))
                 .isEmpty();
     }
@@ -139,7 +138,8 @@ class AccountSafetyOverRestTest {
             bids.append(i == 1 ? "" : ",").append("[0.00").append(100 + i).append(",1]");
             asks.append(i == 1 ? "" : ",").append("[0.05").append(100 + i).append(",1]");
         }
-        final Answer answer = trader.put("/api/v1/quotes/DEC-BTC", "{\"bids\":[" + bids + "],\"asks\":[" + asks + "]}");
+        final Answer answer =
+                trader.put("/api/v1/quotes/DEC11-BTC11", "{\"bids\":[" + bids + "],\"asks\":[" + asks + "]}");
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.json().get("bids")).hasSize(32);
         assertThat(answer.json().get("asks")).hasSize(32);
@@ -148,7 +148,7 @@ class AccountSafetyOverRestTest {
     @Test
     void shouldKnowWhatAPositionCostAndGained() {
         // No other test trades for this account.
-        final RestClient holder = rest.as(1013);
+        final RestClient holder = rest.as(11013);
         trade(holder, "buy", 2, "100");
         trade(holder, "buy", 2, "110");
         trade(holder, "sell", 1, "120");
@@ -156,13 +156,13 @@ class AccountSafetyOverRestTest {
         final JsonNode bySymbol = positions.get("by_symbol");
         assertThat(bySymbol).hasSize(1);
         final JsonNode position = bySymbol.get(0);
-        assertThat(position.get("symbol").asText()).isEqualTo("BTC/USD");
+        assertThat(position.get("symbol").asText()).isEqualTo("BTC11/USD");
         assertThat(position.get("quantity").asText()).isEqualTo("3");
         assertThat(position.get("average_entry_price").asText()).isEqualTo("105");
         assertThat(position.get("realised_pnl").asText()).isEqualTo("15");
         assertThat(position.get("unrealised_pnl").asText()).isEqualTo("45");
         for (final JsonNode asset : positions.get("positions")) {
-            if ("BTC".equals(asset.get("asset").asText())) {
+            if ("BTC11".equals(asset.get("asset").asText())) {
                 assertThat(asset.get("quantity").asText()).isEqualTo("103");
                 assertThat(asset.get("traded_quantity").asText()).isEqualTo("3");
                 assertThat(asset.get("unrealised_pnl").asText()).isEqualTo("45");
@@ -172,7 +172,7 @@ class AccountSafetyOverRestTest {
 
     @Test
     void shouldCancelAllWhenTheDeadMansTimerRunsOut() {
-        final String orderId = order("buy", "BTC/USD", "6");
+        final String orderId = order("buy", "BTC11/USD", "6");
         final Answer set = trader.post("/api/v1/account/cancel-all-after", "{\"timeout_ms\":60000}");
         assertThat(set.status()).isEqualTo(200);
         assertThat(set.text("deadline")).endsWith("Z");
@@ -191,8 +191,8 @@ class AccountSafetyOverRestTest {
                 .isEqualTo(400);
 
         trader.post("/api/v1/account/cancel-all-after", "{\"timeout_ms\":1000}");
-        await().atMost(Duration.ofSeconds(30)).until(() -> "dead_man"
-                .equals(trader.get("/api/v1/orders/" + orderId).text("cancel_reason")));
+        await().until(() ->
+                "dead_man".equals(trader.get("/api/v1/orders/" + orderId).text("cancel_reason")));
         assertThat(trader.get("/api/v1/account/risk")
                         .json()
                         .at("/dead_man_timer/deadline")
@@ -202,9 +202,9 @@ class AccountSafetyOverRestTest {
 
     @Test
     void shouldBlockTheAccountByItsKillSwitch() {
-        final String orderId = order("buy", "BTC/USD", "6");
+        final String orderId = order("buy", "BTC11/USD", "6");
         try (WsClient socket = WsClient.connect(gateway.webSocketPort())) {
-            socket.send("{\"type\":\"subscribe\",\"channel\":\"account\",\"account\":\"1012\"}")
+            socket.send("{\"type\":\"subscribe\",\"channel\":\"account\",\"account\":\"11012\"}")
                     .next("subscribed");
             trader.post("/api/v1/account/cancel-all-after", "{\"timeout_ms\":60000}");
             final JsonNode timer = event(socket, "dead_man_timer");
@@ -223,7 +223,7 @@ class AccountSafetyOverRestTest {
             assertThat(refused.status()).isEqualTo(403);
             assertThat(refused.code()).isEqualTo("ACCOUNT_BLOCKED");
         } finally {
-            Exchange.shared().operate(TestCommands.setAccount(1012, AccountStatus.ACTIVE));
+            SANDBOX.exchange().operate(TestCommands.setAccount(11012, AccountStatus.ACTIVE));
             trader.post("/api/v1/account/cancel-all-after", "{\"timeout_ms\":0}");
         }
         assertThat(trader.order("buy", "1", "5").status()).isEqualTo(201);
@@ -231,21 +231,19 @@ class AccountSafetyOverRestTest {
 
     @Test
     void shouldHoldAnAccountToItsLimits() {
-        Exchange.shared().setAccountLimits(1012, 2, 300_000_000L, 0, 0);
+        SANDBOX.exchange().setAccountLimits(11012, BTC_USD, 300_000_000L, 0, 0);
         try {
             final Answer refused = trader.post(
                     "/api/v1/orders",
-                    "{\"symbol\":\"BTC/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":3.5,\"price\":5}");
+                    "{\"symbol\":\"BTC11/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":3.5,\"price\":5}");
             assertThat(refused.status()).isEqualTo(422);
             assertThat(refused.code()).isEqualTo("ACCOUNT_QUANTITY_LIMIT");
-            await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
-                final JsonNode own = trader.get("/api/v1/account/risk").json().at("/limits/by_symbol/0");
-                assertThat(own.path("symbol").asText()).isEqualTo("BTC/USD");
-                assertThat(own.path("max_order_quantity").asText()).isEqualTo("3");
-                assertThat(own.path("max_position").isNull()).isTrue();
-            });
+            final JsonNode own = trader.get("/api/v1/account/risk").json().at("/limits/by_symbol/0");
+            assertThat(own.path("symbol").asText()).isEqualTo("BTC11/USD");
+            assertThat(own.path("max_order_quantity").asText()).isEqualTo("3");
+            assertThat(own.path("max_position").isNull()).isTrue();
         } finally {
-            Exchange.shared().setAccountLimits(1012, 2, 0, 0, 0);
+            SANDBOX.exchange().setAccountLimits(11012, BTC_USD, 0, 0, 0);
         }
     }
 
@@ -262,8 +260,9 @@ class AccountSafetyOverRestTest {
     private void trade(final RestClient taker, final String side, final int quantity, final String price) {
         final String fields = ",\"type\":\"limit\",\"quantity\":" + quantity + ",\"price\":" + price + "}";
         final String otherSide = "buy".equals(side) ? "sell" : "buy";
-        other.post("/api/v1/orders", "{\"symbol\":\"BTC/USD\",\"side\":\"" + otherSide + "\"" + fields);
-        final Answer taken = taker.post("/api/v1/orders", "{\"symbol\":\"BTC/USD\",\"side\":\"" + side + "\"" + fields);
+        other.post("/api/v1/orders", "{\"symbol\":\"BTC11/USD\",\"side\":\"" + otherSide + "\"" + fields);
+        final Answer taken =
+                taker.post("/api/v1/orders", "{\"symbol\":\"BTC11/USD\",\"side\":\"" + side + "\"" + fields);
         assertThat(taken.text("status")).isEqualTo("filled");
     }
 

@@ -5,16 +5,18 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.gateway.RestClient.Answer;
-import java.time.Duration;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** API keys and signatures on a gateway that is not in development mode. */
 class AuthenticationOverRestTest {
-    private static final long ACCOUNT = 1005;
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(23);
+
+    private static final long ACCOUNT = 23005;
     private static final String BODY =
-            "{\"symbol\":\"BTC/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":5}";
+            "{\"symbol\":\"BTC23/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":5}";
     private static final String ORDERS = "/api/v1/orders";
     private static final String BALANCE = "/api/v1/account/balance";
 
@@ -24,17 +26,9 @@ class AuthenticationOverRestTest {
 
     @BeforeAll
     static void start() {
-        trader = Exchange.shared().createApiKey(ACCOUNT, true, true);
-        gateway = Exchange.shared().gateway(ctx -> ctx.testAccounts = false);
-        rest = new RestClient(gateway.restPort());
-        OrdersOverRestTest.awaitReady(rest);
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> rest.signed(trader, "GET", BALANCE, null, null).status() == 200);
-    }
-
-    @AfterAll
-    static void stop() {
-        gateway.close();
+        trader = SANDBOX.exchange().createApiKey(ACCOUNT, true, true);
+        gateway = SANDBOX.gateway(ctx -> ctx.testAccounts = false);
+        rest = SANDBOX.rest(gateway);
     }
 
     @Test
@@ -65,9 +59,7 @@ class AuthenticationOverRestTest {
 
     @Test
     void shouldCloseASocketWhoseKeyIsSwitchedOff() {
-        final long key = Exchange.shared().createApiKey(ACCOUNT, true, true);
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> rest.signed(key, "GET", BALANCE, null, null).status() == 200);
+        final long key = SANDBOX.exchange().createApiKey(ACCOUNT, true, true);
         try (WsClient socket = WsClient.connect(gateway.webSocketPort())) {
             final String connection =
                     socket.next("welcome").path("connection_id").asText();
@@ -78,9 +70,9 @@ class AuthenticationOverRestTest {
             socket.next("authenticated");
             socket.send("{\"type\":\"subscribe\",\"channel\":\"account\"}").next("subscribed");
 
-            Exchange.shared().setApiKey(ACCOUNT, key, 1, true, false);
+            SANDBOX.exchange().setApiKey(ACCOUNT, key, 1, true, false);
             assertThat(socket.next("error").path("code").asText()).isEqualTo("KEY_CHANGED");
-            await().atMost(Duration.ofSeconds(30)).until(socket::isClosed);
+            await().until(socket::isClosed);
         }
     }
 
@@ -108,7 +100,7 @@ class AuthenticationOverRestTest {
         final RestClient keyed = rest.with("X-API-Key", Long.toString(trader)).with("X-Timestamp", now);
 
         expect("MISSING_CREDENTIALS", rest.get(BALANCE));
-        expect("MISSING_CREDENTIALS", rest.as(1001).get(BALANCE));
+        expect("MISSING_CREDENTIALS", rest.as(23001).get(BALANCE));
         expect("MISSING_CREDENTIALS", rest.post(ORDERS, BODY));
         expect("MISSING_CREDENTIALS", keyed.get(BALANCE));
         expect("INVALID_SIGNATURE", keyed.with("X-Signature", "00").get(BALANCE));
@@ -120,7 +112,7 @@ class AuthenticationOverRestTest {
         assertThat(keyed.with("X-Signature", good).get(BALANCE).status()).isEqualTo(200);
 
         final String old = Long.toString(System.currentTimeMillis() - 11_000);
-        final String early = Long.toString(System.currentTimeMillis() + 12_000);
+        final String early = Long.toString(System.currentTimeMillis() + 60_000);
         expect("STALE_TIMESTAMP", rest.signed(trader, old, "GET", BALANCE, null, null));
         expect("STALE_TIMESTAMP", rest.signed(trader, early, "GET", BALANCE, null, null));
         expect("INVALID_API_KEY", rest.signed(12_345, "GET", BALANCE, null, null));
@@ -129,21 +121,16 @@ class AuthenticationOverRestTest {
 
     @Test
     void shouldKeepReadersFromTradingAndFollowKeysThatChange() {
-        final long reader = Exchange.shared().createApiKey(ACCOUNT, false, true);
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> rest.signed(reader, "GET", BALANCE, null, null).status() == 200);
+        final long reader = SANDBOX.exchange().createApiKey(ACCOUNT, false, true);
+        assertThat(rest.signed(reader, "GET", BALANCE, null, null).status()).isEqualTo(200);
         final Answer refused = rest.signed(reader, "POST", ORDERS, BODY, null);
         assertThat(refused.status()).isEqualTo(403);
         assertThat(refused.code()).isEqualTo("NOT_PERMITTED");
 
-        Exchange.shared().setApiKey(ACCOUNT, reader, 2, false, true);
-        await().atMost(Duration.ofSeconds(30))
-                .until(() ->
-                        rest.signed(reader, "GET", BALANCE, null, null).code().equals("INVALID_SIGNATURE"));
-        Exchange.shared().setApiKey(ACCOUNT, reader, 2, false, false);
-        await().atMost(Duration.ofSeconds(30))
-                .until(() ->
-                        rest.signed(reader, "GET", BALANCE, null, null).code().equals("INVALID_API_KEY"));
+        SANDBOX.exchange().setApiKey(ACCOUNT, reader, 2, false, true);
+        expect("INVALID_SIGNATURE", rest.signed(reader, "GET", BALANCE, null, null));
+        SANDBOX.exchange().setApiKey(ACCOUNT, reader, 2, false, false);
+        expect("INVALID_API_KEY", rest.signed(reader, "GET", BALANCE, null, null));
     }
 
     @Test

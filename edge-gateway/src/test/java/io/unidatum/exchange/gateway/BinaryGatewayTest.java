@@ -39,18 +39,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Market makers over the binary port: who they are, what they may send, what they hear. */
 class BinaryGatewayTest {
-    private static final long ACCOUNT = 1009;
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(12);
+
+    private static final long ACCOUNT = 12009;
+    private static final int BTC_USD = 122;
     private static final long PRICE = 7 * ONE;
     private static final String TAKE =
-            "{\"symbol\":\"BTC/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":9}";
+            "{\"symbol\":\"BTC12/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":9}";
     private static final ApiSecrets SECRETS = new ApiSecrets(Exchange.MASTER_SECRET);
 
     private static EdgeGateway gateway;
@@ -60,14 +64,8 @@ class BinaryGatewayTest {
 
     @BeforeAll
     static void start() {
-        gateway = launch();
-        rest = new RestClient(gateway.restPort());
-        OrdersOverRestTest.awaitReady(rest);
-    }
-
-    @AfterAll
-    static void stop() {
-        gateway.close();
+        gateway = SANDBOX.sharedGateway();
+        rest = SANDBOX.rest();
     }
 
     @AfterEach
@@ -77,14 +75,14 @@ class BinaryGatewayTest {
 
     @Test
     void shouldTradeForTheAccountOfTheKeyWhateverTheCommandSays() throws Exception {
-        final long key = Exchange.shared().createApiKey(ACCOUNT, true, true);
+        final long key = SANDBOX.exchange().createApiKey(ACCOUNT, true, true);
         try (BinaryTrader maker = new BinaryTrader(keyed(key), gateway.binaryPort())) {
             maker.loggedOn();
-            final Result placed = maker.call(order(Side.BUY, PRICE, "spoof"));
+            final Result placed = maker.call(order(BTC_USD, Side.BUY, PRICE, "spoof"));
             assertThat(placed.reason()).isEqualTo(RejectReason.NONE);
             assertThat(placed.account()).isEqualTo(ACCOUNT);
             final List<CompletableFuture<Result>> batch = maker.submitBatch(
-                    order(Side.BUY, PRICE - ONE, "inner-1"), cancel(placed.orderId()), cancel(987_654_321));
+                    order(BTC_USD, Side.BUY, PRICE - ONE, "inner-1"), cancel(placed.orderId()), cancel(987_654_321));
             assertThat(batch.get(0).join().account()).isEqualTo(ACCOUNT);
             assertThat(batch.get(0).join().reason()).isEqualTo(RejectReason.NONE);
             assertThat(batch.get(1).join().status()).isEqualTo(OrderStatus.CANCELLED);
@@ -96,15 +94,15 @@ class BinaryGatewayTest {
 
     @Test
     void shouldTakeAnOrderWithItsExitWithinTheSpendingLimitOfTheKey() throws Exception {
-        final long key = Exchange.shared().createApiKey(ACCOUNT, true, true);
-        Exchange.shared().limitSpending(ACCOUNT, key, SpendingLimit.parse("USD", "10", "total"));
+        final long key = SANDBOX.exchange().createApiKey(ACCOUNT, true, true);
+        SANDBOX.exchange().limitSpending(ACCOUNT, key, SpendingLimit.parse("USD", "10", "total"));
         final CommandEncoder command = new CommandEncoder();
         final NewOrderListEncoder list = command.newOrderList().listType(ListType.BRACKET);
         BinaryTrader.stamp(list.header());
         final NewOrderListEncoder.OrdersEncoder orders = list.ordersCount(2);
         for (final Side side : List.of(Side.BUY, Side.SELL)) {
             orders.next()
-                    .instrumentId(2)
+                    .instrumentId(BTC_USD)
                     .side(side)
                     .orderType(OrderType.LIMIT)
                     .timeInForce(TimeInForce.GTC)
@@ -119,7 +117,7 @@ class BinaryGatewayTest {
 
             final String exit = "/api/v1/orders/" + (placed.orderId() + 1) + "?min_sequence=" + placed.lastSequence();
             assertThat(trader.get(exit).text("waiting_for_entry")).isEqualTo("true");
-            assertThat(maker.call(order(Side.BUY, PRICE, "")).reason()).isEqualTo(RejectReason.SPENDING_LIMIT);
+            assertThat(maker.call(order(BTC_USD, Side.BUY, PRICE, "")).reason()).isEqualTo(RejectReason.SPENDING_LIMIT);
         }
     }
 
@@ -130,19 +128,17 @@ class BinaryGatewayTest {
         try (BinaryTrader maker =
                 new BinaryTrader(new BinaryClientContext().testAccount(ACCOUNT).eventsAfter(0), gateway.binaryPort())) {
             maker.loggedOn();
-            final Result placed = maker.call(order(Side.SELL, 9 * ONE, "heard"));
+            final Result placed = maker.call(order(BTC_USD, Side.SELL, 9 * ONE, "heard"));
             orderId = placed.orderId();
-            await().atMost(Duration.ofSeconds(30))
-                    .until(() -> maker.client().status().eventsThrough() >= placed.lastSequence());
+            await().until(() -> maker.client().status().eventsThrough() >= placed.lastSequence());
             assertThat(maker.heard).startsWith("start SNAPSHOT").contains("order " + orderId + " NEW NULL_VAL");
             sequence = maker.client().status().eventsThrough();
             maker.client().abandon();
         }
-        assertThat(rest.as(1008).post("/api/v1/orders", TAKE).status()).isEqualTo(201);
+        assertThat(rest.as(12008).post("/api/v1/orders", TAKE).status()).isEqualTo(201);
         try (BinaryTrader again = new BinaryTrader(
                 new BinaryClientContext().testAccount(ACCOUNT).eventsAfter(sequence), gateway.binaryPort())) {
-            await().atMost(Duration.ofSeconds(30))
-                    .until(() -> again.heard.contains("order " + orderId + " FILLED NULL_VAL"));
+            await().until(() -> again.heard.contains("order " + orderId + " FILLED NULL_VAL"));
             assertThat(again.heard)
                     .containsExactly(
                             "start RESUMED",
@@ -154,8 +150,7 @@ class BinaryGatewayTest {
     @Test
     @SuppressWarnings("try")
     void shouldGoOnAtAnotherGatewayUnderTheSameRequestIdsAndTheSameLogicalConnection() throws Exception {
-        final EdgeGateway first = launch();
-        OrdersOverRestTest.awaitReady(new RestClient(first.restPort()));
+        final EdgeGateway first = SANDBOX.gateway(ctx -> ctx.binary.port = 0);
         try (BinaryTrader maker = new BinaryTrader(
                 new BinaryClientContext().testAccount(ACCOUNT).cancelOnDisconnect(0, TimeUnit.SECONDS.toNanos(60)),
                 first.binaryPort(),
@@ -163,7 +158,7 @@ class BinaryGatewayTest {
             maker.loggedOn();
             final long connection = maker.client().status().connectionId();
             assertThat(connection).isPositive();
-            final UnsafeBuffer command = order(Side.BUY, PRICE, "moved");
+            final UnsafeBuffer command = order(BTC_USD, Side.BUY, PRICE, "moved");
             final Result placed = maker.call(command);
             assertThat(placed.replayed()).isFalse();
             first.close();
@@ -177,6 +172,7 @@ class BinaryGatewayTest {
             assertThat(trader.get("/api/v1/orders/" + placed.orderId()).text("status"))
                     .isEqualTo("new");
             maker.close();
+            SANDBOX.awaitSeen();
             // A logout cancels at once.
             assertThat(trader.get("/api/v1/orders/" + placed.orderId()).text("cancel_reason"))
                     .isEqualTo("disconnect");
@@ -190,19 +186,18 @@ class BinaryGatewayTest {
         final Result placed;
         try (BinaryTrader maker = new BinaryTrader(
                 new BinaryClientContext().testAccount(ACCOUNT).cancelOnDisconnect(4712, 0), gateway.binaryPort())) {
-            placed = maker.loggedOn().call(order(Side.BUY, PRICE, "lost"));
+            placed = maker.loggedOn().call(order(BTC_USD, Side.BUY, PRICE, "lost"));
             assertThat(placed.reason()).isEqualTo(RejectReason.NONE);
             maker.client().abandon();
         }
-        await().atMost(Duration.ofSeconds(30)).until(() -> "disconnect"
+        await().until(() -> "disconnect"
                 .equals(trader.get("/api/v1/orders/" + placed.orderId()).text("cancel_reason")));
     }
 
     @Test
     void shouldRefuseWhoCannotProveTheKeyAndWhoSendsAnOldProof() throws Exception {
-        final long key = Exchange.shared().createApiKey(ACCOUNT, true, true);
-        final long off = Exchange.shared().createApiKey(ACCOUNT, true, false);
-        await().atMost(Duration.ofSeconds(30)).until(() -> isAccepted(key));
+        final long key = SANDBOX.exchange().createApiKey(ACCOUNT, true, true);
+        final long off = SANDBOX.exchange().createApiKey(ACCOUNT, true, false);
         final byte[] overheard;
         try (RawBinaryClient first = connect()) {
             overheard = first.logon(key, SECRETS.secretOf(key, 1), 0);
@@ -221,7 +216,7 @@ class BinaryGatewayTest {
         }
         try (RawBinaryClient other = connect()) {
             // A test account beside a key would let a key's owner choose the account.
-            other.write(other.logon(key, SECRETS.secretOf(key, 1), 1001));
+            other.write(other.logon(key, SECRETS.secretOf(key, 1), 12001));
             assertThat(other.fatalReject()).isEqualTo(RejectCode.INVALID_CREDENTIALS);
         }
         try (RawBinaryClient stranger = connect()) {
@@ -232,11 +227,10 @@ class BinaryGatewayTest {
 
     @Test
     void shouldEndASessionWhoseKeyIsSwitchedOff() throws Exception {
-        final long key = Exchange.shared().createApiKey(ACCOUNT, true, true);
-        await().atMost(Duration.ofSeconds(30)).until(() -> isAccepted(key));
+        final long key = SANDBOX.exchange().createApiKey(ACCOUNT, true, true);
         try (RawBinaryClient client = connect()) {
             client.write(client.logon(key, SECRETS.secretOf(key, 1), 0)).next();
-            Exchange.shared().setApiKey(ACCOUNT, key, 1, true, false);
+            SANDBOX.exchange().setApiKey(ACCOUNT, key, 1, true, false);
             assertThat(client.next().templateId()).isEqualTo(LogoutDecoder.TEMPLATE_ID);
             assertThat(client.next()).isNull();
         }
@@ -251,7 +245,7 @@ class BinaryGatewayTest {
         create.feeTier((short) 0);
         final byte[] administration =
                 RawBinaryClient.framed(command, MessageHeaderEncoder.ENCODED_LENGTH + create.encodedLength());
-        final UnsafeBuffer order = order(Side.BUY, PRICE, "early");
+        final UnsafeBuffer order = order(BTC_USD, Side.BUY, PRICE, "early");
         final byte[] trading = RawBinaryClient.framed(order, order.capacity());
         try (RawBinaryClient early = connect()) {
             assertThat(early.write(trading).fatalReject()).isEqualTo(RejectCode.NOT_LOGGED_ON);
@@ -286,20 +280,23 @@ class BinaryGatewayTest {
                             .fatalReject())
                     .isEqualTo(RejectCode.BAD_FRAME);
         }
-        try (RawBinaryClient silent = connect()) {
+        try (EdgeGateway impatient = SANDBOX.gateway(ctx -> {
+                    ctx.binary.port = 0;
+                    ctx.binary.logonTimeout = Duration.ofMillis(100);
+                });
+                RawBinaryClient silent = new RawBinaryClient(impatient.binaryPort())) {
             assertThat(silent.fatalReject()).isEqualTo(RejectCode.LOGON_TIMEOUT);
         }
     }
 
     @Test
     void shouldBoundSessionsAndWhatIsUnderWay() throws Exception {
-        try (EdgeGateway small = Exchange.shared().gateway(ctx -> {
+        try (EdgeGateway small = SANDBOX.gateway(ctx -> {
             ctx.binary.port = 0;
             ctx.binary.maxSessions = 3;
             ctx.binary.maxSessionsPerAccount = 1;
             ctx.binary.maxInFlight = 2;
         })) {
-            OrdersOverRestTest.awaitReady(new RestClient(small.restPort()));
             try (RawBinaryClient first = new RawBinaryClient(small.binaryPort());
                     RawBinaryClient second = new RawBinaryClient(small.binaryPort())) {
                 first.write(first.logon(0, null, ACCOUNT)).next();
@@ -312,12 +309,15 @@ class BinaryGatewayTest {
                 first.write(RawBinaryClient.framed(
                         heartbeat, MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength()));
             }
-            final BinaryClientContext ctx = new BinaryClientContext().testAccount(1007);
+            final BinaryClientContext ctx = new BinaryClientContext().testAccount(12007);
             try (BinaryTrader maker = new BinaryTrader(ctx, small.binaryPort())) {
                 maker.loggedOn();
-                assertThat(maker.call(order(Side.BUY, PRICE, "")).reason()).isEqualTo(RejectReason.NONE);
-                final List<UnsafeBuffer> three =
-                        List.of(order(Side.BUY, PRICE, ""), order(Side.BUY, PRICE, ""), order(Side.BUY, PRICE, ""));
+                assertThat(maker.call(order(BTC_USD, Side.BUY, PRICE, "")).reason())
+                        .isEqualTo(RejectReason.NONE);
+                final List<UnsafeBuffer> three = List.of(
+                        order(BTC_USD, Side.BUY, PRICE, ""),
+                        order(BTC_USD, Side.BUY, PRICE, ""),
+                        order(BTC_USD, Side.BUY, PRICE, ""));
                 // The client knows the window from the logon and does not exceed it.
                 assertThat(maker.client()
                                 .submitBatch(
@@ -330,21 +330,21 @@ class BinaryGatewayTest {
                                         new NobodyListening()))
                         .isFalse();
             }
-            rest.as(1007).delete("/api/v1/orders?all=true");
+            rest.as(12007).delete("/api/v1/orders?all=true");
         }
     }
 
     @Test
     void shouldSpeakTlsOutsideTheDevelopmentModeAndNothingElse(@TempDir final Path folder) throws Exception {
-        final long key = Exchange.shared().createApiKey(ACCOUNT, true, true);
-        try (EdgeGateway open = Exchange.shared().gateway(ctx -> {
+        final long key = SANDBOX.exchange().createApiKey(ACCOUNT, true, true);
+        try (EdgeGateway open = SANDBOX.gateway(ctx -> {
             ctx.testAccounts = false;
             ctx.binary.port = 0;
         })) {
             assertThat(open.binaryPort()).isEqualTo(-1);
         }
         final TestCertificate certificate = TestCertificate.create(folder);
-        try (EdgeGateway secured = Exchange.shared().gateway(ctx -> {
+        try (EdgeGateway secured = SANDBOX.gateway(ctx -> {
                     ctx.testAccounts = false;
                     ctx.binary.port = 0;
                     ctx.binary.tls = new TlsFiles(
@@ -354,27 +354,28 @@ class BinaryGatewayTest {
                 BinaryTrader maker = new BinaryTrader(keyed(key).tls(certificate.trusting()), secured.binaryPort());
                 BinaryTrader stranger =
                         new BinaryTrader(keyed(key).tls(SSLContext.getDefault()), secured.binaryPort())) {
-            assertThat(maker.loggedOn().call(order(Side.BUY, PRICE, "tls")).reason())
+            assertThat(maker.loggedOn()
+                            .call(order(BTC_USD, Side.BUY, PRICE, "tls"))
+                            .reason())
                     .isEqualTo(RejectReason.NONE);
-            await().atMost(Duration.ofSeconds(30))
-                    .until(() ->
-                            stranger.client().status().problem().contains("unable to find valid certification path"));
+            await().until(() ->
+                    stranger.client().status().problem().contains("unable to find valid certification path"));
             assertThat(stranger.client().status().logons()).isZero();
         }
     }
 
     @Test
     void shouldDisconnectWhoDoesNotRead() throws Exception {
-        try (EdgeGateway small = Exchange.shared().gateway(ctx -> {
+        try (EdgeGateway small = SANDBOX.gateway(ctx -> {
                     ctx.binary.port = 0;
                     ctx.binary.queueBytes = 64 * 1024;
                 });
-                RawBinaryClient deaf = connectReady(small)) {
+                RawBinaryClient deaf = new RawBinaryClient(small.binaryPort())) {
             deaf.write(deaf.logon(0, null, ACCOUNT)).next();
-            final UnsafeBuffer order = order(Side.BUY, PRICE, "");
+            final UnsafeBuffer order = order(BTC_USD, Side.BUY, PRICE, "");
             order.putShort(2, (short) 99);
             final byte[] refused = RawBinaryClient.framed(order, order.capacity());
-            await().atMost(Duration.ofSeconds(40)).until(() -> {
+            await().until(() -> {
                 try {
                     for (int i = 0; i < 1_000; i++) {
                         deaf.write(refused);
@@ -392,18 +393,11 @@ class BinaryGatewayTest {
     void shouldKnowThatNothingWasSentToAGatewayThatIsNotThere() throws Exception {
         final int nobody = FreePorts.basePort(1);
         try (BinaryTrader maker = new BinaryTrader(new BinaryClientContext().testAccount(ACCOUNT), nobody)) {
-            final CompletableFuture<Result> outcome = maker.submit(order(Side.BUY, PRICE, "nowhere"));
+            final CompletableFuture<Result> outcome = maker.submit(order(BTC_USD, Side.BUY, PRICE, "nowhere"));
             assertThat(maker.client().status().loggedOn()).isFalse();
             maker.close();
             assertThat(outcome.join().failure()).isEqualTo(BinaryFailure.NO_EFFECT);
         }
-    }
-
-    private static EdgeGateway launch() {
-        return Exchange.shared().gateway(ctx -> {
-            ctx.binary.port = 0;
-            ctx.binary.logonTimeout = Duration.ofSeconds(2);
-        });
     }
 
     private static BinaryClientContext keyed(final long key) {
@@ -412,20 +406,6 @@ class BinaryGatewayTest {
 
     private static RawBinaryClient connect() throws IOException {
         return new RawBinaryClient(gateway.binaryPort());
-    }
-
-    private static RawBinaryClient connectReady(final EdgeGateway to) throws IOException {
-        OrdersOverRestTest.awaitReady(new RestClient(to.restPort()));
-        return new RawBinaryClient(to.binaryPort());
-    }
-
-    private static boolean isAccepted(final long key) throws IOException {
-        try (RawBinaryClient client = connect()) {
-            return client.write(client.logon(key, SECRETS.secretOf(key, 1), 0))
-                            .next()
-                            .templateId()
-                    == LogonAcceptedDecoder.TEMPLATE_ID;
-        }
     }
 
     private static UnsafeBuffer joined(final List<UnsafeBuffer> commands) {

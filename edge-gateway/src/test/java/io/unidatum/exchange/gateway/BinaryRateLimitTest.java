@@ -8,21 +8,24 @@ import io.unidatum.exchange.sbe.session.RejectCode;
 import java.io.ByteArrayOutputStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A client that sends more than its session may, cancels included. */
 class BinaryRateLimitTest {
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(24);
+
     private static final int PER_SECOND = 64;
     private static final int SENT = 1_000;
 
     @Test
     void shouldRefuseWhatIsTooMuchAndTakeTheRest() throws Exception {
-        try (EdgeGateway gateway = Exchange.shared().gateway(ctx -> {
+        try (EdgeGateway gateway = SANDBOX.gateway(ctx -> {
             ctx.binary.port = 0;
             ctx.binary.maxCommandsPerSecond = PER_SECOND;
         })) {
-            OrdersOverRestTest.awaitReady(new RestClient(gateway.restPort()));
             try (RawBinaryClient client = new RawBinaryClient(gateway.binaryPort())) {
-                assertThat(client.write(client.logon(0, null, 1009)).next().templateId())
+                assertThat(client.write(client.logon(0, null, 24009)).next().templateId())
                         .isEqualTo(LogonAcceptedDecoder.TEMPLATE_ID);
                 final ByteArrayOutputStream cancels = new ByteArrayOutputStream();
                 for (int i = 0; i < SENT; i++) {

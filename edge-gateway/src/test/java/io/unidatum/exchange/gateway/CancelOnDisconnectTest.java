@@ -1,22 +1,29 @@
 package io.unidatum.exchange.gateway;
 
+import static io.unidatum.exchange.node.ExchangeTestCluster.FIRST_ACCOUNT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.gateway.RestClient.Answer;
-import io.unidatum.exchange.node.FreePorts;
+import io.unidatum.exchange.testing.Slow;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Logical connections over WebSocket, and what becomes of their orders. */
 class CancelOnDisconnectTest {
-    private static final long ACCOUNT = 1011;
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(13);
+
+    private static final long ACCOUNT = 13011;
     private static final String ORDER =
-            "{\"symbol\":\"BTC/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":7}";
+            "{\"symbol\":\"BTC13/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":7}";
+
+    /** For the tests that break a cluster of their own. */
+    private static final String STANDARD_ORDER = ORDER.replace("BTC13", "BTC");
 
     private static EdgeGateway gateway;
     private static RestClient rest;
@@ -25,19 +32,18 @@ class CancelOnDisconnectTest {
 
     @BeforeAll
     static void start() {
-        gateway = Exchange.shared().gateway(ctx -> {});
-        rest = new RestClient(gateway.restPort());
-        OrdersOverRestTest.awaitReady(rest);
-    }
-
-    @AfterAll
-    static void stop() {
-        gateway.close();
+        gateway = SANDBOX.sharedGateway();
+        rest = SANDBOX.rest();
     }
 
     @AfterEach
     void cancelAll() {
         assertThat(trader.delete("/api/v1/orders?all=true").status()).isEqualTo(200);
+        // A closed socket's connection ends a moment later, and the next test must not see it.
+        SANDBOX.awaitSeen();
+        await().untilAsserted(() -> assertThat(
+                        trader.get("/api/v1/account/risk").json().get("connections"))
+                .isEmpty());
     }
 
     @Test
@@ -62,15 +68,14 @@ class CancelOnDisconnectTest {
     }
 
     @Test
+    @Slow
     void shouldNoticeAClientThatIsGoneThoughItsSocketIsOpen() {
-        try (EdgeGateway watchful =
-                        Exchange.shared().gateway(ctx -> ctx.limits.heartbeatInterval = Duration.ofSeconds(1));
+        try (EdgeGateway watchful = SANDBOX.gateway(ctx -> ctx.limits.heartbeatInterval = Duration.ofSeconds(1));
                 WsClient living = connect(watchful);
                 WsClient lost = connect(watchful)) {
-            OrdersOverRestTest.awaitReady(new RestClient(watchful.restPort()));
             open(living, "\"connection_id\":\"1\",\"grace_ms\":0");
             open(lost, "\"connection_id\":\"2\",\"grace_ms\":0");
-            final RestClient client = new RestClient(watchful.restPort()).as(ACCOUNT);
+            final RestClient client = SANDBOX.rest(watchful).as(ACCOUNT);
             final String kept = client.with("X-Connection-Id", "1")
                     .post("/api/v1/orders", ORDER)
                     .text("order_id");
@@ -93,20 +98,19 @@ class CancelOnDisconnectTest {
             open(first, "\"connection_id\":\"4711\",\"grace_ms\":20000");
             orderId = place("4711").text("order_id");
         }
-        await().atMost(Duration.ofSeconds(30)).until(() -> "lost"
+        await().until(() -> "lost"
                 .equals(trader.get("/api/v1/account/risk")
                         .json()
                         .at("/connections/0/state")
                         .asText()));
         try (WsClient second = connect(gateway);
-                EdgeGateway elsewhere = Exchange.shared().gateway(ctx -> {})) {
+                EdgeGateway elsewhere = SANDBOX.gateway(ctx -> {})) {
             assertThat(open(second, "\"connection_id\":4711,\"grace_ms\":20000")
                             .get("resumed")
                             .asBoolean())
                     .isTrue();
             second.send("{\"type\":\"subscribe\",\"channel\":\"account\"}");
             second.next("subscribed");
-            OrdersOverRestTest.awaitReady(new RestClient(elsewhere.restPort()));
             try (WsClient third = connect(elsewhere)) {
                 open(third, "\"connection_id\":4711,\"grace_ms\":0");
                 final JsonNode change = second.next(
@@ -114,7 +118,7 @@ class CancelOnDisconnectTest {
                 assertThat(change.at("/connection/state").asText()).isEqualTo("open");
                 assertThat(change.at("/connection/connection_id").asText()).isEqualTo("4711");
                 assertThat(second.next("error").get("code").asText()).isEqualTo("CONNECTION_SUPERSEDED");
-                await().atMost(Duration.ofSeconds(30)).until(second::isClosed);
+                await().until(second::isClosed);
                 assertThat(trader.get("/api/v1/orders/" + orderId).text("status"))
                         .isEqualTo("new");
             }
@@ -148,24 +152,24 @@ class CancelOnDisconnectTest {
     }
 
     @Test
+    @Slow
     void shouldNotTakeAnElectionForADisconnect() {
-        try (Exchange exchange = Exchange.launch(3, FreePorts.basePort(1));
+        try (Exchange exchange = Exchange.launch(3);
                 EdgeGateway ownGateway = exchange.gateway(ctx -> {})) {
-            final RestClient client = new RestClient(ownGateway.restPort()).as(ACCOUNT);
-            OrdersOverRestTest.awaitReady(client);
+            final RestClient client = new RestClient(ownGateway.restPort()).as(FIRST_ACCOUNT);
             final String orderId;
             final WsClient socket = connect(ownGateway);
             try (socket) {
-                final String id =
-                        open(socket, "\"grace_ms\":0").get("connection_id").asText();
+                final String id = open(socket, FIRST_ACCOUNT, "\"grace_ms\":0")
+                        .get("connection_id")
+                        .asText();
                 orderId = client.with("X-Connection-Id", id)
-                        .post("/api/v1/orders", ORDER)
+                        .post("/api/v1/orders", STANDARD_ORDER)
                         .text("order_id");
                 exchange.cluster().abort(exchange.cluster().awaitLeader());
-                await().atMost(Duration.ofSeconds(40))
-                        .ignoreExceptions()
+                await().ignoreExceptions()
                         .until(() -> client.with("X-Connection-Id", id)
-                                        .post("/api/v1/orders", ORDER)
+                                        .post("/api/v1/orders", STANDARD_ORDER)
                                         .status()
                                 == 201);
                 assertThat(client.get("/api/v1/orders/" + orderId).text("status"))
@@ -177,26 +181,27 @@ class CancelOnDisconnectTest {
     }
 
     @Test
+    @Slow
     void shouldTellTheClusterAgainThroughANewSession() {
-        try (Exchange exchange = Exchange.launch(1, FreePorts.basePort(1));
+        try (Exchange exchange = Exchange.launch(1);
                 EdgeGateway ownGateway = exchange.gateway(ctx -> ctx.limits.orderTimeout = Duration.ofSeconds(3))) {
-            final RestClient client = new RestClient(ownGateway.restPort()).as(ACCOUNT);
-            OrdersOverRestTest.awaitReady(client);
+            final RestClient client = new RestClient(ownGateway.restPort()).as(FIRST_ACCOUNT);
             try (WsClient socket = connect(ownGateway)) {
-                final String id =
-                        open(socket, "\"grace_ms\":60000").get("connection_id").asText();
+                final String id = open(socket, FIRST_ACCOUNT, "\"grace_ms\":60000")
+                        .get("connection_id")
+                        .asText();
                 final String orderId = client.with("X-Connection-Id", id)
-                        .post("/api/v1/orders", ORDER)
+                        .post("/api/v1/orders", STANDARD_ORDER)
                         .text("order_id");
                 exchange.cluster().abort(0);
                 // Long enough for the gateway to give up its session.
-                await().atMost(Duration.ofSeconds(40)).until(() -> "NO_LEADER"
-                        .equals(client.post("/api/v1/orders", ORDER).code()));
+                await().until(() -> "NO_LEADER"
+                        .equals(client.post("/api/v1/orders", STANDARD_ORDER).code()));
                 exchange.cluster().start(0);
-                await().atMost(Duration.ofSeconds(40))
-                        .until(() -> client.post("/api/v1/orders", ORDER).status() == 201);
+                await().until(() ->
+                        client.post("/api/v1/orders", STANDARD_ORDER).status() == 201);
                 // The cluster has closed the old session, and taken the connection for lost, by then.
-                await().atMost(Duration.ofSeconds(40)).until(() -> "open"
+                await().until(() -> "open"
                         .equals(client.get("/api/v1/account/risk")
                                 .json()
                                 .at("/connections/0/state")
@@ -215,7 +220,11 @@ class CancelOnDisconnectTest {
     }
 
     private static JsonNode open(final WsClient socket, final String fields) {
-        return socket.send("{\"type\":\"auth\",\"account\":\"" + ACCOUNT + "\",\"cancel_on_disconnect\":true," + fields
+        return open(socket, ACCOUNT, fields);
+    }
+
+    private static JsonNode open(final WsClient socket, final long account, final String fields) {
+        return socket.send("{\"type\":\"auth\",\"account\":\"" + account + "\",\"cancel_on_disconnect\":true," + fields
                         + "}")
                 .next("authenticated");
     }
@@ -225,8 +234,7 @@ class CancelOnDisconnectTest {
     }
 
     private static void awaitCancelled(final RestClient client, final String orderId, final String reason) {
-        await().atMost(Duration.ofSeconds(30))
-                .until(() ->
-                        reason.equals(client.get("/api/v1/orders/" + orderId).text("cancel_reason")));
+        await().until(() ->
+                reason.equals(client.get("/api/v1/orders/" + orderId).text("cancel_reason")));
     }
 }

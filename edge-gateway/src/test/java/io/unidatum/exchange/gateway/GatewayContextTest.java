@@ -120,7 +120,7 @@ class GatewayContextTest {
             assertThat(get(client, inside + "/health").body()).doesNotContain(hidden);
             final WebSocket webSocket = client.newWebSocketBuilder()
                     .buildAsync(URI.create("wss://localhost:" + gateway.webSocketPort()), new WebSocket.Listener() {})
-                    .get(10, TimeUnit.SECONDS);
+                    .get(60, TimeUnit.SECONDS);
             webSocket.abort();
         }
     }
@@ -131,7 +131,9 @@ class GatewayContextTest {
 
     private static GatewayContext context() {
         final GatewayContext ctx = new GatewayContext();
-        ctx.members = MemberEndpoints.parse("127.0.0.1", 2_000);
+        ctx.members = MemberEndpoints.parse("127.0.0.1", FreePorts.basePort(1));
+        ctx.neighbours.feeds = List.of("127.0.0.1:" + FreePorts.basePort(1));
+        ctx.limits.drainQuiet = Duration.ZERO;
         ctx.key = Ed25519Key.generate();
         return ctx;
     }

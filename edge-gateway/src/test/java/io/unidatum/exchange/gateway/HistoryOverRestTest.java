@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.unidatum.exchange.node.FreePorts;
+import io.unidatum.exchange.testing.Slow;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 /** What happened, read at two gateways while it goes on, and compared with the cluster's journal. */
 class HistoryOverRestTest {
     private static final ApiDescription API = new ApiDescription();
-    private static final Duration SOON = Duration.ofSeconds(30);
     private static final long NS_PER_MS = 1_000_000;
     private static final int ORDERS = 300;
 
@@ -33,7 +32,7 @@ class HistoryOverRestTest {
 
     @BeforeAll
     static void start() {
-        exchange = Exchange.launch(1, FreePorts.basePort(1));
+        exchange = Exchange.launch(1);
         books = new Books(exchange);
         first = books.gateway();
         trade(1);
@@ -52,7 +51,7 @@ class HistoryOverRestTest {
         final List<JournalTrades.Trade> trades = JournalTrades.read(exchange.cluster(), trade(2));
         final long lastMs = trades.get(trades.size() - 1).timeNs() / NS_PER_MS;
         // A candle more without a trade: its prices are the close before.
-        await().atMost(SOON).until(() -> System.currentTimeMillis() > lastMs + 2_000);
+        await().until(() -> System.currentTimeMillis() > lastMs + 2_000);
         final Map<String, Long> lengths = Map.of("1s", 1_000L, "1m", 60_000L, "5m", 300_000L, "1d", 86_400_000L);
         for (final Map.Entry<String, Long> length : lengths.entrySet()) {
             final String query = "/api/v1/candles?symbol=dec_usd&limit=1000&interval=" + length.getKey() + "&to="
@@ -88,7 +87,8 @@ class HistoryOverRestTest {
         }
         final List<JournalTrades.Trade> told = JournalTrades.read(exchange.cluster(), sequence);
         final String last = Long.toString(told.get(told.size() - 1).id());
-        final RestClient reader = otherGatewayAt(sequence);
+        exchange.awaitSeen(sequence);
+        final RestClient reader = readers().get(1);
         while (!afterTrade.equals(last)) {
             afterTrade = read(reader, "/api/v1/market/{symbol}/trades", "trades", afterTrade, trades);
         }
@@ -116,6 +116,7 @@ class HistoryOverRestTest {
     }
 
     @Test
+    @Slow
     void shouldReadWhatIsWrittenHoweverFarBehindTheLedgerIs() {
         books.awaitWritten(trade(7));
         books.stopLedger();
@@ -158,8 +159,8 @@ class HistoryOverRestTest {
             assertThat(ids(page.path("trades"), "trade_id")).isEqualTo(expected).isNotEmpty();
 
             final JsonNode all = get(reader.as(1002), "/api/v1/orders", "/api/v1/orders?limit=500&after=0");
-            final JsonNode some =
-                    get(reader.as(1002), "/api/v1/orders", "/api/v1/orders?" + period.replace("1000", "500"));
+            final JsonNode some = get(
+                    reader.as(1002), "/api/v1/orders", "/api/v1/orders?" + period.replace("limit=1000", "limit=500"));
             final List<String> accepted = new ArrayList<>();
             all.path("orders").forEach(order -> {
                 final long timeMs =
@@ -174,7 +175,8 @@ class HistoryOverRestTest {
 
     @Test
     void shouldTellTheCauseOfEachChangeOfABalance() {
-        final RestClient reader = otherGatewayAt(trade(5)).as(1003);
+        trade(5);
+        final RestClient reader = readers().get(1).as(1003);
         final Map<String, BigDecimal> sums = new TreeMap<>();
         String query = "/api/v1/account/ledger?limit=100&after=0";
         while (query != null) {
@@ -295,20 +297,12 @@ class HistoryOverRestTest {
         return List.of(new RestClient(first.restPort()), new RestClient(second.restPort()));
     }
 
-    /** A client of the gateway that took no order, once that gateway knows an event. */
-    private static RestClient otherGatewayAt(final long sequence) {
-        final RestClient reader = new RestClient(second.restPort());
-        assertThat(reader.get("/api/v1/account/balance?min_sequence=" + sequence)
-                        .status())
-                .isEqualTo(200);
-        return reader;
-    }
-
     /** Places orders at random, and returns the sequence of the last event. */
     private static long trade(final long seed) {
         try (RandomTrading trading = RandomTrading.begin(new RestClient(first.restPort()), seed)) {
             trading.awaitOrders(ORDERS);
             trading.end();
+            exchange.awaitSeen(trading.acknowledged());
             return trading.acknowledged();
         }
     }

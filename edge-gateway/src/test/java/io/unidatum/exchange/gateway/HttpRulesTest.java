@@ -13,44 +13,42 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What RFC 9110 asks of every server, seen from a plain socket. */
 class HttpRulesTest {
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(14);
+
+    private static final String HEADERS = "Host: exchange\r\nX-Test-Account: 14001\r\n";
     private static final String BODY =
-            "{\"symbol\":\"DEC/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":10,"
+            "{\"symbol\":\"DEC14/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":10,"
                     + "\"time_in_force\":\"IOC\"}";
 
     private static EdgeGateway gateway;
 
     @BeforeAll
     static void start() {
-        gateway = Exchange.shared().gateway(ctx -> {});
-        OrdersOverRestTest.awaitReady(new RestClient(gateway.restPort()));
-    }
-
-    @AfterAll
-    static void stop() {
-        gateway.close();
+        gateway = SANDBOX.sharedGateway();
     }
 
     @Test
     void shouldAnswerHeadAsGetWithoutTheBody() throws IOException {
         try (Connection connection = new Connection()) {
             for (final String path : new String[] {
-                "/health", "/metrics", "/api/v1/orders", "/api/v1/account/balance", "/api/v1/market/DEC-USD/ticker"
+                "/health", "/metrics", "/api/v1/orders", "/api/v1/account/balance", "/api/v1/market/DEC14-USD/ticker"
             }) {
-                connection.send("HEAD " + path + " HTTP/1.1\r\nHost: exchange\r\n\r\n");
+                connection.send("HEAD " + path + " HTTP/1.1\r\n" + HEADERS + "\r\n");
                 assertThat(connection.status()).as(path).isEqualTo("HTTP/1.1 200 OK");
                 connection.skipHeaders();
                 // Were there a body, this answer would not be next.
-                connection.send("HEAD " + path + "?x=1 HTTP/1.1\r\nHost: exchange\r\n\r\n");
+                connection.send("HEAD " + path + "?x=1 HTTP/1.1\r\n" + HEADERS + "\r\n");
                 assertThat(connection.status()).as(path).startsWith("HTTP/1.1 ");
                 connection.skipHeaders();
             }
-            connection.send("HEAD /api/v1/orders/batch HTTP/1.1\r\nHost: exchange\r\n\r\n");
+            connection.send("HEAD /api/v1/orders/batch HTTP/1.1\r\n" + HEADERS + "\r\n");
             assertThat(connection.status()).startsWith("HTTP/1.1 400");
         }
     }
@@ -75,7 +73,7 @@ class HttpRulesTest {
     @Test
     void shouldAskForTheBodyOfWhoWaitsForThat() throws IOException {
         try (Connection connection = new Connection()) {
-            connection.send("POST /api/v1/orders HTTP/1.1\r\nHost: exchange\r\nExpect: 100-continue\r\nContent-Length: "
+            connection.send("POST /api/v1/orders HTTP/1.1\r\n" + HEADERS + "Expect: 100-continue\r\nContent-Length: "
                     + BODY.length() + "\r\n\r\n");
             assertThat(connection.status()).isEqualTo("HTTP/1.1 100 Continue");
             connection.skipHeaders();

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.gateway.RestClient.Answer;
-import io.unidatum.exchange.node.FreePorts;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -15,13 +14,12 @@ class InDoubtTest {
 
     @Test
     void shouldNameTheClientOrderIdToAskForAndThenSayThatThereIsNoLeader() {
-        try (Exchange exchange = Exchange.launch(1, FreePorts.basePort(1));
+        try (Exchange exchange = Exchange.launch(1);
                 EdgeGateway gateway = exchange.gateway(ctx -> {
                     ctx.limits.orderTimeout = Duration.ofSeconds(3);
                     ctx.limits.leaderTimeout = Duration.ofSeconds(10);
                 })) {
             final RestClient rest = new RestClient(gateway.restPort());
-            OrdersOverRestTest.awaitReady(rest);
 
             // The order reaches the leader and gets no further. A node that is gone may be known to be gone by then.
             exchange.cluster().holdDisk(0, true);
@@ -32,7 +30,7 @@ class InDoubtTest {
             assertThat(inDoubt.status()).isEqualTo(504);
             assertThat(inDoubt.code()).isEqualTo("IN_DOUBT");
             assertThat(inDoubt.json().at("/error/client_order_id").asText()).isEqualTo("find-me");
-            await().atMost(Duration.ofSeconds(40)).untilAsserted(() -> {
+            await().untilAsserted(() -> {
                 final Answer refused = rest.post("/api/v1/orders", ORDER);
                 assertThat(refused.status()).isEqualTo(503);
                 assertThat(refused.code()).isEqualTo("NO_LEADER");

@@ -1,31 +1,34 @@
 package io.unidatum.exchange.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.gateway.auth.ApiSecrets;
 import io.unidatum.exchange.sbe.session.LogonAcceptedDecoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A key that is good from some addresses only is so at every door, also where a proxy says where the client is. */
 class KeyAddressTest {
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(26);
+
     private static final String ELSEWHERE = "203.0.113.7";
 
     @Test
     void shouldLetKeysInFromTheirAddressesAtEveryDoor() throws IOException {
-        final long near = Exchange.shared().createApiKey(1011, "127.0.0.0/8");
-        final long far = Exchange.shared().createApiKey(1011, ELSEWHERE);
-        try (EdgeGateway gateway = Exchange.shared().gateway(ctx -> {
+        final long near = SANDBOX.exchange().createApiKey(26011, "127.0.0.0/8");
+        final long far = SANDBOX.exchange().createApiKey(26011, ELSEWHERE);
+        try (EdgeGateway gateway = SANDBOX.gateway(ctx -> {
             ctx.testAccounts = false;
             ctx.tlsByProxy = true;
+            ctx.limits.drainTime = Duration.ofMillis(1);
             ctx.binary.port = 0;
             ctx.binary.tlsByProxy = true;
         })) {
-            OrdersOverRestTest.awaitReady(new RestClient(gateway.restPort()));
-            await().until(() -> isWelcomeOverRest(gateway, near, null));
             for (final String address : new String[] {null, ELSEWHERE}) {
                 final boolean isFar = address != null;
                 assertThat(isWelcomeOverRest(gateway, near, address)).isEqualTo(!isFar);
@@ -45,7 +48,7 @@ class KeyAddressTest {
     }
 
     private static RestClient rest(final EdgeGateway gateway, final String address) {
-        final RestClient client = new RestClient(gateway.restPort());
+        final RestClient client = SANDBOX.rest(gateway);
         return address == null ? client : client.with("X-Forwarded-For", address);
     }
 

@@ -7,23 +7,20 @@ import static org.awaitility.Awaitility.await;
 import io.unidatum.exchange.gateway.fix.session.FixPurpose;
 import io.unidatum.exchange.node.ClusterRollback;
 import io.unidatum.exchange.node.ExchangeTestCluster;
-import io.unidatum.exchange.node.FreePorts;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Socket;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The cluster loses an acknowledged order while a gateway, the ledger and the market data publisher run. */
 class LostHistoryTest {
-    private static final Duration DEADLINE = Duration.ofSeconds(45);
     private static final String REASON = "is ahead of the leader's history";
     private static final String CODE = "HISTORY_LOST";
 
     @Test
     void shouldStopServingAndSayWhy() throws IOException {
-        try (Exchange exchange = Exchange.launch(1, FreePorts.basePort(1));
+        try (Exchange exchange = Exchange.launch(1);
                 Books books = new Books(exchange)) {
             final ClusterRollback rollback = ClusterRollback.prepare(exchange.cluster());
             try (EdgeGateway gateway = gateway(exchange, books);
@@ -32,16 +29,14 @@ class LostHistoryTest {
                 final long sequence =
                         rest.order("buy", "1", "10").json().get("sequence").asLong();
                 books.awaitWritten(sequence);
-                await().atMost(DEADLINE)
-                        .until(() -> gateway.readModel().status().sequence() >= sequence);
-                await().atMost(DEADLINE)
-                        .untilAsserted(() -> assertThat(exchange.publisher().health())
-                                .containsEntry("state", "live")
-                                .containsEntry("sequence", sequence));
+                exchange.awaitSeen(sequence);
+                await().untilAsserted(() -> assertThat(exchange.publisher().health())
+                        .containsEntry("state", "live")
+                        .containsEntry("sequence", sequence));
 
                 rollback.run();
 
-                await().atMost(DEADLINE).until(socket::isClosed);
+                await().until(socket::isClosed);
                 assertStopped(gateway);
                 assertDown(exchange.publisher().statusPort(), "/problem");
                 assertDown(books.statusPort(), "/message");
@@ -71,14 +66,13 @@ class LostHistoryTest {
     }
 
     private static void assertServesNothingFromPostgres(final RestClient rest) {
-        await().atMost(DEADLINE)
-                .untilAsserted(() ->
-                        assertThat(rest.get("/api/v1/account/webhooks").code()).isEqualTo(CODE));
+        await().untilAsserted(() ->
+                assertThat(rest.get("/api/v1/account/webhooks").code()).isEqualTo(CODE));
         assertThat(rest.get("/api/v1/account/ledger").code()).isEqualTo(CODE);
     }
 
     private static void assertDown(final int port, final String reasonField) {
-        await().atMost(DEADLINE).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             final RestClient.Answer health = new RestClient(port).get("/health");
             assertThat(health.status()).isEqualTo(503);
             assertThat(health.json().at(reasonField).asText()).contains(REASON);
@@ -86,8 +80,8 @@ class LostHistoryTest {
     }
 
     private static void assertCloses(final int port) {
-        await().atMost(DEADLINE).untilAsserted(() -> assertThatThrownBy(() -> new Socket("127.0.0.1", port).close())
-                .isInstanceOf(ConnectException.class));
+        await().untilAsserted(() ->
+                assertThatThrownBy(() -> new Socket("127.0.0.1", port).close()).isInstanceOf(ConnectException.class));
     }
 
     private static RestClient customer(final EdgeGateway gateway) {
@@ -95,15 +89,14 @@ class LostHistoryTest {
     }
 
     private static EdgeGateway gateway(final Exchange exchange, final Books books) {
-        final EdgeGateway gateway = exchange.gateway(ctx -> {
-            ctx.neighbours.postgresUrl = books.postgresUrl();
-            ctx.neighbours.postgresUser = SharedPostgres.USER;
+        final EdgeGateway gateway = exchange.startGateway(ctx -> {
+            books.configure(ctx);
             ctx.neighbours.ledgerStatusUrls = List.of("http://127.0.0.1:" + books.statusPort() + "/health");
             ctx.webhookSecret = "0123456789abcdef".repeat(2);
             ctx.binary.port = 0;
             ctx.fix.port = 0;
         });
-        await().atMost(DEADLINE).until(() -> customer(gateway).get("/health").status() == 200);
+        await().until(() -> customer(gateway).get("/health").status() == 200);
         return gateway;
     }
 }

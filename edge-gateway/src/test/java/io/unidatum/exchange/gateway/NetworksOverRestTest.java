@@ -5,11 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.gateway.RestClient.Answer;
-import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.runtime.JsonAnswer;
 import io.unidatum.exchange.runtime.JsonEndpoint;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -45,7 +46,7 @@ class NetworksOverRestTest {
 
     @BeforeAll
     static void start() throws IOException {
-        exchange = Exchange.launch(1, FreePorts.basePort(1));
+        exchange = Exchange.launch(1);
         for (int asset = 1; asset <= 4; asset++) {
             exchange.operate(TestCommands.withdrawalRules(asset, 1, 1));
         }
@@ -157,6 +158,7 @@ class NetworksOverRestTest {
     }
 
     @Test
+    @Needs({Tool.CHROMIUM, Tool.CHROMEDRIVER})
     void shouldLetThePageChooseANetwork() {
         try (Browser browser = Browser.launch()) {
             browser.size(1440, 900).open("http://localhost:" + gateway.restPort() + "/?account=1006");
@@ -227,13 +229,10 @@ class NetworksOverRestTest {
     }
 
     private static EdgeGateway gateway(final StatusServer adapter) {
-        final EdgeGateway started = exchange.gateway(ctx -> {
+        return exchange.gateway(ctx -> {
             ctx.neighbours.ledgerStatusUrls = List.of("http://127.0.0.1:" + adapter.port() + "/health");
-            ctx.neighbours.postgresUrl = books.postgresUrl();
-            ctx.neighbours.postgresUser = SharedPostgres.USER;
+            books.configure(ctx);
         });
-        OrdersOverRestTest.awaitReady(new RestClient(started.restPort()));
-        return started;
     }
 
     private static StatusServer ledger(final JsonEndpoint networks) throws IOException {

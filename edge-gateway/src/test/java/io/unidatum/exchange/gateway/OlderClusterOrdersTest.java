@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** During a rolling upgrade the cluster is on encoding version 5, and takes orders of any worth. */
 class OlderClusterOrdersTest {
+    private static final int DEC_BTC = 4;
     private static final String ORDERS = "/api/v1/orders";
     private static final String SMALL =
             "{\"symbol\":\"DEC/BTC\",\"side\":\"sell\",\"type\":\"limit\",\"quantity\":1," + "\"price\":0.000009}";
@@ -33,12 +34,12 @@ class OlderClusterOrdersTest {
             ctx.apiMasterSecret = Exchange.MASTER_SECRET;
 
             ctx.binary.port = 0;
+            ctx.limits.drainQuiet = Duration.ZERO;
             ctx.neighbours.feeds = List.of("127.0.0.1:" + FreePorts.basePort(1));
 
             try (EdgeGateway gateway = EdgeGateway.launch(ctx)) {
                 final RestClient trader = new RestClient(gateway.restPort()).as(1001);
-                await().atMost(Duration.ofSeconds(40))
-                        .until(() -> trader.get("/health").status() == 200);
+                await().until(() -> trader.get("/health").status() == 200);
 
                 assertThat(trader.post(ORDERS, SMALL).code()).isEqualTo("ORDER_TOO_SMALL");
                 final JsonNode results = trader.post(
@@ -52,9 +53,10 @@ class OlderClusterOrdersTest {
                 try (BinaryTrader maker =
                         new BinaryTrader(new BinaryClientContext().testAccount(1001), gateway.binaryPort())) {
                     maker.loggedOn();
-                    SmallestOrderTest.assertTooSmall(maker.call(SmallestOrderTest.order(900, 1, "")));
+                    SmallestOrderTest.assertTooSmall(maker.call(SmallestOrderTest.order(DEC_BTC, 900, 1, "")));
                     final var batch = maker.submitBatch(
-                            SmallestOrderTest.order(900, 1, ""), SmallestOrderTest.order(1_000, 1, ""));
+                            SmallestOrderTest.order(DEC_BTC, 900, 1, ""),
+                            SmallestOrderTest.order(DEC_BTC, 1_000, 1, ""));
                     SmallestOrderTest.assertTooSmall(batch.get(0).join());
                     assertThat(batch.get(1).join().reason()).isEqualTo(RejectReason.NONE);
                 }

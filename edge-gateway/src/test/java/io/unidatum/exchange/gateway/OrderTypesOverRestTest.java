@@ -9,33 +9,28 @@ import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import java.time.Duration;
 import java.time.Instant;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Every type of order over REST on a real cluster. Prices are in DEC/BTC: tick 0.000001, lot 1. */
 class OrderTypesOverRestTest {
-    private static final int DEC_BTC = 4;
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(15);
 
-    private static EdgeGateway gateway;
+    private static final int DEC_BTC = 154;
+
     private static RestClient rest;
 
-    private final RestClient seller = rest.as(1009);
-    private final RestClient buyer = rest.as(1010);
-    private final RestClient trader = rest.as(1011);
+    private final RestClient seller = rest.as(15009);
+    private final RestClient buyer = rest.as(15010);
+    private final RestClient trader = rest.as(15011);
 
     @BeforeAll
     static void start() {
-        gateway = Exchange.shared().gateway(ctx -> {});
-        rest = new RestClient(gateway.restPort());
-        OrdersOverRestTest.awaitReady(rest);
-    }
-
-    @AfterAll
-    static void stop() {
-        gateway.close();
+        rest = SANDBOX.rest();
     }
 
     @BeforeEach
@@ -120,7 +115,7 @@ class OrderTypesOverRestTest {
     }
 
     @Test
-    void shouldFillOrKillExpireAndEndTheDay() {
+    void shouldFillOrKillEndTheDayAndRefuseAPastExpiry() {
         order(seller, "sell", "\"type\":\"limit\",\"quantity\":2,\"price\":0.0110");
         final Answer killed =
                 order(buyer, "buy", "\"type\":\"limit\",\"quantity\":3,\"price\":0.0110,\"time_in_force\":\"fok\"");
@@ -132,14 +127,6 @@ class OrderTypesOverRestTest {
         final Answer day =
                 order(buyer, "buy", "\"type\":\"limit\",\"quantity\":1,\"price\":0.0090,\"time_in_force\":\"DAY\"");
         assertThat(day.text("expire_time")).endsWith("T00:00:00.000000Z");
-        final Answer expiring = order(
-                buyer,
-                "buy",
-                "\"type\":\"limit\",\"quantity\":1,\"price\":0.0091,\"time_in_force\":\"GTD\",\"expire_time\":\""
-                        + Instant.now().plusMillis(6_000) + "\"");
-        assertThat(expiring.status()).isEqualTo(201);
-        final Answer expired = awaitStatus(buyer, expiring, "expired");
-        assertThat(expired.text("cancel_reason")).isEqualTo("expired");
         assertThat(order(
                                 buyer,
                                 "buy",
@@ -147,6 +134,27 @@ class OrderTypesOverRestTest {
                                         + "\"expire_time\":1000000000000")
                         .code())
                 .isEqualTo("INVALID_EXPIRE_TIME");
+    }
+
+    @Test
+    void shouldExpireAnOrderByTheClustersClock() {
+        final Duration lifetime = Duration.ofSeconds(20);
+        try (Exchange exchange = Exchange.launch(1);
+                EdgeGateway own = exchange.gateway(ctx -> {})) {
+            final RestClient client = new RestClient(own.restPort());
+            final Answer expiring = client.post(
+                    "/api/v1/orders",
+                    "{\"symbol\":\"DEC/BTC\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":0.0091,"
+                            + "\"time_in_force\":\"GTD\",\"expire_time\":\""
+                            + Instant.now().plus(lifetime) + "\"}");
+            assertThat(expiring.status()).isEqualTo(201);
+            assertThat(expiring.text("status")).isEqualTo("new");
+
+            exchange.cluster().advanceTime(lifetime);
+
+            assertThat(awaitStatus(client, expiring, "expired").text("cancel_reason"))
+                    .isEqualTo("expired");
+        }
     }
 
     @Test
@@ -160,7 +168,7 @@ class OrderTypesOverRestTest {
                 order(buyer, "buy", "\"type\":\"limit\",\"quantity\":1,\"price\":0.0109,\"post_only\":true");
         assertThat(rests.json().get("post_only").asBoolean()).isTrue();
         final Answer nothing =
-                order(rest.as(1008), "sell", "\"type\":\"limit\",\"quantity\":1,\"price\":0.02,\"reduce_only\":true");
+                order(rest.as(15008), "sell", "\"type\":\"limit\",\"quantity\":1,\"price\":0.02,\"reduce_only\":true");
         assertThat(nothing.status()).isEqualTo(422);
         assertThat(nothing.code()).isEqualTo("NO_POSITION_TO_REDUCE");
     }
@@ -203,7 +211,7 @@ class OrderTypesOverRestTest {
 
     @Test
     void shouldCancelOneLegWithTheOther() {
-        final String body = "{\"symbol\":\"DEC/BTC\",\"side\":\"sell\",\"quantity\":2,\"price\":0.0110,"
+        final String body = "{\"symbol\":\"DEC15/BTC15\",\"side\":\"sell\",\"quantity\":2,\"price\":0.0110,"
                 + "\"stop_price\":0.0090,\"stop_limit_price\":0.0089,\"client_order_id\":\"take\","
                 + "\"stop_client_order_id\":\"stop\"}";
         final Answer pair = trader.post("/api/v1/orders/oco", body);
@@ -236,7 +244,7 @@ class OrderTypesOverRestTest {
 
     @Test
     void shouldCollectOrdersInAnAuctionAndTradeThemAtOnePrice() {
-        Exchange.shared().operate(TestCommands.setInstrumentStatus(DEC_BTC, InstrumentStatus.AUCTION));
+        SANDBOX.exchange().operate(TestCommands.setInstrumentStatus(DEC_BTC, InstrumentStatus.AUCTION));
         final Answer sold;
         try {
             order(seller, "sell", "\"type\":\"limit\",\"quantity\":3,\"price\":0.0094");
@@ -244,21 +252,21 @@ class OrderTypesOverRestTest {
                     .isEqualTo("INSTRUMENT_IN_AUCTION");
             sold = order(buyer, "buy", "\"type\":\"limit\",\"quantity\":5,\"price\":0.0105");
             assertThat(sold.text("status")).isEqualTo("new");
-            await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+            await().untilAsserted(() -> {
                 final JsonNode auction =
-                        rest.get("/api/v1/market/DEC-BTC/auction").json();
+                        rest.get("/api/v1/market/DEC15-BTC15/auction").json();
                 assertThat(auction.get("status").asText()).isEqualTo("auction");
                 assertThat(auction.get("indicative_price").asText()).isEqualTo("0.0105");
                 assertThat(auction.get("indicative_volume").asText()).isEqualTo("3");
                 assertThat(auction.get("surplus").asText()).isEqualTo("2");
             });
         } finally {
-            Exchange.shared().operate(TestCommands.setInstrumentStatus(DEC_BTC, InstrumentStatus.OPEN));
+            SANDBOX.exchange().operate(TestCommands.setInstrumentStatus(DEC_BTC, InstrumentStatus.OPEN));
         }
         final Answer filled = awaitStatus(buyer, sold, "partially_filled");
         assertThat(filled.json().get("fills").get(0).get("auction").asBoolean()).isTrue();
         assertThat(filled.json().get("fills").get(0).get("price").asText()).isEqualTo("0.0105");
-        await().atMost(Duration.ofSeconds(30)).until(() -> rest.get("/api/v1/market/DEC-BTC/auction")
+        await().until(() -> rest.get("/api/v1/market/DEC15-BTC15/auction")
                 .json()
                 .get("indicative_price")
                 .isNull());
@@ -275,7 +283,7 @@ class OrderTypesOverRestTest {
     }
 
     private static Answer order(final RestClient client, final String side, final String fields) {
-        return client.post("/api/v1/orders", "{\"symbol\":\"DEC/BTC\",\"side\":\"" + side + "\"," + fields + "}");
+        return client.post("/api/v1/orders", "{\"symbol\":\"DEC15/BTC15\",\"side\":\"" + side + "\"," + fields + "}");
     }
 
     private static Answer awaitStatus(final RestClient client, final Answer placed, final String status) {
@@ -283,18 +291,15 @@ class OrderTypesOverRestTest {
     }
 
     private static Answer awaitStatus(final RestClient client, final String orderId, final String status) {
-        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(
-                        client.get("/api/v1/orders/" + orderId).text("status"))
-                .isEqualTo(status));
-        return client.get("/api/v1/orders/" + orderId);
+        return await().until(() -> client.get("/api/v1/orders/" + orderId), order -> order.text("status")
+                .equals(status));
     }
 
     private static void awaitBook(final String side, final String levels) {
-        await().atMost(Duration.ofSeconds(30))
-                .untilAsserted(() -> assertThat(rest.get("/api/v1/market/DEC-BTC/orderbook")
-                                .json()
-                                .get(side)
-                                .toString())
-                        .isEqualTo(levels));
+        await().untilAsserted(() -> assertThat(rest.get("/api/v1/market/DEC15-BTC15/orderbook")
+                        .json()
+                        .get(side)
+                        .toString())
+                .isEqualTo(levels));
     }
 }

@@ -10,45 +10,37 @@ import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import java.math.BigDecimal;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Orders placed, changed and read over REST on a real cluster, in development mode. */
 class OrdersOverRestTest {
-    private static EdgeGateway gateway;
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(16);
+
+    private static final int DEC_BTC = 164;
+
     private static RestClient rest;
 
-    private final RestClient seller = rest.as(1002);
-    private final RestClient buyer = rest.as(1003);
+    private final RestClient seller = rest.as(16002);
+    private final RestClient buyer = rest.as(16003);
 
     @BeforeAll
     static void start() {
-        gateway = Exchange.shared().gateway(ctx -> {});
-        rest = new RestClient(gateway.restPort());
-        awaitReady(rest);
+        rest = SANDBOX.rest();
     }
 
     static void awaitReady(final RestClient client) {
-        await().atMost(Duration.ofSeconds(40)).until(() -> client.get("/health").status() == 200);
-        await().atMost(Duration.ofSeconds(40))
-                .until(() -> client.get("/api/v1/market/DEC-USD/orderbook").status() == 200);
-    }
-
-    @AfterAll
-    static void stop() {
-        gateway.close();
+        client.awaitReady();
     }
 
     @AfterEach
     void cancelAll() {
-        for (int account = 1001; account <= 1004; account++) {
-            final RestClient client = rest.as(account);
-            for (final JsonNode order :
-                    client.get("/api/v1/orders?status=open&limit=500").json().get("orders")) {
-                client.delete("/api/v1/orders/" + order.get("order_id").asText());
-            }
+        for (int account = 16001; account <= 16004; account++) {
+            assertThat(rest.as(account).delete("/api/v1/orders?all=true").status())
+                    .isEqualTo(200);
         }
     }
 
@@ -56,15 +48,15 @@ class OrdersOverRestTest {
     void shouldAnswerARestingOrderWithAllItsFields() {
         final Answer answer = rest.post(
                 "/api/v1/orders",
-                "{\"symbol\":\"DEC/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":10,\"price\":90.50,"
+                "{\"symbol\":\"DEC16/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":10,\"price\":90.50,"
                         + "\"time_in_force\":\"GTC\",\"client_order_id\":\"mine-1\",\"post_only\":false}");
 
         assertThat(answer.status()).isEqualTo(201);
         final JsonNode order = answer.json();
         assertThat(order.get("order_id").isTextual()).isTrue();
-        assertThat(order.get("account").asText()).isEqualTo("1001");
+        assertThat(order.get("account").asText()).isEqualTo("16001");
         assertThat(order.get("client_order_id").asText()).isEqualTo("mine-1");
-        assertThat(order.get("symbol").asText()).isEqualTo("DEC/USD");
+        assertThat(order.get("symbol").asText()).isEqualTo("DEC16/USD");
         assertThat(order.get("side").asText()).isEqualTo("buy");
         assertThat(order.get("type").asText()).isEqualTo("limit");
         assertThat(order.get("time_in_force").asText()).isEqualTo("GTC");
@@ -122,16 +114,16 @@ class OrdersOverRestTest {
         final BigDecimal earned = total(sellerAfter, "USD").subtract(total(sellerBefore, "USD"));
         // 402.5 less 0.1 % maker fee
         assertThat(earned).isEqualByComparingTo("402.0975");
-        assertThat(total(sellerBefore, "DEC").subtract(total(sellerAfter, "DEC")))
+        assertThat(total(sellerBefore, "DEC16").subtract(total(sellerAfter, "DEC16")))
                 .isEqualByComparingTo("4");
-        assertThat(balance(sellerAfter, "DEC").get("held").asText()).isEqualTo("1");
+        assertThat(balance(sellerAfter, "DEC16").get("held").asText()).isEqualTo("1");
     }
 
     @Test
     void shouldAnswerAnAcceptedThenCancelledOrderWith201() {
         final Answer answer = buyer.post(
                 "/api/v1/orders",
-                "{\"symbol\":\"dec-usd\",\"side\":\"BUY\",\"order_type\":\"LIMIT\",\"quantity\":1,\"price\":1,"
+                "{\"symbol\":\"dec16-usd\",\"side\":\"BUY\",\"order_type\":\"LIMIT\",\"quantity\":1,\"price\":1,"
                         + "\"time_in_force\":\"ioc\"}");
 
         assertThat(answer.status()).isEqualTo(201);
@@ -144,7 +136,7 @@ class OrdersOverRestTest {
     void shouldFillAMarketOrderAndRefuseOneWithoutLiquidity() {
         seller.order("sell", "1", "100");
 
-        final String market = "{\"symbol\":\"DECUSD\",\"side\":\"buy\",\"type\":\"market\",\"quantity\":1}";
+        final String market = "{\"symbol\":\"DEC16USD\",\"side\":\"buy\",\"type\":\"market\",\"quantity\":1}";
         final Answer filled = buyer.post("/api/v1/orders", market);
         final Answer refused = buyer.post("/api/v1/orders", market);
 
@@ -160,7 +152,7 @@ class OrdersOverRestTest {
         final String first = buyer.order("buy", "1", "50").text("order_id");
         buyer.post(
                 "/api/v1/orders",
-                "{\"symbol\":\"DEC/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":51,"
+                "{\"symbol\":\"DEC16/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":51,"
                         + "\"client_order_id\":\"by name\"}");
 
         final Answer cancelled = buyer.delete("/api/v1/orders/" + first);
@@ -201,13 +193,13 @@ class OrdersOverRestTest {
 
     @Test
     void shouldListOrdersByStatusSymbolAndPage() {
-        final RestClient client = rest.as(1004);
+        final RestClient client = rest.as(16004);
         for (int i = 1; i <= 5; i++) {
             client.order("buy", "1", Integer.toString(i));
         }
         client.post(
                 "/api/v1/orders",
-                "{\"symbol\":\"ETH-USD\",\"side\":\"sell\",\"type\":\"limit\",\"quantity\":1,\"price\":5000}");
+                "{\"symbol\":\"ETH16-USD\",\"side\":\"sell\",\"type\":\"limit\",\"quantity\":1,\"price\":5000}");
         final JsonNode all = client.get("/api/v1/orders?status=open").json();
         assertThat(all.get("orders")).hasSize(6);
 
@@ -216,20 +208,20 @@ class OrdersOverRestTest {
 
         assertThat(client.get("/api/v1/orders?status=open").json().get("orders"))
                 .hasSize(5);
-        final JsonNode closed = client.get("/api/v1/orders?status=closed&symbol=DEC/USD&limit=1")
+        final JsonNode closed = client.get("/api/v1/orders?status=closed&symbol=DEC16/USD&limit=1")
                 .json();
         assertThat(closed.get("orders").get(0).get("order_id").asText()).isEqualTo(last);
-        assertThat(client.get("/api/v1/orders?symbol=ETH%2FUSD")
+        assertThat(client.get("/api/v1/orders?symbol=ETH16%2FUSD")
                         .json()
                         .get("orders")
                         .get(0)
                         .get("symbol")
                         .asText())
-                .isEqualTo("ETH/USD");
+                .isEqualTo("ETH16/USD");
         final JsonNode page =
-                client.get("/api/v1/orders?status=open&symbol=DECUSD&limit=3").json();
+                client.get("/api/v1/orders?status=open&symbol=DEC16USD&limit=3").json();
         assertThat(page.get("orders")).hasSize(3);
-        final JsonNode rest = client.get("/api/v1/orders?status=open&symbol=DECUSD&before="
+        final JsonNode rest = client.get("/api/v1/orders?status=open&symbol=DEC16USD&before="
                         + page.get("next_before").asText())
                 .json();
         assertThat(rest.get("orders")).hasSize(1);
@@ -241,8 +233,9 @@ class OrdersOverRestTest {
 
     @Test
     void shouldGiveTheFirstOutcomeAgainUnderTheSameIdempotencyKey() {
-        final String key = "retry-" + System.nanoTime();
-        final String body = "{\"symbol\":\"DEC/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":40}";
+        final String key = "retry";
+        final String body =
+                "{\"symbol\":\"DEC16/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":40}";
         final RestClient client = buyer.with("Idempotency-Key", key);
 
         final Answer first = client.post("/api/v1/orders", body);
@@ -267,7 +260,7 @@ class OrdersOverRestTest {
 
     @Test
     void shouldNameWhatIsWrongWithAStableCode() {
-        final String start = "{\"symbol\":\"DEC/USD\",\"side\":\"buy\",\"type\":\"limit\",";
+        final String start = "{\"symbol\":\"DEC16/USD\",\"side\":\"buy\",\"type\":\"limit\",";
         expect(400, "MALFORMED_JSON", "");
         expect(400, "MALFORMED_JSON", "{");
         expect(400, "MALFORMED_JSON", "[]");
@@ -279,7 +272,7 @@ class OrdersOverRestTest {
         expect(400, "MISSING_FIELD", start + "\"quantity\":1}");
         expect(400, "UNKNOWN_FIELD", start + "\"quantity\":1,\"pirce\":1}");
         expect(404, "UNKNOWN_SYMBOL", "{\"symbol\":\"ABC\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1}");
-        expect(400, "INVALID_SIDE", "{\"symbol\":\"DECUSD\",\"side\":\"long\",\"type\":\"limit\",\"quantity\":1}");
+        expect(400, "INVALID_SIDE", "{\"symbol\":\"DEC16USD\",\"side\":\"long\",\"type\":\"limit\",\"quantity\":1}");
         expect(400, "INVALID_PRICE", start + "\"quantity\":1,\"price\":0}");
         expect(400, "INVALID_PRICE", start + "\"quantity\":1,\"price\":-5}");
         expect(400, "INVALID_PRICE", start + "\"quantity\":1,\"price\":1.123456789}");
@@ -297,14 +290,14 @@ class OrdersOverRestTest {
         expect(
                 400,
                 "MISSING_FIELD",
-                "{\"symbol\":\"DEC/USD\",\"side\":\"buy\",\"type\":\"stop_limit\",\"quantity\":1,\"price\":1}");
+                "{\"symbol\":\"DEC16/USD\",\"side\":\"buy\",\"type\":\"stop_limit\",\"quantity\":1,\"price\":1}");
         expect(400, "INVALID_CLIENT_ORDER_ID", start + "\"quantity\":1,\"price\":1,\"client_order_id\":\"\\u00e9\"}");
         expect(413, "BODY_TOO_LARGE", start + "\"quantity\":1," + " ".repeat(70_000) + "\"price\":1}");
     }
 
     @Test
     void shouldRefuseASecondOpenOrderOfTheSameClientOrderId() {
-        final String body = "{\"symbol\":\"DEC/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":3,"
+        final String body = "{\"symbol\":\"DEC16/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":3,"
                 + "\"client_order_id\":\"twice\"}";
         assertThat(buyer.post("/api/v1/orders", body).status()).isEqualTo(201);
 
@@ -320,23 +313,22 @@ class OrdersOverRestTest {
 
     @Test
     void shouldRefuseOrdersForAHaltedSymbol() {
-        Exchange.shared().operate(TestCommands.setInstrumentStatus(4, InstrumentStatus.HALTED));
+        SANDBOX.exchange().operate(TestCommands.setInstrumentStatus(DEC_BTC, InstrumentStatus.HALTED));
         try {
             final Answer answer = buyer.post(
                     "/api/v1/orders",
-                    "{\"symbol\":\"DEC-BTC\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":0.001}");
+                    "{\"symbol\":\"DEC16-BTC16\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":0.001}");
             assertThat(answer.status()).isEqualTo(422);
             assertThat(answer.code()).isEqualTo("INSTRUMENT_HALTED");
         } finally {
-            Exchange.shared().operate(TestCommands.setInstrumentStatus(4, InstrumentStatus.OPEN));
+            SANDBOX.exchange().operate(TestCommands.setInstrumentStatus(DEC_BTC, InstrumentStatus.OPEN));
         }
     }
 
     @Test
     void shouldReadOwnWritesHereAndWaitForASequenceElsewhere() {
-        try (EdgeGateway other = Exchange.shared().gateway(ctx -> ctx.limits.readWait = Duration.ofMillis(300))) {
-            final RestClient elsewhere = new RestClient(other.restPort()).as(1003);
-            awaitReady(elsewhere);
+        try (EdgeGateway other = SANDBOX.gateway(ctx -> ctx.limits.readWait = Duration.ofMillis(300))) {
+            final RestClient elsewhere = SANDBOX.rest(other).as(16003);
             for (int i = 0; i < 20; i++) {
                 final Answer placed = buyer.order("buy", "1", "7");
                 final long sequence = placed.json().get("sequence").asLong();
@@ -354,6 +346,10 @@ class OrdersOverRestTest {
                     assertThat(withoutSequence(there.json())).isEqualTo(withoutSequence(placed.json()));
                 }
             }
+            assertThat(elsewhere.anonymous().order("buy", "1", "7").text("account"))
+                    .as("the default account")
+                    .isEqualTo("16001");
+            SANDBOX.awaitSeen();
             final Answer future = elsewhere.get("/api/v1/account/balance?min_sequence=999999999");
             assertThat(future.status()).isEqualTo(503);
             assertThat(future.code()).isEqualTo("SEQUENCE_NOT_REACHED");
@@ -363,19 +359,19 @@ class OrdersOverRestTest {
 
     @Test
     void shouldTellAboutTheAccount() {
-        final RestClient client = rest.as(1004);
+        final RestClient client = rest.as(16004);
         client.order("sell", "2", "200");
 
         final JsonNode balance = client.get("/api/v1/account/balance").json();
-        assertThat(balance.get("account").asText()).isEqualTo("1004");
-        assertThat(balance(balance, "DEC").get("available").asText()).isEqualTo("9998");
-        assertThat(balance(balance, "DEC").get("held").asText()).isEqualTo("2");
-        assertThat(balance(balance, "DEC").get("total").asText()).isEqualTo("10000");
+        assertThat(balance.get("account").asText()).isEqualTo("16004");
+        assertThat(balance(balance, "DEC16").get("available").asText()).isEqualTo("9998");
+        assertThat(balance(balance, "DEC16").get("held").asText()).isEqualTo("2");
+        assertThat(balance(balance, "DEC16").get("total").asText()).isEqualTo("10000");
 
         final JsonNode positions =
                 client.get("/api/v1/account/positions").json().get("positions");
         assertThat(positions).hasSize(3);
-        assertThat(positions.get(0).get("asset").asText()).isEqualTo("DEC");
+        assertThat(positions.get(0).get("asset").asText()).isEqualTo("DEC16");
         assertThat(positions.get(0).get("quantity").asText()).isEqualTo("10000");
 
         final JsonNode info = client.get("/api/v1/account/info").json();
@@ -386,7 +382,7 @@ class OrdersOverRestTest {
         final JsonNode risk = client.get("/api/v1/account/risk").json();
         assertThat(risk.get("open_orders").asInt()).isEqualTo(1);
         assertThat(risk.get("open_quantity").get(0).get("sell").asText()).isEqualTo("2");
-        assertThat(rest.as(1050).get("/api/v1/account/balance").code()).isEqualTo("UNKNOWN_ACCOUNT");
+        assertThat(rest.as(16050).get("/api/v1/account/balance").code()).isEqualTo("UNKNOWN_ACCOUNT");
     }
 
     @Test
@@ -394,7 +390,7 @@ class OrdersOverRestTest {
         buyer.order("buy", "1", "2");
         buyer.order("buy", "500000", "100");
 
-        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             final Answer metrics = rest.get("/metrics");
             assertThat(metrics.status()).isEqualTo(200);
             assertThat(metrics.header("Content-Type")).startsWith("text/plain");
@@ -414,41 +410,41 @@ class OrdersOverRestTest {
     void shouldServeMarketDataUnderEveryPathAndSpelling() {
         seller.order("sell", "2", "300");
         buyer.order("buy", "1", "299");
-        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             for (final String path : new String[] {
-                "/api/v1/market/DEC-USD/orderbook",
-                "/api/v1/market/DEC%2FUSD/orderbook",
-                "/api/v1/market/DEC/USD/orderbook",
-                "/api/v1/market/decusd/orderbook?depth=5",
-                "/api/v1/market/orderbook/DEC-USD",
-                "/api/v1/market/orderbook/DEC%2FUSD",
-                "/api/v1/market/orderbook/DEC/USD"
+                "/api/v1/market/DEC16-USD/orderbook",
+                "/api/v1/market/DEC16%2FUSD/orderbook",
+                "/api/v1/market/DEC16/USD/orderbook",
+                "/api/v1/market/dec16usd/orderbook?depth=5",
+                "/api/v1/market/orderbook/DEC16-USD",
+                "/api/v1/market/orderbook/DEC16%2FUSD",
+                "/api/v1/market/orderbook/DEC16/USD"
             }) {
                 final Answer book = rest.get(path);
                 assertThat(book.status()).as(path).isEqualTo(200);
-                assertThat(book.text("symbol")).isEqualTo("DEC/USD");
+                assertThat(book.text("symbol")).isEqualTo("DEC16/USD");
                 assertThat(book.json().get("bids").toString()).as(path).isEqualTo("[[\"299\",\"1\"]]");
                 assertThat(book.json().get("asks").toString()).as(path).isEqualTo("[[\"300\",\"2\"]]");
                 assertThat(book.json().get("sequence").asLong()).isPositive();
             }
         });
         buyer.order("buy", "1", "300");
-        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             final JsonNode trades =
-                    rest.get("/api/v1/market/DEC-USD/trades?limit=1").json().get("trades");
+                    rest.get("/api/v1/market/DEC16-USD/trades?limit=1").json().get("trades");
             assertThat(trades).hasSize(1);
             assertThat(trades.get(0).get("price").asText()).isEqualTo("300");
             assertThat(trades.get(0).get("side").asText()).isEqualTo("buy");
-            final JsonNode ticker = rest.get("/api/v1/market/ticker/DEC-USD").json();
+            final JsonNode ticker = rest.get("/api/v1/market/ticker/DEC16-USD").json();
             assertThat(ticker.get("last_price").asText()).isEqualTo("300");
             assertThat(ticker.get("bid").asText()).isEqualTo("299");
         });
         final JsonNode symbols = rest.get("/api/v1/market/symbols").json().get("symbols");
-        assertThat(symbols).hasSize(4);
-        assertThat(symbols.get(0).get("symbol").asText()).isEqualTo("DEC/USD");
+        assertThat(symbols.findValuesAsText("symbol")).isEqualTo(Sandbox.allSymbols());
         assertThat(symbols.get(0).get("tick_size").asText()).isEqualTo("0.01");
         assertThat(rest.get("/api/v1/market/XXX-USD/ticker").code()).isEqualTo("UNKNOWN_SYMBOL");
-        assertThat(rest.get("/api/v1/market/DEC-USD/orderbook?depth=0").code()).isEqualTo("INVALID_PARAMETER");
+        assertThat(rest.get("/api/v1/market/DEC16-USD/orderbook?depth=0").code())
+                .isEqualTo("INVALID_PARAMETER");
     }
 
     @Test

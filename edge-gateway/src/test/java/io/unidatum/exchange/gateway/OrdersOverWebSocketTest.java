@@ -4,29 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.time.Duration;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Orders by messages over a socket: they are answered as REST answers them. */
 class OrdersOverWebSocketTest {
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(17);
+
     private static final String ORDER =
-            "{\"symbol\":\"DEC/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":2,\"price\":31}";
+            "{\"symbol\":\"DEC17/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":2,\"price\":31}";
 
     private static EdgeGateway gateway;
     private static RestClient rest;
 
     @BeforeAll
     static void start() {
-        gateway = Exchange.shared().gateway(ctx -> {});
-        rest = new RestClient(gateway.restPort()).as(1004);
-        OrdersOverRestTest.awaitReady(rest);
-    }
-
-    @AfterAll
-    static void stop() {
-        gateway.close();
+        gateway = SANDBOX.sharedGateway();
+        rest = SANDBOX.rest().as(17004);
     }
 
     @Test
@@ -61,7 +57,7 @@ class OrdersOverWebSocketTest {
             final RestClient.Answer overRest =
                     rest.with("Idempotency-Key", "ws-once").post("/api/v1/orders", ORDER);
             assertThat(overRest.json().get("order_id")).isEqualTo(first.at("/result/order_id"));
-            assertThat(ask(client, "\"type\":\"cancel_all\",\"symbol\":\"DEC/USD\"")
+            assertThat(ask(client, "\"type\":\"cancel_all\",\"symbol\":\"DEC17/USD\"")
                             .at("/result/cancelled_orders")
                             .asInt())
                     .isEqualTo(1);
@@ -71,10 +67,10 @@ class OrdersOverWebSocketTest {
     @Test
     void shouldSayWhatIsWrongAndDoNothing() {
         try (WsClient client = connect()) {
-            assertThat(code(client, "\"type\":\"place\",\"order\":{\"symbol\":\"DEC/USD\"}"))
+            assertThat(code(client, "\"type\":\"place\",\"order\":{\"symbol\":\"DEC17/USD\"}"))
                     .isEqualTo("MISSING_FIELD");
             assertThat(code(client, "\"type\":\"place\"")).isEqualTo("MISSING_FIELD");
-            assertThat(code(client, "\"type\":\"place\",\"symbol\":\"DEC/USD\""))
+            assertThat(code(client, "\"type\":\"place\",\"symbol\":\"DEC17/USD\""))
                     .isEqualTo("UNKNOWN_FIELD");
             assertThat(code(client, "\"type\":\"cancel\"")).isEqualTo("MISSING_FIELD");
             assertThat(code(client, "\"type\":\"cancel\",\"order_id\":\"99999999\""))
@@ -93,7 +89,7 @@ class OrdersOverWebSocketTest {
     @Test
     void shouldTakeOrdersByTheHundredAndCancelThemWithTheirConnection() {
         try (WsClient client = WsClient.connect(gateway.webSocketPort())) {
-            client.send("{\"type\":\"auth\",\"account\":\"1004\",\"cancel_on_disconnect\":true,\"grace_ms\":0}");
+            client.send("{\"type\":\"auth\",\"account\":\"17004\",\"cancel_on_disconnect\":true,\"grace_ms\":0}");
             client.next("authenticated");
             // More than a client may send of other messages.
             for (int burst = 0; burst < 5; burst++) {
@@ -105,15 +101,13 @@ class OrdersOverWebSocketTest {
                 }
             }
         }
-        await().atMost(Duration.ofSeconds(20)).until(() -> rest.get("/api/v1/orders?status=open")
-                .json()
-                .get("orders")
-                .isEmpty());
+        await().until(() ->
+                rest.get("/api/v1/orders?status=open").json().get("orders").isEmpty());
     }
 
     private static WsClient connect() {
         final WsClient client = WsClient.connect(gateway.webSocketPort());
-        client.send("{\"type\":\"auth\",\"account\":\"1004\"}").next("authenticated");
+        client.send("{\"type\":\"auth\",\"account\":\"17004\"}").next("authenticated");
         return client;
     }
 

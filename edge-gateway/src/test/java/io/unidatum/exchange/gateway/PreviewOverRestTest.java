@@ -1,45 +1,33 @@
 package io.unidatum.exchange.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What a trial says is what happens when the same order is placed. Each order is one of ETH/USD. */
 class PreviewOverRestTest {
-    private static final ApiDescription API = new ApiDescription();
-    private static EdgeGateway gateway;
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(18);
 
-    @BeforeAll
-    static void start() {
-        gateway = Exchange.shared().gateway(ctx -> {});
-    }
+    private static final ApiDescription API = new ApiDescription();
 
     @BeforeEach
     void quote() {
         final String quotes = "{\"bids\":[[90,1],[89,2]],\"asks\":[[100,1],[101,2]]}";
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> trader(1011).put("/api/v1/quotes/ETH-USD", quotes).status() == 200);
-    }
-
-    @AfterAll
-    static void stop() {
-        trader(1011).delete("/api/v1/quotes/ETH-USD");
-        gateway.close();
+        assertThat(trader(18011).put("/api/v1/quotes/ETH18-USD", quotes).status())
+                .isEqualTo(200);
     }
 
     @Test
     void shouldSayWhatHappensThen() {
-        // Other tests leave last prices at which the stop order would trigger, and take what the later orders need.
+        // Sets a last price below the stop price.
         final String first =
-                "{\"symbol\":\"ETH/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":100}";
-        assertThat(trader(1012).post("/api/v1/orders", first).status()).isEqualTo(201);
+                "{\"symbol\":\"ETH18/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":100}";
+        assertThat(trader(18012).post("/api/v1/orders", first).status()).isEqualTo(201);
         quote();
 
         for (final String order : List.of(
@@ -50,8 +38,8 @@ class PreviewOverRestTest {
                 "\"side\":\"buy\",\"type\":\"market\",\"quantity\":0.5",
                 "\"side\":\"buy\",\"type\":\"market\",\"quote_amount\":50",
                 "\"side\":\"buy\",\"type\":\"limit\",\"quantity\":3,\"price\":101,\"time_in_force\":\"IOC\"")) {
-            final String body = "{\"symbol\":\"ETH/USD\"," + order + "}";
-            final RestClient trader = trader(1012);
+            final String body = "{\"symbol\":\"ETH18/USD\"," + order + "}";
+            final RestClient trader = trader(18012);
             final String held = held(trader);
             final RestClient.Answer trial = trader.post("/api/v1/orders/test", body);
             assertThat(trial.status()).as(trial.json().toString()).isEqualTo(200);
@@ -64,12 +52,12 @@ class PreviewOverRestTest {
                 assertThat(trial.json().path(field)).as(order + " " + field).isEqualTo(placed.path(field));
             }
         }
-        trader(1012).delete("/api/v1/orders?all=true");
+        trader(18012).delete("/api/v1/orders?all=true");
     }
 
     @Test
     void shouldRefuseWhatWouldBeRefusedWithTheSameError() {
-        // No test trades ETH for 1006, so it has no position to reduce.
+        // No test trades ETH for 18006, so it has no position to reduce.
         for (final String order : List.of(
                 "\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1000000,\"price\":100000",
                 "\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":102,\"post_only\":true",
@@ -77,9 +65,9 @@ class PreviewOverRestTest {
                 "\"side\":\"sell\",\"type\":\"limit\",\"quantity\":0.00000001,\"price\":100000000",
                 "\"side\":\"sell\",\"type\":\"limit\",\"quantity\":1,\"price\":100,\"reduce_only\":true",
                 "\"side\":\"sell\",\"type\":\"limit\",\"quantity\":1,\"price\":100,\"reduce\":true")) {
-            final String body = "{\"symbol\":\"ETH/USD\"," + order + "}";
-            final RestClient.Answer trial = trader(1006).post("/api/v1/orders/test", body);
-            final RestClient.Answer placed = trader(1006).post("/api/v1/orders", body);
+            final String body = "{\"symbol\":\"ETH18/USD\"," + order + "}";
+            final RestClient.Answer trial = trader(18006).post("/api/v1/orders/test", body);
+            final RestClient.Answer placed = trader(18006).post("/api/v1/orders", body);
             assertThat(placed.status()).as(order).isGreaterThanOrEqualTo(400);
             assertThat(trial.status()).as(order + trial.json()).isEqualTo(placed.status());
             assertThat(trial.code()).as(order).isEqualTo(placed.code());
@@ -87,7 +75,7 @@ class PreviewOverRestTest {
     }
 
     private static RestClient trader(final long account) {
-        return new RestClient(gateway.restPort()).as(account);
+        return SANDBOX.rest().as(account);
     }
 
     private static String held(final RestClient trader) {

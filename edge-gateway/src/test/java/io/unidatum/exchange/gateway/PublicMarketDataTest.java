@@ -12,7 +12,6 @@ import io.unidatum.exchange.client.binary.MarketDataClient.Topic;
 import io.unidatum.exchange.client.binary.MarketDataListener;
 import io.unidatum.exchange.client.binary.PublicBook;
 import io.unidatum.exchange.gateway.FollowedOrders.Order;
-import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.protocol.FeedLayout;
@@ -31,7 +30,6 @@ import io.unidatum.exchange.sbe.publicdata.UnsubscribeEncoder;
 import io.unidatum.exchange.sbe.session.LogonAcceptedDecoder;
 import io.unidatum.exchange.sbe.session.RejectCode;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -42,17 +40,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The book order by order, and market data in SBE, over real sockets from a real publisher and cluster. */
 @SuppressWarnings("try")
 class PublicMarketDataTest {
-    private static final Duration DEADLINE = Duration.ofSeconds(30);
-    private static final String SYMBOL = "ETH/USD";
-    private static final int INSTRUMENT = 3;
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(27);
+
+    private static final String SYMBOL = "ETH27/USD";
+    private static final int INSTRUMENT = 273;
     private static final int MAX_SUBSCRIPTIONS = 4;
     private static final long ONE = Decimal8.ONE;
 
@@ -61,18 +61,11 @@ class PublicMarketDataTest {
 
     @BeforeAll
     static void start() {
-        gateway = Exchange.shared().gateway(ctx -> {
+        gateway = SANDBOX.gateway(ctx -> {
             ctx.binary.port = 0;
             ctx.limits.maxSubscriptionsPerConnection = MAX_SUBSCRIPTIONS;
         });
-        rest = new RestClient(gateway.restPort());
-        OrdersOverRestTest.awaitReady(rest);
-    }
-
-    @AfterAll
-    static void stop() {
-        cancelAll();
-        gateway.close();
+        rest = SANDBOX.rest(gateway);
     }
 
     @BeforeEach
@@ -87,20 +80,20 @@ class PublicMarketDataTest {
                 WsClient sbe = WsClient.connect(gateway.restPort(), "/api/v1/websocket");
                 MarketDataClient client = tcp.launch(gateway.binaryPort())) {
             final FollowedOrders followed = new FollowedOrders(json, SYMBOL);
-            sbe.send("{\"type\":\"subscribe\",\"channel\":\"level3\",\"symbol\":\"ETH/USD\",\"encoding\":\"sbe\"}");
+            sbe.send("{\"type\":\"subscribe\",\"channel\":\"level3\",\"symbol\":\"ETH27/USD\",\"encoding\":\"sbe\"}");
             sbe.next("subscribed");
-            await().atMost(DEADLINE).until(() -> tcp.books.size() == 2);
+            await().until(() -> tcp.books.size() == 2);
 
             final Random random = new Random(41);
             trade(random, 120);
-            Exchange.shared().operate(TestCommands.setInstrumentStatus(INSTRUMENT, InstrumentStatus.AUCTION));
+            SANDBOX.exchange().operate(TestCommands.setInstrumentStatus(INSTRUMENT, InstrumentStatus.AUCTION));
             try {
                 trade(random, 40);
             } finally {
-                Exchange.shared().operate(TestCommands.setInstrumentStatus(INSTRUMENT, InstrumentStatus.OPEN));
+                SANDBOX.exchange().operate(TestCommands.setInstrumentStatus(INSTRUMENT, InstrumentStatus.OPEN));
             }
             trade(random, 40);
-            place(1008, "buy", "1", 1234, "");
+            place(27008, "buy", "1", 1234, "");
 
             followed.until(() -> followed.orders().stream().anyMatch(order -> order.price() == 1234 * ONE));
             final List<Order> orders = followed.orders();
@@ -111,12 +104,13 @@ class PublicMarketDataTest {
                         .isTrue();
             }
             assertThat(ordersOf(overWebSocket)).isEqualTo(orders).hasSizeGreaterThan(10);
-            await().atMost(DEADLINE).untilAsserted(() -> {
+            await().untilAsserted(() -> {
                 assertThat(levelsOverRest()).isEqualTo(levelsOf(orders));
                 assertThat(tcp.books)
                         .isEqualTo(Map.of(DataChannel.LEVEL3, orders, DataChannel.ORDERBOOK, levelsOf(orders)));
-                final JsonNode last =
-                        rest.get("/api/v1/market/ETH-USD/trades?limit=1").json().at("/trades/0");
+                final JsonNode last = rest.get("/api/v1/market/ETH27-USD/trades?limit=1")
+                        .json()
+                        .at("/trades/0");
                 final long price = FollowedOrders.units(last.get("price"));
                 assertThat(tcp.lastTrade)
                         .containsExactly(
@@ -137,20 +131,20 @@ class PublicMarketDataTest {
             final FollowedOrders followed = new FollowedOrders(client, SYMBOL);
             followed.until(() -> followed.orders().isEmpty());
             final String iceberg =
-                    place(1008, "sell", "1", 2000, ",\"display_quantity\":0.1").text("order_id");
+                    place(27008, "sell", "1", 2000, ",\"display_quantity\":0.1").text("order_id");
             final long first = followed.next().at("/asks/0/2").asLong();
 
-            assertThat(rest.as(1008)
+            assertThat(rest.as(27008)
                             .put("/api/v1/orders/" + iceberg, "{\"quantity\":0.8}")
                             .status())
                     .isEqualTo(200);
-            place(1009, "sell", "0.1", 2000, "");
+            place(27009, "sell", "0.1", 2000, "");
             final JsonNode ordinary = followed.next().get("asks");
             assertThat(ordinary).as("the first message after the reduction").hasSize(1);
             final long second = ordinary.at("/0/2").asLong();
             assertThat(second).isGreaterThan(first);
 
-            place(1010, "buy", "0.35", 2000, "");
+            place(27010, "buy", "0.35", 2000, "");
             final JsonNode update = followed.next();
             final long third = update.at("/asks/2/2").asLong();
             assertThat(update.get("asks").toString())
@@ -162,15 +156,15 @@ class PublicMarketDataTest {
 
     @Test
     void shouldKeepTheBestOrdersOfADeepBookAndGiveAReaderThatPausedOneSnapshotForWhatItMissed() throws IOException {
-        final String order = "{\"symbol\":\"ETH/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":1}";
+        final String order =
+                "{\"symbol\":\"ETH27/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":1}";
         for (int i = 0; i < 16; i++) {
             final String batch = "{\"orders\":[" + String.join(",", Collections.nCopies(64, order)) + "]}";
-            assertThat(rest.as(1010).post("/api/v1/orders/batch", batch).status())
+            assertThat(rest.as(27010).post("/api/v1/orders/batch", batch).status())
                     .isEqualTo(200);
         }
-        try (EdgeGateway other = Exchange.shared().gateway(ctx -> ctx.binary.port = 0);
+        try (EdgeGateway other = SANDBOX.gateway(ctx -> ctx.binary.port = 0);
                 WsClient here = WsClient.connect(gateway.webSocketPort())) {
-            OrdersOverRestTest.awaitReady(new RestClient(other.restPort()));
             final FollowedOrders followed = new FollowedOrders(here, SYMBOL);
             followed.until(() -> followed.orders().size() == FeedLayout.MAX_ORDERS);
             try (RawBinaryClient slow = new RawBinaryClient(other.binaryPort())) {
@@ -180,7 +174,7 @@ class PublicMarketDataTest {
                 for (int i = 0; i < 1_000; i++) {
                     slow.write(subscribe(SYMBOL, DataChannel.LEVEL3, 0));
                 }
-                place(1008, "buy", "1", 2, "");
+                place(27008, "buy", "1", 2, "");
                 final JsonNode update = followed.next();
                 assertThat(update.get("bids"))
                         .extracting(entry -> entry.get(1).asText())
@@ -207,29 +201,28 @@ class PublicMarketDataTest {
     @Test
     void shouldMoveTheLibraryToTheNextGatewayAndKeepTradersPlacesFree() throws IOException {
         final Reader reader = new Reader();
-        final EdgeGateway lost = Exchange.shared().gateway(ctx -> {
+        final EdgeGateway lost = SANDBOX.gateway(ctx -> {
             ctx.binary.port = 0;
             ctx.binary.maxSessions = 1;
             ctx.binary.maxMarketDataSessions = 1;
         });
-        OrdersOverRestTest.awaitReady(new RestClient(lost.restPort()));
         try (MarketDataClient client = reader.launch(lost.binaryPort(), gateway.binaryPort())) {
             try (lost) {
-                await().atMost(DEADLINE).until(() -> reader.books.size() == 2);
+                await().until(() -> reader.books.size() == 2);
                 try (RawBinaryClient second = new RawBinaryClient(lost.binaryPort())) {
                     assertThat(second.write(subscribe(SYMBOL, DataChannel.TRADES, 0))
                                     .fatalReject())
                             .isEqualTo(RejectCode.TOO_MANY_SESSIONS);
                 }
-                await().atMost(DEADLINE).ignoreExceptions().until(() -> {
+                await().ignoreExceptions().until(() -> {
                     try (RawBinaryClient trader = new RawBinaryClient(lost.binaryPort())) {
-                        return trader.write(trader.logon(0, null, 1008)).next().templateId()
+                        return trader.write(trader.logon(0, null, 27008)).next().templateId()
                                 == LogonAcceptedDecoder.TEMPLATE_ID;
                     }
                 });
             }
-            place(1008, "buy", "1", 1234, "");
-            await().atMost(DEADLINE).untilAsserted(() -> assertThat(reader.books.get(DataChannel.LEVEL3))
+            place(27008, "buy", "1", 1234, "");
+            await().untilAsserted(() -> assertThat(reader.books.get(DataChannel.LEVEL3))
                     .extracting(Order::price)
                     .containsExactly(1234 * ONE));
             assertThat(reader.disconnects).isNotEmpty();
@@ -239,18 +232,17 @@ class PublicMarketDataTest {
     @Test
     void shouldGiveOneAddressAQuarterOfThePlacesAndFreeThoseOfAClientThatLeftRequestsBehind() throws IOException {
         final byte[] request = subscribe(SYMBOL, DataChannel.ORDERBOOK, 1000);
-        try (EdgeGateway small = Exchange.shared().gateway(ctx -> {
+        try (EdgeGateway small = SANDBOX.gateway(ctx -> {
             ctx.binary.port = 0;
             ctx.binary.maxMarketDataSessions = 4;
         })) {
-            OrdersOverRestTest.awaitReady(new RestClient(small.restPort()));
             try (RawBinaryClient first = new RawBinaryClient(small.binaryPort());
                     RawBinaryClient second = new RawBinaryClient(small.binaryPort())) {
                 result(first.write(request));
                 assertThat(second.write(request).fatalReject()).isEqualTo(RejectCode.TOO_MANY_SESSIONS);
             }
             for (int i = 0; i < 5; i++) {
-                await().atMost(DEADLINE).ignoreExceptions().until(() -> {
+                await().ignoreExceptions().until(() -> {
                     try (RawBinaryClient client = new RawBinaryClient(small.binaryPort())) {
                         final SubscriptionResult result = result(client.write(request));
                         Collections.nCopies(200, request).forEach(client::write);
@@ -270,7 +262,7 @@ class PublicMarketDataTest {
                     .isEqualTo(SubscriptionResult.UNKNOWN_CHANNEL);
             assertThat(result(client.write(subscribe(SYMBOL, DataChannel.ORDERBOOK, 1001))))
                     .isEqualTo(SubscriptionResult.INVALID_DEPTH);
-            for (final String symbol : List.of("DEC/USD", "BTC/USD", "eth-usd", "DEC/BTC", SYMBOL)) {
+            for (final String symbol : List.of("DEC27/USD", "BTC27/USD", "eth27-usd", "DEC27/BTC27", SYMBOL)) {
                 assertThat(result(client.write(subscribe(symbol, DataChannel.TICKER, 0))))
                         .isEqualTo(SubscriptionResult.SUBSCRIBED);
             }
@@ -286,7 +278,7 @@ class PublicMarketDataTest {
         }
         try (WsClient client = WsClient.connect(gateway.webSocketPort())) {
             for (final String rest : List.of("\"level3\",\"encoding\":\"xml\"", "\"candles\",\"encoding\":\"sbe\"")) {
-                client.send("{\"type\":\"subscribe\",\"symbol\":\"ETH/USD\",\"channel\":" + rest + "}");
+                client.send("{\"type\":\"subscribe\",\"symbol\":\"ETH27/USD\",\"channel\":" + rest + "}");
                 assertThat(client.next("error").get("message").asText()).startsWith("encoding must be json, or sbe");
             }
         }
@@ -304,7 +296,7 @@ class PublicMarketDataTest {
                 assertThat(result(client.write(frame)))
                         .isIn(SubscriptionResult.UNKNOWN_SYMBOL, SubscriptionResult.UNKNOWN_CHANNEL);
             }
-            assertThat(client.write(client.logon(0, null, 1008)).fatalReject()).isEqualTo(RejectCode.BAD_MESSAGE);
+            assertThat(client.write(client.logon(0, null, 27008)).fatalReject()).isEqualTo(RejectCode.BAD_MESSAGE);
         }
         try (RawBinaryClient client = new RawBinaryClient(gateway.binaryPort())) {
             final UnsafeBuffer half =
@@ -331,7 +323,7 @@ class PublicMarketDataTest {
                         : owner.put(path, kind == 1 ? "{\"price\":" + price + "}" : "{\"quantity\":" + quantity + "}");
                 assertThat(answer.status()).isLessThan(500);
             } else {
-                final int account = 1008 + random.nextInt(3);
+                final int account = 27008 + random.nextInt(3);
                 final String terms = (kind < 6 ? ",\"display_quantity\":0.1" : "") + ",\"self_trade_prevention\":\""
                         + prevention.get(random.nextInt(4)) + "\"";
                 final String side = random.nextBoolean() ? "buy" : "sell";
@@ -346,7 +338,7 @@ class PublicMarketDataTest {
         final RestClient.Answer answer = rest.as(account)
                 .post(
                         "/api/v1/orders",
-                        "{\"symbol\":\"ETH/USD\",\"type\":\"limit\",\"side\":\"%s\",\"quantity\":%s,\"price\":%d%s}"
+                        "{\"symbol\":\"ETH27/USD\",\"type\":\"limit\",\"side\":\"%s\",\"quantity\":%s,\"price\":%d%s}"
                                 .formatted(side, quantity, price, terms));
         assertThat(answer.status()).as("%s", answer.json()).isEqualTo(201);
         return answer;
@@ -354,7 +346,7 @@ class PublicMarketDataTest {
 
     private static void cancelAll() {
         for (int i = 0; i < Exchange.ACCOUNTS; i++) {
-            rest.as(ExchangeTestCluster.FIRST_ACCOUNT + i).delete("/api/v1/orders?symbol=ETH-USD");
+            rest.as(SANDBOX.firstAccount() + i).delete("/api/v1/orders?symbol=ETH27-USD");
         }
     }
 
@@ -399,7 +391,7 @@ class PublicMarketDataTest {
 
     private static List<Order> levelsOverRest() {
         final JsonNode book =
-                rest.get("/api/v1/market/ETH-USD/orderbook?depth=20").json();
+                rest.get("/api/v1/market/ETH27-USD/orderbook?depth=20").json();
         final List<Order> levels = new ArrayList<>();
         for (final int side : new int[] {BUY, SELL}) {
             book.get(side == BUY ? "bids" : "asks")

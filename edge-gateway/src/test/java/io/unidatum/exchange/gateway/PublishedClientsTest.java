@@ -16,7 +16,6 @@ import com.binance.connector.client.utils.signaturegenerator.HmacSignatureGenera
 import com.binance.connector.client.utils.websocketapi.WebSocketApiRequestHandler;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.unidatum.exchange.node.FreePorts;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -25,17 +24,15 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.agrona.CloseHelper;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.knowm.xchange.ExchangeFactory;
 import org.knowm.xchange.ExchangeSpecification;
 import org.knowm.xchange.binance.BinanceExchange;
 import org.knowm.xchange.binance.dto.trade.BinanceCancelOrderParams;
 import org.knowm.xchange.binance.dto.trade.BinanceQueryOrderParams;
 import org.knowm.xchange.binance.dto.trade.BinanceTradeHistoryParams;
-import org.knowm.xchange.currency.Currency;
 import org.knowm.xchange.currency.CurrencyPair;
 import org.knowm.xchange.dto.Order;
 import org.knowm.xchange.dto.marketdata.OrderBook;
@@ -47,37 +44,25 @@ import org.knowm.xchange.service.trade.TradeService;
 
 /** Clients as they are published, set up as docs/clients.md says. */
 class PublishedClientsTest {
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(28);
+
     private static final Duration SOON = Duration.ofSeconds(60);
 
-    private static Exchange exchange;
-    private static Books books;
     private static EdgeGateway gateway;
     private static long key;
     private static SpotApiClient other;
 
     @BeforeAll
     static void start() {
-        exchange = Exchange.launch(1, FreePorts.basePort(1));
-        books = new Books(exchange);
-        key = exchange.createApiKey(1001, true, true);
-        final long otherKey = exchange.createApiKey(1002, true, true);
-        gateway = exchange.gateway(ctx -> {
+        key = SANDBOX.exchange().createApiKey(28001, true, true);
+        final long otherKey = SANDBOX.exchange().createApiKey(28002, true, true);
+        gateway = SANDBOX.gateway(ctx -> {
             ctx.testAccounts = false;
 
-            ctx.neighbours.postgresUrl = books.postgresUrl();
-            ctx.neighbours.postgresUser = "postgres";
+            SANDBOX.books().configure(ctx);
         });
         other = new SpotApiClient(gateway.restPort(), otherKey);
-        await().atMost(SOON).until(() -> other.send("GET", "account", "").status() == 200);
-        await().atMost(SOON)
-                .until(() -> other.send("GET", "depth", "symbol=DECUSD").status() == 200);
-        await().atMost(SOON)
-                .until(() -> other.send("GET", "myTrades", "symbol=DECUSD").status() == 200);
-    }
-
-    @AfterAll
-    static void stop() {
-        CloseHelper.quietCloseAll(gateway, books, exchange);
     }
 
     private static String url() {
@@ -95,7 +80,7 @@ class PublishedClientsTest {
         final BlockingQueue<JsonNode> depth = new LinkedBlockingQueue<>();
         final BlockingQueue<JsonNode> events = new LinkedBlockingQueue<>();
         final WebSocketStreamClientImpl streams = new WebSocketStreamClientImpl(webSocketUrl());
-        streams.diffDepthStream("DECUSD", 100, text -> depth.add(json(text)));
+        streams.diffDepthStream("DEC28USD", 100, text -> depth.add(json(text)));
         final WebSocketConnection api = new WebSocketConnection(
                 response -> {},
                 text -> events.add(json(text)),
@@ -110,14 +95,14 @@ class PublishedClientsTest {
                     .signedRequest("userDataStream.subscribe.signature", null);
             assertThat(next(events, "result").get("status").asInt()).isEqualTo(200);
             next(depth, "u");
-            final FollowedBook book = new FollowedBook(
-                    json(client.createMarket().depth(new LinkedHashMap<>(Map.of("symbol", "DECUSD", "limit", 1000)))));
+            final FollowedBook book = new FollowedBook(json(
+                    client.createMarket().depth(new LinkedHashMap<>(Map.of("symbol", "DEC28USD", "limit", 1000)))));
 
             final Trade trade = client.createTrade();
             final long id = json(trade.newOrder(order("SELL", 110.1 + 0.2, 2)))
                     .get("orderId")
                     .asLong();
-            other.send("POST", "order", SpotApiClient.limit("BUY", "1", "110.3", ""));
+            other.send("POST", "order", SpotApiClient.limit("DEC28USD", "BUY", "1", "110.3", ""));
 
             JsonNode filled = next(events, "event").get("event");
             while (!filled.path("x").asText().equals("TRADE")) {
@@ -138,9 +123,8 @@ class PublishedClientsTest {
                             .isEqualTo(-2011));
             followAndCompare(book, depth, client, false);
             // Until the ledger has written them the answer is 503.
-            await().atMost(SOON)
-                    .ignoreExceptionsInstanceOf(BinanceServerException.class)
-                    .until(() -> !json(trade.myTrades(new LinkedHashMap<>(Map.of("symbol", "DECUSD"))))
+            await().ignoreExceptionsInstanceOf(BinanceServerException.class)
+                    .until(() -> !json(trade.myTrades(new LinkedHashMap<>(Map.of("symbol", "DEC28USD"))))
                             .isEmpty());
         } finally {
             api.close();
@@ -150,7 +134,7 @@ class PublishedClientsTest {
 
     private static Map<String, Object> order(final String side, final double price, final double quantity) {
         final Map<String, Object> order = new LinkedHashMap<>();
-        order.put("symbol", "DECUSD");
+        order.put("symbol", "DEC28USD");
         order.put("side", side);
         order.put("type", "LIMIT");
         order.put("timeInForce", "GTC");
@@ -161,7 +145,7 @@ class PublishedClientsTest {
 
     private static Map<String, Object> named(final JsonNode order) {
         return new LinkedHashMap<>(
-                Map.of("symbol", "DECUSD", "orderId", order.get("orderId").asLong()));
+                Map.of("symbol", "DEC28USD", "orderId", order.get("orderId").asLong()));
     }
 
     /** Waits for the book's last change, to the replacement at 111: the stream may skip the books before it. */
@@ -171,9 +155,8 @@ class PublishedClientsTest {
             final SpotClientImpl client,
             final boolean isResting)
             throws InterruptedException {
-        final Map<String, Object> query = Map.of("symbol", "DECUSD", "limit", 1000);
-        final JsonNode now = await().atMost(SOON)
-                .until(
+        final Map<String, Object> query = Map.of("symbol", "DEC28USD", "limit", 1000);
+        final JsonNode now = await().until(
                         () -> json(client.createMarket().depth(new LinkedHashMap<>(query))),
                         seen -> seen.get("asks").toString().contains("\"111.00000000\"") == isResting);
         while (book.sequence() < now.get("lastUpdateId").asLong()) {
@@ -213,7 +196,7 @@ class PublishedClientsTest {
         final org.knowm.xchange.Exchange client = ExchangeFactory.INSTANCE.createExchange(settings);
         assertThat(client.getExchangeSpecification().getSslUri()).isEqualTo(url());
         client.remoteInit();
-        final CurrencyPair market = CurrencyPair.BTC_USD;
+        final CurrencyPair market = new CurrencyPair("BTC28", "USD");
         final TradeService trade = client.getTradeService();
 
         assertThat(client.getExchangeInstruments()).contains(market);
@@ -225,28 +208,27 @@ class PublishedClientsTest {
                 .iterator()
                 .next();
         assertThat(found.getStatus()).isEqualTo(Order.OrderStatus.NEW);
-        final OrderBook book = await().atMost(SOON)
-                .until(() -> client.getMarketDataService().getOrderBook((Instrument) market), seen -> !seen.getAsks()
-                        .isEmpty());
+        final OrderBook book = await().until(
+                        () -> client.getMarketDataService().getOrderBook((Instrument) market),
+                        seen -> !seen.getAsks().isEmpty());
         assertThat(book.getAsks().get(0).getLimitPrice()).isEqualByComparingTo("61000");
         assertThat(trade.cancelOrder(new BinanceCancelOrderParams(market, id, null)))
                 .isTrue();
         assertThat(trade.getOpenOrders().getOpenOrders()).isEmpty();
 
-        other.send("POST", "order", "symbol=BTCUSD&side=SELL&type=LIMIT&timeInForce=GTC&quantity=1&price=60000");
+        other.send("POST", "order", "symbol=BTC28USD&side=SELL&type=LIMIT&timeInForce=GTC&quantity=1&price=60000");
         final String bought =
                 trade.placeMarketOrder(new MarketOrder(Order.OrderType.BID, new BigDecimal("0.25"), market));
         final BinanceTradeHistoryParams params = new BinanceTradeHistoryParams(market);
-        await().atMost(SOON)
-                .ignoreExceptionsInstanceOf(ExchangeException.class)
+        await().ignoreExceptionsInstanceOf(ExchangeException.class)
                 .until(() -> trade.getTradeHistory(params).getUserTrades().stream()
                         .anyMatch(fill -> fill.getOrderId().equals(bought)));
         assertThat(client.getAccountService()
                         .getAccountInfo()
                         .getWallet()
-                        .getBalance(Currency.BTC)
+                        .getBalance(market.getBase())
                         .getTotal())
                 .isEqualByComparingTo("100.25");
-        other.send("DELETE", "openOrders", "symbol=BTCUSD");
+        other.send("DELETE", "openOrders", "symbol=BTC28USD");
     }
 }

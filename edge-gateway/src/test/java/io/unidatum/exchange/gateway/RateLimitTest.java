@@ -3,70 +3,87 @@ package io.unidatum.exchange.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.gateway.RestClient.Answer;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** MAX_ORDERS_PER_SECOND, for the gateway and for an account. */
 class RateLimitTest {
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(29);
+
     private static final String ORDER =
-            "{\"symbol\":\"BTC/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":0.01,\"price\":1}";
+            "{\"symbol\":\"BTC29/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":0.01,\"price\":1}";
+
+    private final AtomicLong nowNs = new AtomicLong();
 
     @Test
     void shouldAnswer429WithRetryAfterBeyondTheGatewaysLimit() {
-        try (EdgeGateway gateway = Exchange.shared().gateway(ctx -> ctx.maxOrdersPerSecond = 3)) {
-            final RestClient rest = new RestClient(gateway.restPort());
-            OrdersOverRestTest.awaitReady(rest);
-            final Answer refused = untilRefused(rest.as(1006));
+        try (EdgeGateway gateway = SANDBOX.gateway(ctx -> {
+            ctx.maxOrdersPerSecond = 3;
+            ctx.nanoClock = nowNs::get;
+        })) {
+            final RestClient rest = SANDBOX.rest(gateway);
+            final Answer refused = exceed(rest.as(29006), 3);
 
             assertThat(refused.status()).isEqualTo(429);
             assertThat(refused.code()).isEqualTo("RATE_LIMITED");
-            assertThat(Integer.parseInt(refused.header("Retry-After"))).isBetween(1, 2);
-            assertThat(rest.as(1006).get("/api/v1/orders?status=open").status()).isEqualTo(200);
+            assertThat(Integer.parseInt(refused.header("Retry-After"))).isEqualTo(1);
+            assertThat(rest.as(29006).get("/api/v1/orders?status=open").status())
+                    .isEqualTo(200);
+
+            nowNs.addAndGet(TimeUnit.SECONDS.toNanos(1));
+            assertThat(exceed(rest.as(29006), 3).status()).isEqualTo(429);
         }
     }
 
     @Test
     void shouldLimitOneAccountAndNotTheOthers() {
-        try (EdgeGateway gateway = Exchange.shared().gateway(ctx -> ctx.maxOrdersPerSecondPerAccount = 2)) {
-            final RestClient rest = new RestClient(gateway.restPort());
-            OrdersOverRestTest.awaitReady(rest);
+        try (EdgeGateway gateway = SANDBOX.gateway(ctx -> {
+            ctx.maxOrdersPerSecondPerAccount = 2;
+            ctx.nanoClock = nowNs::get;
+        })) {
+            final RestClient rest = SANDBOX.rest(gateway);
 
-            assertThat(untilRefused(rest.as(1006))
+            assertThat(exceed(rest.as(29006), 2)
                             .json()
                             .get("error")
                             .get("message")
                             .asText())
                     .contains("your account");
-            final Answer other = rest.as(1007).post("/api/v1/orders", ORDER);
+            final Answer other = rest.as(29007).post("/api/v1/orders", ORDER);
             assertThat(other.status()).isEqualTo(201);
         }
     }
 
     @Test
     void shouldCountAnOrderOnceHoweverOftenTheGatewayTriesIt() {
-        try (EdgeGateway gateway = Exchange.shared().gateway(ctx -> ctx.maxOrdersPerSecondPerAccount = 4)) {
-            final RestClient rest = new RestClient(gateway.restPort());
-            OrdersOverRestTest.awaitReady(rest);
+        try (EdgeGateway gateway = SANDBOX.gateway(ctx -> {
+            ctx.maxOrdersPerSecondPerAccount = 4;
+            ctx.nanoClock = nowNs::get;
+        })) {
+            final RestClient rest = SANDBOX.rest(gateway);
 
             final Answer amendment =
-                    rest.put("/api/v3/order/amend/keepPriority?symbol=DECUSD&orderId=999999999&newQty=1", null);
+                    rest.put("/api/v3/order/amend/keepPriority?symbol=DEC29USD&orderId=999999999&newQty=1", null);
             assertThat(amendment.header("X-MBX-ORDER-COUNT-1S")).isEqualTo("1");
             // The same order again is tried anew behind each refusal before.
             for (int i = 0; i < 3; i++) {
                 final Answer refused = rest.post(
-                        "/api/v3/order?" + SpotApiClient.limit("BUY", "1", "1.00001", "&newClientOrderId=tried"), null);
+                        "/api/v3/order?"
+                                + SpotApiClient.limit("DEC29USD", "BUY", "1", "1.00001", "&newClientOrderId=tried"),
+                        null);
                 assertThat(refused.text("msg")).isEqualTo("Filter failure: PRICE_FILTER");
             }
         }
     }
 
-    /** Sends orders as fast as it can until one is refused. */
-    private static Answer untilRefused(final RestClient client) {
-        for (int i = 0; i < 500; i++) {
-            final Answer answer = client.post("/api/v1/orders", ORDER);
-            if (answer.status() != 201) {
-                return answer;
-            }
+    /** Uses up a limit and returns the response to one more order. */
+    private static Answer exceed(final RestClient client, final int limit) {
+        for (int i = 0; i < limit; i++) {
+            assertThat(client.post("/api/v1/orders", ORDER).status()).isEqualTo(201);
         }
-        throw new AssertionError("500 orders in a row were admitted");
+        return client.post("/api/v1/orders", ORDER);
     }
 }

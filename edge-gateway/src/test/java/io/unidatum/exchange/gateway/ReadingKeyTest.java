@@ -1,21 +1,23 @@
 package io.unidatum.exchange.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.gateway.RestClient.Answer;
 import io.unidatum.exchange.gateway.auth.ApiSecrets;
 import io.unidatum.exchange.sbe.session.LogonAcceptedDecoder;
 import io.unidatum.exchange.sbe.session.RejectCode;
 import java.io.IOException;
-import java.time.Duration;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A key that may only read changes nothing over any protocol, and each says so in its own words. */
 class ReadingKeyTest {
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(19);
+
     private static final String ORDER =
-            "{\"symbol\":\"DEC/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":1}";
+            "{\"symbol\":\"DEC19/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":1}";
     private static final String[][] CHANGES = {
         {"POST", "/api/v1/orders", ORDER},
         {"POST", "/api/v1/orders/test", ORDER},
@@ -23,8 +25,8 @@ class ReadingKeyTest {
         {"PUT", "/api/v1/orders/1", "{\"price\":2}"},
         {"DELETE", "/api/v1/orders/1", null},
         {"DELETE", "/api/v1/orders?all=true", null},
-        {"PUT", "/api/v1/quotes/DEC-USD", "{\"bids\":[[1,1]],\"asks\":[]}"},
-        {"DELETE", "/api/v1/quotes/DEC-USD", null},
+        {"PUT", "/api/v1/quotes/DEC19-USD", "{\"bids\":[[1,1]],\"asks\":[]}"},
+        {"DELETE", "/api/v1/quotes/DEC19-USD", null},
         {"POST", "/api/v1/account/cancel-all-after", "{\"timeout_ms\":0}"},
         {"POST", "/api/v1/account/kill-switch", "{}"},
         {
@@ -36,47 +38,41 @@ class ReadingKeyTest {
 
     @Test
     void shouldBeToldOverEachProtocolThatItCannotTrade() throws IOException {
-        final long key = Exchange.shared().createApiKey(1011, false, true);
-        try (EdgeGateway gateway = Exchange.shared().gateway(ctx -> ctx.binary.port = 0)) {
-            final RestClient rest = new RestClient(gateway.restPort());
-            OrdersOverRestTest.awaitReady(rest);
-            await().atMost(Duration.ofSeconds(30))
-                    .until(() -> rest.signed(key, "GET", "/api/v1/account/info", null, null)
-                                    .status()
-                            == 200);
-            for (final String[] change : CHANGES) {
-                final Answer refused = rest.signed(key, change[0], change[1], change[2], null);
-                assertThat(refused.status()).as(change[0] + " " + change[1]).isEqualTo(403);
-                assertThat(refused.code()).isEqualTo("NOT_PERMITTED");
-                assertThat(refused.json().at("/error/message").asText())
-                        .isEqualTo("this API key cannot " + (change[1].endsWith("withdrawals") ? "withdraw" : "trade")
-                                + ": use one that can");
-                if (change[2] != null) {
-                    assertThat(rest.signed(key, change[0], change[1], "{\"wrong\":", null)
-                                    .code())
-                            .as("malformed " + change[0] + " " + change[1])
-                            .isEqualTo("NOT_PERMITTED");
-                }
+        final long key = SANDBOX.exchange().createApiKey(19011, false, true);
+        final EdgeGateway gateway = SANDBOX.sharedGateway();
+        final RestClient rest = SANDBOX.rest();
+        for (final String[] change : CHANGES) {
+            final Answer refused = rest.signed(key, change[0], change[1], change[2], null);
+            assertThat(refused.status()).as(change[0] + " " + change[1]).isEqualTo(403);
+            assertThat(refused.code()).isEqualTo("NOT_PERMITTED");
+            assertThat(refused.json().at("/error/message").asText())
+                    .isEqualTo("this API key cannot " + (change[1].endsWith("withdrawals") ? "withdraw" : "trade")
+                            + ": use one that can");
+            if (change[2] != null) {
+                assertThat(rest.signed(key, change[0], change[1], "{\"wrong\":", null)
+                                .code())
+                        .as("malformed " + change[0] + " " + change[1])
+                        .isEqualTo("NOT_PERMITTED");
             }
+        }
 
-            final SpotApiClient other = new SpotApiClient(gateway.restPort(), key);
-            for (final Answer refused : new Answer[] {
-                other.send("POST", "order", SpotApiClient.limit("BUY", "1", "1", "")),
-                other.send("DELETE", "openOrders", "symbol=DECUSD")
-            }) {
-                assertThat(SpotApiClient.code(refused)).isEqualTo(-2015);
-                assertThat(refused.text("msg")).isEqualTo("this API key does not have the permission for this");
-            }
+        final SpotApiClient other = new SpotApiClient(gateway.restPort(), key);
+        for (final Answer refused : new Answer[] {
+            other.send("POST", "order", SpotApiClient.limit("DEC19USD", "BUY", "1", "1", "")),
+            other.send("DELETE", "openOrders", "symbol=DEC19USD")
+        }) {
+            assertThat(SpotApiClient.code(refused)).isEqualTo(-2015);
+            assertThat(refused.text("msg")).isEqualTo("this API key does not have the permission for this");
+        }
 
-            try (RawBinaryClient client = new RawBinaryClient(gateway.binaryPort())) {
-                final byte[] secret = new ApiSecrets(Exchange.MASTER_SECRET).secretOf(key, 1);
-                assertThat(client.write(client.logon(key, secret, 0)).next().templateId())
-                        .isEqualTo(LogonAcceptedDecoder.TEMPLATE_ID);
-                final UnsafeBuffer cancel = BinaryTrader.cancel(1);
-                assertThat(client.write(RawBinaryClient.framed(cancel, cancel.capacity()))
-                                .reject())
-                        .isEqualTo(RejectCode.TRADE_NOT_PERMITTED);
-            }
+        try (RawBinaryClient client = new RawBinaryClient(gateway.binaryPort())) {
+            final byte[] secret = new ApiSecrets(Exchange.MASTER_SECRET).secretOf(key, 1);
+            assertThat(client.write(client.logon(key, secret, 0)).next().templateId())
+                    .isEqualTo(LogonAcceptedDecoder.TEMPLATE_ID);
+            final UnsafeBuffer cancel = BinaryTrader.cancel(1);
+            assertThat(client.write(RawBinaryClient.framed(cancel, cancel.capacity()))
+                            .reject())
+                    .isEqualTo(RejectCode.TRADE_NOT_PERMITTED);
         }
     }
 }

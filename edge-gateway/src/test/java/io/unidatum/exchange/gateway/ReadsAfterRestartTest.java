@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.unidatum.exchange.node.FreePorts;
+import io.unidatum.exchange.testing.Slow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
  * own.
  */
 class ReadsAfterRestartTest {
-    private static final Duration SOON = Duration.ofSeconds(30);
 
     private static Exchange exchange;
     private static Books books;
@@ -28,7 +27,7 @@ class ReadsAfterRestartTest {
 
     @BeforeAll
     static void start() {
-        exchange = Exchange.launch(1, FreePorts.basePort(1));
+        exchange = Exchange.launch(1);
         books = new Books(exchange);
         before = books.gateway();
     }
@@ -89,8 +88,7 @@ class ReadsAfterRestartTest {
             final JsonNode old = order(maker, id);
             assertThat(old.path("fills")).hasSize(1);
             assertThat(order(reader, id).path("fills")).isEqualTo(old.path("fills"));
-            await().atMost(SOON)
-                    .untilAsserted(() -> assertThat(order(reader, id)).isEqualTo(old));
+            await().untilAsserted(() -> assertThat(order(reader, id)).isEqualTo(old));
             assertThat(reader.get("/api/v1/orders").json().at("/orders/0")).isEqualTo(old);
             try (WsClient socket = WsClient.connect(after.webSocketPort())) {
                 socket.send("{\"type\":\"subscribe\",\"channel\":\"account\",\"account\":\"1003\"}");
@@ -130,10 +128,10 @@ class ReadsAfterRestartTest {
         final String id = place(maker, "sell", "1", "70", "");
         trader(1011).post("/api/v1/orders/batch", buys("DEC/USD", 60, "0.01", "70"));
         maker.delete("/api/v1/orders/" + id);
-        await().atMost(SOON).until(() -> trades(maker).size() >= 60);
+        await().until(() -> trades(maker).size() >= 60);
         try (EdgeGateway after = books.gateway()) {
             final RestClient late = new RestClient(after.restPort());
-            await().atMost(SOON).untilAsserted(() -> assertThat(trades(late)).isEqualTo(trades(maker)));
+            await().untilAsserted(() -> assertThat(trades(late)).isEqualTo(trades(maker)));
         }
     }
 
@@ -161,6 +159,7 @@ class ReadsAfterRestartTest {
     }
 
     @Test
+    @Slow
     void shouldNotSayThatThereIsNoSuchOrderWhileTheLedgerIsBehind() {
         final RestClient trader = trader(1009);
         books.awaitWritten(
@@ -193,13 +192,11 @@ class ReadsAfterRestartTest {
                     .contains("fills from before the start");
 
             books.startLedger();
-            await().atMost(SOON).until(() -> late.get("/api/v1/orders/" + id).status() == 200);
+            await().until(() -> late.get("/api/v1/orders/" + id).status() == 200);
             assertThat(late.get("/api/v1/orders?client_order_id=lost").json().at("/orders/0"))
                     .isEqualTo(order(trader, id));
-            await().atMost(SOON).until(() -> !late.get("/health")
-                    .json()
-                    .at("/components/gateway")
-                    .has("problem"));
+            await().until(() ->
+                    !late.get("/health").json().at("/components/gateway").has("problem"));
         }
     }
 

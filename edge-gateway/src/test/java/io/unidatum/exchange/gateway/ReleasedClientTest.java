@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.released.MarketMaker;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * What users' programs have sent since the first release goes on working as it is, over each way in. A line that fails
  * here is a change that breaks them, and is not to be mended here.
  */
 class ReleasedClientTest {
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(Sandbox.STANDARD);
+
     private static final String ORDERS = "/api/v1/orders";
     private static final String DEC_USD = "{\"symbol\":\"DEC/USD\",";
 
@@ -22,17 +25,10 @@ class ReleasedClientTest {
 
     @BeforeAll
     static void start() {
-        gateway = Exchange.shared().gateway(ctx -> ctx.binary.port = 0);
-        trader = new RestClient(gateway.restPort()).as(1012);
-        OrdersOverRestTest.awaitReady(trader);
+        gateway = SANDBOX.sharedGateway();
+        trader = SANDBOX.rest().as(1012);
         trader.order("sell", "1", "100");
-        new RestClient(gateway.restPort()).as(1011).order("buy", "1", "100");
-    }
-
-    @AfterAll
-    static void stop() {
-        trader.delete(ORDERS + "?all=true");
-        gateway.close();
+        SANDBOX.rest().as(1011).order("buy", "1", "100");
     }
 
     @Test

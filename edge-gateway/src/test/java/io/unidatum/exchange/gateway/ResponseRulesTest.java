@@ -2,16 +2,17 @@ package io.unidatum.exchange.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.time.Duration;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What holds for answers of every kind: who may call from a browser, what is left of the limits, compression. */
 class ResponseRulesTest {
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(30);
+
     private static final String PAGE = "https://app.example.com";
 
     private static EdgeGateway gateway;
@@ -19,19 +20,13 @@ class ResponseRulesTest {
 
     @BeforeAll
     static void start() {
-        gateway = Exchange.shared().gateway(ctx -> {
+        gateway = SANDBOX.gateway(ctx -> {
             ctx.corsOrigins = PAGE;
 
             ctx.maxOrdersPerSecondPerAccount = 5;
+            ctx.nanoClock = () -> 0;
         });
-        client = new RestClient(gateway.restPort()).as(1009);
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> client.get("/api/v1/account/balance").status() == 200);
-    }
-
-    @AfterAll
-    static void stop() {
-        gateway.close();
+        client = SANDBOX.rest(gateway).as(30009);
     }
 
     @Test
@@ -47,10 +42,10 @@ class ResponseRulesTest {
 
     @Test
     void shouldNotLetEveryPageTradeForTestAccounts() {
-        assertThatThrownBy(() -> Exchange.shared().gateway(ctx -> ctx.corsOrigins = "*"))
+        assertThatThrownBy(() -> SANDBOX.gateway(ctx -> ctx.corsOrigins = "*"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("development mode");
-        assertThatThrownBy(() -> Exchange.shared().gateway(ctx -> ctx.corsOrigins = PAGE + "/"))
+        assertThatThrownBy(() -> SANDBOX.gateway(ctx -> ctx.corsOrigins = PAGE + "/"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("corsOrigins");
     }
@@ -66,11 +61,9 @@ class ResponseRulesTest {
         assertThat(before.header("RateLimit-Limit")).isEqualTo("5");
 
         final RestClient.Answer placed = client.order("buy", "1", "1");
-        assertThat(Integer.parseInt(placed.header("RateLimit-Remaining"))).isLessThanOrEqualTo(5);
+        assertThat(Integer.parseInt(placed.header("RateLimit-Remaining"))).isEqualTo(4);
         client.delete("/api/v1/orders?all=true");
-        assertThat(new RestClient(gateway.restPort())
-                        .get("/api/v1/market/symbols")
-                        .header("RateLimit-Limit"))
+        assertThat(SANDBOX.rest(gateway).get("/api/v1/market/symbols").header("RateLimit-Limit"))
                 .isEqualTo("10000");
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.gateway.view.Truth;
-import io.unidatum.exchange.node.FreePorts;
+import io.unidatum.exchange.testing.Slow;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Random;
@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Gateways come, go and stand still at random moments while orders are traded, snapshots are taken and the ledger is
  * stopped. What one of them says of an account must be what the journal says, or 503.
  */
+@Slow
 class RestartsUnderLoadTest {
     private static final long SEED = 14;
     private static final Duration READ_WAIT = Duration.ofMillis(300);
@@ -43,7 +44,7 @@ class RestartsUnderLoadTest {
 
     @BeforeAll
     static void start() {
-        exchange = Exchange.launch(1, FreePorts.basePort(1));
+        exchange = Exchange.launch(1);
         books = new Books(exchange);
         steady = books.gateway();
     }

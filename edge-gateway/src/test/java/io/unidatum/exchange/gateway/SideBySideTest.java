@@ -7,64 +7,60 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.gateway.RestClient.Answer;
 import io.unidatum.exchange.marketdata.MarketDataContext;
 import io.unidatum.exchange.marketdata.MarketDataPublisher;
-import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.runtime.RedisAddress;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Two gateways, and two publishers that a gateway follows: what a client sees when it loses one of them. */
 class SideBySideTest {
-    private static final Duration DEADLINE = Duration.ofSeconds(40);
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(34);
+
     private static final String ORDER =
-            "{\"symbol\":\"DEC/BTC\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":0.001}";
+            "{\"symbol\":\"DEC34/BTC34\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":0.001}";
 
     @Test
     void shouldGoOnAtTheOtherGatewayAsIfItWereTheSame() {
-        try (EdgeGateway other = Exchange.shared().gateway(ctx -> {})) {
-            final RestClient there = new RestClient(other.restPort()).as(1005);
-            OrdersOverRestTest.awaitReady(there);
-            cancelAll(there);
-            final Answer first;
-            final String order;
-            try (EdgeGateway lost = Exchange.shared().gateway(ctx -> {})) {
-                final RestClient here = new RestClient(lost.restPort()).as(1005);
-                OrdersOverRestTest.awaitReady(here);
-                first = here.with("Idempotency-Key", "side-by-side").post("/api/v1/orders", ORDER);
-                assertThat(first.status()).isEqualTo(201);
-                order = "/api/v1/orders/" + first.text("order_id");
-                assertThat(there.get(order + "?min_sequence=" + first.text("sequence"))
-                                .text("status"))
-                        .isEqualTo("new");
-            }
-            final Answer again = there.with("Idempotency-Key", "side-by-side").post("/api/v1/orders", ORDER);
-
-            assertThat(again.text("order_id")).isEqualTo(first.text("order_id"));
-            assertThat(again.text("sequence")).isEqualTo(first.text("sequence"));
-            assertThat(there.get("/api/v1/orders?status=open").json().get("orders"))
-                    .hasSize(1);
-            assertThat(there.delete(order).status()).isEqualTo(200);
+        final RestClient there = SANDBOX.rest().as(34005);
+        final Answer first;
+        final String order;
+        try (EdgeGateway lost = SANDBOX.gateway(ctx -> {})) {
+            final RestClient here = SANDBOX.rest(lost).as(34005);
+            first = here.with("Idempotency-Key", "side-by-side").post("/api/v1/orders", ORDER);
+            assertThat(first.status()).isEqualTo(201);
+            order = "/api/v1/orders/" + first.text("order_id");
+            assertThat(there.get(order + "?min_sequence=" + first.text("sequence"))
+                            .text("status"))
+                    .isEqualTo("new");
         }
+        final Answer again = there.with("Idempotency-Key", "side-by-side").post("/api/v1/orders", ORDER);
+
+        assertThat(again.text("order_id")).isEqualTo(first.text("order_id"));
+        assertThat(again.text("sequence")).isEqualTo(first.text("sequence"));
+        assertThat(there.get("/api/v1/orders?status=open").json().get("orders")).hasSize(1);
+        assertThat(there.delete(order).status()).isEqualTo(200);
     }
 
     @Test
     void shouldTellSubscribersEverythingOnceWhilePublishersComeAndGo() throws Exception {
         final int secondPort = FreePorts.basePort(1);
-        final List<String> feeds = new ArrayList<>(Exchange.shared().feeds());
-        feeds.add("127.0.0.1:" + secondPort);
+        final int firstPort = FreePorts.basePort(1);
+        final List<String> feeds = List.of("127.0.0.1:" + firstPort, "127.0.0.1:" + secondPort);
+        final MarketDataPublisher first = publisher(firstPort);
         MarketDataPublisher second = publisher(secondPort);
-        try (EdgeGateway gateway = Exchange.shared().gateway(ctx -> ctx.neighbours.feeds = feeds)) {
-            final RestClient rest = new RestClient(gateway.restPort());
-            OrdersOverRestTest.awaitReady(rest);
-            cancelAll(rest);
+        try (EdgeGateway gateway = SANDBOX.gateway(ctx -> ctx.neighbours.feeds = feeds)) {
+            final RestClient rest = SANDBOX.rest(gateway);
+            awaitFollowed(first);
             awaitFollowed(second);
             try (WsClient client = WsClient.connect(gateway.webSocketPort());
                     WsClient level3 = WsClient.connect(gateway.webSocketPort())) {
-                rest.as(1005).post("/api/v1/orders", ORDER.replace("0.001", "0.0009"));
-                final FollowedOrders orders = new FollowedOrders(level3, "DEC/BTC");
-                client.send("{\"type\":\"subscribe\",\"channels\":[\"orderbook\",\"trades\"],\"symbol\":\"DEC/BTC\"}");
+                rest.as(34005).post("/api/v1/orders", ORDER.replace("0.001", "0.0009"));
+                final FollowedOrders orders = new FollowedOrders(level3, "DEC34/BTC34");
+                client.send(
+                        "{\"type\":\"subscribe\",\"channels\":[\"orderbook\",\"trades\"],\"symbol\":\"DEC34/BTC34\"}");
                 // A trade before the snapshots would be in them, and never be an update.
                 final long bookSequence =
                         client.next("orderbook").get("sequence").asLong();
@@ -74,31 +70,19 @@ class SideBySideTest {
                 trade(rest, 11, 20);
                 second = publisher(secondPort);
                 awaitFollowed(second);
-                Exchange.shared().stopPublisher();
+                first.close();
                 trade(rest, 21, 30);
 
                 assertToldInOrder(client, bookSequence, 30);
-                rest.as(1005).post("/api/v1/orders", ORDER.replace("0.001", "0.0008"));
+                rest.as(34005).post("/api/v1/orders", ORDER.replace("0.001", "0.0008"));
                 orders.until(() -> orders.orders().stream().anyMatch(order -> order.price() == 80_000));
                 assertThat(orders.orders())
                         .extracting(FollowedOrders.Order::price)
                         .containsExactly(90_000L, 80_000L);
-                cancelAll(rest);
-            } finally {
-                Exchange.shared().startPublisher(FreePorts.basePort(1));
+                rest.as(34005).delete("/api/v1/orders?all=true");
             }
         } finally {
-            second.close();
-        }
-    }
-
-    /** Other tests leave orders in the shared exchange, which would trade with those of this one. */
-    private static void cancelAll(final RestClient rest) {
-        for (int i = 0; i < Exchange.ACCOUNTS; i++) {
-            assertThat(rest.as(ExchangeTestCluster.FIRST_ACCOUNT + i)
-                            .delete("/api/v1/orders?all=true")
-                            .status())
-                    .isEqualTo(200);
+            CloseHelper.closeAll(first, second);
         }
     }
 
@@ -127,25 +111,25 @@ class SideBySideTest {
     private static void trade(final RestClient rest, final int firstQuantity, final int lastQuantity) {
         for (int quantity = firstQuantity; quantity <= lastQuantity; quantity++) {
             final String order = ORDER.replace("\"quantity\":1", "\"quantity\":" + quantity);
-            assertThat(rest.as(1006)
+            assertThat(rest.as(34006)
                             .post("/api/v1/orders", order.replace("buy", "sell"))
                             .status())
                     .isEqualTo(201);
-            assertThat(rest.as(1007).post("/api/v1/orders", order).text("status"))
+            assertThat(rest.as(34007).post("/api/v1/orders", order).text("status"))
                     .isEqualTo("filled");
         }
     }
 
     private static MarketDataPublisher publisher(final int port) throws Exception {
         final MarketDataContext context = new MarketDataContext();
-        context.members = Exchange.shared().cluster().members();
+        context.members = SANDBOX.exchange().cluster().members();
         context.feedPort = port;
         context.statusPort = port + 1;
-        context.redis = RedisAddress.of("127.0.0.1", FreePorts.basePort(1));
+        context.redis = RedisAddress.of("127.0.0.1", port + 2);
         return MarketDataPublisher.launch(context);
     }
 
     private static void awaitFollowed(final MarketDataPublisher publisher) {
-        await().atMost(DEADLINE).until(() -> (int) publisher.health().get("receivers") > 0);
+        await().until(() -> (int) publisher.health().get("receivers") > 0);
     }
 }

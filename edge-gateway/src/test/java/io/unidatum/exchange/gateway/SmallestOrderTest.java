@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.client.binary.BinaryClientContext;
 import io.unidatum.exchange.client.binary.BinaryFailure;
 import io.unidatum.exchange.gateway.BinaryTrader.Result;
-import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.Side;
@@ -19,35 +18,28 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.session.RejectCode;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An order of which the fee would take the half is refused, whichever way it comes. A lot of DEC/BTC is 1 DEC. */
 class SmallestOrderTest {
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(20);
+
     private static final String ORDERS = "/api/v1/orders";
-    private static final int DEC_BTC = 4;
+    private static final int DEC_BTC = 204;
     private static final long LEAST = 1_000;
 
-    private static Exchange exchange;
     private static EdgeGateway gateway;
     private static RestClient trader;
 
     @BeforeAll
     static void start() {
-        // Its trades leave a last price that would trigger the stops of other tests.
-        exchange = Exchange.launch(1, FreePorts.basePort(1));
-        gateway = exchange.gateway(ctx -> ctx.binary.port = 0);
-        trader = new RestClient(gateway.restPort()).as(1010);
-        OrdersOverRestTest.awaitReady(trader);
-    }
-
-    @AfterAll
-    static void stop() {
-        CloseHelper.quietCloseAll(gateway, exchange);
+        gateway = SANDBOX.sharedGateway();
+        trader = SANDBOX.rest().as(20010);
     }
 
     @AfterEach
@@ -78,18 +70,18 @@ class SmallestOrderTest {
                 .isEqualTo(201);
         assertThat(trader.post(
                                 ORDERS + "/oco",
-                                "{\"symbol\":\"DEC/BTC\",\"side\":\"sell\",\"quantity\":1,\"price\":0.00002,"
+                                "{\"symbol\":\"DEC20/BTC20\",\"side\":\"sell\",\"quantity\":1,\"price\":0.00002,"
                                         + "\"stop_price\":0.00001,\"stop_limit_price\":0.000009}")
                         .code())
                 .isEqualTo("ORDER_TOO_SMALL");
-        assertThat(trader.put("/api/v1/quotes/DEC-BTC", "{\"bids\":[[0.00002,1],[0.000009,1]],\"asks\":[]}")
+        assertThat(trader.put("/api/v1/quotes/DEC20-BTC20", "{\"bids\":[[0.00002,1],[0.000009,1]],\"asks\":[]}")
                         .code())
                 .isEqualTo("ORDER_TOO_SMALL");
     }
 
     @Test
     void shouldHoldForAMarketOrderByTheBestPrice() {
-        final RestClient maker = new RestClient(gateway.restPort()).as(1011);
+        final RestClient maker = SANDBOX.rest().as(20011);
         assertThat(maker.post(ORDERS, order("buy", "limit", "\"quantity\":20,\"price\":0.000001"))
                         .status())
                 .isEqualTo(201);
@@ -128,19 +120,20 @@ class SmallestOrderTest {
 
     @Test
     void shouldHoldOverTheBinaryPortForEachCommandByItself() throws Exception {
-        try (BinaryTrader maker = new BinaryTrader(new BinaryClientContext().testAccount(1010), gateway.binaryPort())) {
+        try (BinaryTrader maker =
+                new BinaryTrader(new BinaryClientContext().testAccount(20010), gateway.binaryPort())) {
             maker.loggedOn();
-            assertTooSmall(maker.call(order(LEAST - 100, 1, "")));
+            assertTooSmall(maker.call(order(DEC_BTC, LEAST - 100, 1, "")));
             assertTooSmall(maker.call(quote(LEAST - 100)));
             assertThat(maker.call(quote(LEAST)).reason()).isEqualTo(RejectReason.NONE);
 
-            final Result placed = maker.call(order(LEAST / 2, 3, "mm"));
+            final Result placed = maker.call(order(DEC_BTC, LEAST / 2, 3, "mm"));
             assertThat(placed.reason()).isEqualTo(RejectReason.NONE);
             assertThat(trader.get(ORDERS + "/" + placed.orderId()).status()).isEqualTo(200);
             final List<CompletableFuture<Result>> batch = maker.submitBatch(
-                    order(LEAST - 100, 1, ""),
+                    order(DEC_BTC, LEAST - 100, 1, ""),
                     amendment(placed.orderId(), "", 1),
-                    order(LEAST, 1, ""),
+                    order(DEC_BTC, LEAST, 1, ""),
                     amendment(0, "mm", 1),
                     amendment(0, "mm", 2),
                     cancel(placed.orderId()));
@@ -150,7 +143,8 @@ class SmallestOrderTest {
             for (final int taken : new int[] {2, 4, 5}) {
                 assertThat(batch.get(taken).join().reason()).isEqualTo(RejectReason.NONE);
             }
-            for (final CompletableFuture<Result> alone : maker.submitBatch(order(100, 1, ""), order(100, 1, ""))) {
+            for (final CompletableFuture<Result> alone :
+                    maker.submitBatch(order(DEC_BTC, 100, 1, ""), order(DEC_BTC, 100, 1, ""))) {
                 assertTooSmall(alone.join());
             }
         }
@@ -168,14 +162,15 @@ class SmallestOrderTest {
     }
 
     private static String order(final String side, final String type, final String terms) {
-        return "{\"symbol\":\"DEC/BTC\",\"side\":\"" + side + "\",\"type\":\"" + type + "\"," + terms + "}";
+        return "{\"symbol\":\"DEC20/BTC20\",\"side\":\"" + side + "\",\"type\":\"" + type + "\"," + terms + "}";
     }
 
     /** A limit order to sell so many DEC for BTC. */
-    static UnsafeBuffer order(final long price, final int quantity, final String clientOrderId) {
-        final UnsafeBuffer command = BinaryTrader.order(Side.SELL, price, clientOrderId);
+    static UnsafeBuffer order(
+            final int instrumentId, final long price, final int quantity, final String clientOrderId) {
+        final UnsafeBuffer command = BinaryTrader.order(instrumentId, Side.SELL, price, clientOrderId);
         final int block = MessageHeaderEncoder.ENCODED_LENGTH;
-        new NewOrderEncoder().wrap(command, block).instrumentId(DEC_BTC).quantity(quantity * ONE);
+        new NewOrderEncoder().wrap(command, block).quantity(quantity * ONE);
         return command;
     }
 

@@ -1,27 +1,22 @@
 package io.unidatum.exchange.gateway;
 
 import static io.unidatum.exchange.gateway.SpotApiClient.code;
-import static io.unidatum.exchange.gateway.SpotApiClient.limit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.gateway.RestClient.Answer;
-import io.unidatum.exchange.node.FreePorts;
-import java.time.Duration;
-import org.agrona.CloseHelper;
 import org.assertj.core.data.Offset;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The spot API over REST, on a gateway that is not in development mode, with its history. */
 class SpotApiOverRestTest {
-    private static final Duration SOON = Duration.ofSeconds(60);
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(31);
 
-    private static Exchange exchange;
-    private static Books books;
     private static EdgeGateway gateway;
     private static RestClient open;
     private static SpotApiClient trader;
@@ -29,35 +24,22 @@ class SpotApiOverRestTest {
 
     @BeforeAll
     static void start() {
-        exchange = Exchange.launch(1, FreePorts.basePort(1));
-        books = new Books(exchange);
-        final long key = exchange.createApiKey(1001, true, true);
-        final long otherKey = exchange.createApiKey(1002, true, true);
-        gateway = exchange.gateway(ctx -> {
+        final long key = SANDBOX.exchange().createApiKey(31001, true, true);
+        final long otherKey = SANDBOX.exchange().createApiKey(31002, true, true);
+        gateway = SANDBOX.gateway(ctx -> {
             ctx.testAccounts = false;
 
-            ctx.neighbours.postgresUrl = books.postgresUrl();
-            ctx.neighbours.postgresUser = "postgres";
+            SANDBOX.books().configure(ctx);
         });
-        open = new RestClient(gateway.restPort());
+        open = SANDBOX.rest(gateway);
         trader = new SpotApiClient(gateway.restPort(), key);
         other = new SpotApiClient(gateway.restPort(), otherKey);
-        await().atMost(SOON).until(() -> trader.send("GET", "account", "").status() == 200);
-        await().atMost(SOON).until(() -> open.get("/api/v3/depth?symbol=DECUSD").status() == 200);
-        // The ledger adapter makes its tables first.
-        await().atMost(SOON)
-                .until(() -> trader.send("GET", "myTrades", "symbol=DECUSD").status() == 200);
-    }
-
-    @AfterAll
-    static void stop() {
-        CloseHelper.quietCloseAll(gateway, books, exchange);
     }
 
     @AfterEach
     void cancelAll() {
-        trader.send("DELETE", "openOrders", "symbol=DECUSD");
-        other.send("DELETE", "openOrders", "symbol=DECUSD");
+        trader.send("DELETE", "openOrders", "symbol=DEC31USD");
+        other.send("DELETE", "openOrders", "symbol=DEC31USD");
     }
 
     @Test
@@ -67,12 +49,12 @@ class SpotApiOverRestTest {
                 .isCloseTo(System.currentTimeMillis(), Offset.offset(10_000L));
 
         final JsonNode all = open.get("/api/v3/exchangeInfo").json();
-        assertThat(all.get("symbols")).hasSize(4);
-        final JsonNode market = open.get("/api/v3/exchangeInfo?symbols=%5B%22decusd%22%5D")
+        assertThat(all.get("symbols")).hasSameSizeAs(Sandbox.allSymbols());
+        final JsonNode market = open.get("/api/v3/exchangeInfo?symbols=%5B%22dec31usd%22%5D")
                 .json()
                 .get("symbols")
                 .get(0);
-        assertThat(market.get("symbol").asText()).isEqualTo("DECUSD");
+        assertThat(market.get("symbol").asText()).isEqualTo("DEC31USD");
         assertThat(market.get("status").asText()).isEqualTo("TRADING");
         assertThat(market.get("permissionSets").toString()).isEqualTo("[[\"SPOT\"]]");
         assertThat(market.get("filters").findValuesAsText("filterType"))
@@ -95,27 +77,27 @@ class SpotApiOverRestTest {
         final Answer placed = trader.send("POST", "order", limit("BUY", "2", "90.5", "&newClientOrderId=mine"));
 
         assertThat(placed.status()).isEqualTo(200);
-        assertThat(placed.text("symbol")).isEqualTo("DECUSD");
+        assertThat(placed.text("symbol")).isEqualTo("DEC31USD");
         assertThat(placed.text("status")).isEqualTo("NEW");
         assertThat(placed.text("price")).isEqualTo("90.50000000");
         assertThat(placed.text("origQty")).isEqualTo("2.00000000");
         assertThat(placed.json().get("fills")).isEmpty();
         final long id = placed.json().get("orderId").asLong();
-        assertThat(trader.send("GET", "order", "symbol=decusd&orderId=" + id).text("clientOrderId"))
+        assertThat(trader.send("GET", "order", "symbol=dec31usd&orderId=" + id).text("clientOrderId"))
                 .isEqualTo("mine");
-        assertThat(trader.send("GET", "order", "symbol=DECUSD&origClientOrderId=mine")
+        assertThat(trader.send("GET", "order", "symbol=DEC31USD&origClientOrderId=mine")
                         .json()
                         .get("orderId")
                         .asLong())
                 .isEqualTo(id);
         assertThat(trader.send("GET", "openOrders", "").json()).hasSize(1);
-        assertThat(code(trader.send("GET", "order", "symbol=BTCUSD&orderId=" + id)))
+        assertThat(code(trader.send("GET", "order", "symbol=BTC31USD&orderId=" + id)))
                 .isEqualTo(-2013);
 
-        final Answer cancelled = trader.send("DELETE", "order", "symbol=DECUSD&origClientOrderId=mine");
+        final Answer cancelled = trader.send("DELETE", "order", "symbol=DEC31USD&origClientOrderId=mine");
         assertThat(cancelled.text("status")).isEqualTo("CANCELED");
         assertThat(cancelled.text("origClientOrderId")).isEqualTo("mine");
-        final Answer again = trader.send("DELETE", "order", "symbol=DECUSD&orderId=" + id);
+        final Answer again = trader.send("DELETE", "order", "symbol=DEC31USD&orderId=" + id);
         assertThat(code(again)).isEqualTo(-2011);
         assertThat(again.text("msg")).isEqualTo("Unknown order sent.");
     }
@@ -153,20 +135,20 @@ class SpotApiOverRestTest {
                 .isEqualTo(-1104);
         assertThat(code(trader.send("POST", "order", limit("BUY", "1", "80", "&newClientOrderId="))))
                 .isEqualTo(-1105);
-        assertThat(code(trader.send("POST", "order", "symbol=DECUSD&side=BUY&type=LIMIT&quantity=1&price=80")))
+        assertThat(code(trader.send("POST", "order", "symbol=DEC31USD&side=BUY&type=LIMIT&quantity=1&price=80")))
                 .isEqualTo(-1102);
         assertThat(code(trader.send("POST", "order", limit("BUY", "1", "80.123456789", ""))))
                 .isEqualTo(-1111);
         assertThat(trader.send("POST", "order", limit("BUY", "1", "80.00001", ""))
                         .text("msg"))
                 .isEqualTo("Filter failure: PRICE_FILTER");
-        final String stop = "symbol=DECUSD&side=BUY&type=STOP_LOSS&quantity=1&stopPrice=900";
+        final String stop = "symbol=DEC31USD&side=BUY&type=STOP_LOSS&quantity=1&stopPrice=900";
         assertThat(trader.send("POST", "order", stop + ".00001").text("msg")).isEqualTo("Filter failure: PRICE_FILTER");
         assertThat(code(trader.send("POST", "order", stop + "&selfTradePreventionMode=NONE")))
                 .isEqualTo(-1013);
-        assertThat(code(trader.send("DELETE", "order", "symbol=DECUSD&orderId=1&cancelRestrictions=ONLY_OLD")))
+        assertThat(code(trader.send("DELETE", "order", "symbol=DEC31USD&orderId=1&cancelRestrictions=ONLY_OLD")))
                 .isEqualTo(-1145);
-        assertThat(trader.send("GET", "myTrades", "symbol=DECUSD&endTime=9223372036854775807")
+        assertThat(trader.send("GET", "myTrades", "symbol=DEC31USD&endTime=9223372036854775807")
                         .status())
                 .isEqualTo(200);
         final Answer poor = trader.send("POST", "order", limit("BUY", "900000", "90", ""));
@@ -182,7 +164,7 @@ class SpotApiOverRestTest {
         final Answer placed = trader.send(
                 "POST",
                 "order",
-                "symbol=decusd&side=buy&type=limit&timeInForce=gtc"
+                "symbol=dec31usd&side=buy&type=limit&timeInForce=gtc"
                         + "&quantity=0.30000000000000004&price=99.85000000000001");
 
         assertThat(placed.text("price")).isEqualTo("99.85000000");
@@ -192,37 +174,36 @@ class SpotApiOverRestTest {
     @Test
     void shouldTellFillsTradesAndCandles() {
         other.send("POST", "order", limit("SELL", "3", "101", ""));
-        final Answer bought = trader.send("POST", "order", "symbol=DECUSD&side=BUY&type=MARKET&quantity=2");
+        final Answer bought = trader.send("POST", "order", "symbol=DEC31USD&side=BUY&type=MARKET&quantity=2");
 
         assertThat(bought.text("status")).isEqualTo("FILLED");
         assertThat(bought.text("cummulativeQuoteQty")).isEqualTo("202.00000000");
         final JsonNode fill = bought.json().get("fills").get(0);
         assertThat(fill.get("commissionAsset").asText()).isEqualTo("USD");
         final JsonNode mine =
-                trader.send("GET", "myTrades", "symbol=DECUSD&limit=1").json().get(0);
+                trader.send("GET", "myTrades", "symbol=DEC31USD&limit=1").json().get(0);
         assertThat(mine.get("id")).isEqualTo(fill.get("tradeId"));
         assertThat(mine.get("isBuyer").asBoolean()).isTrue();
         assertThat(mine.get("isMaker").asBoolean()).isFalse();
-        await().atMost(SOON).untilAsserted(() -> assertThat(open.get("/api/v3/trades?symbol=DECUSD&limit=1")
+        await().untilAsserted(() -> assertThat(open.get("/api/v3/trades?symbol=DEC31USD&limit=1")
                         .json()
-                        .get(0)
-                        .get("id"))
+                        .at("/0/id"))
                 .isEqualTo(fill.get("tradeId")));
         final JsonNode aggregate =
-                open.get("/api/v3/aggTrades?symbol=DECUSD&limit=1").json().get(0);
+                open.get("/api/v3/aggTrades?symbol=DEC31USD&limit=1").json().get(0);
         assertThat(aggregate.get("q").asText()).isEqualTo("2.00000000");
         assertThat(aggregate.get("m").asBoolean()).isFalse();
         final JsonNode candles =
-                open.get("/api/v3/klines?symbol=DECUSD&interval=1m&limit=2").json();
+                open.get("/api/v3/klines?symbol=DEC31USD&interval=1m&limit=2").json();
         assertThat(candles.get(candles.size() - 1)).hasSize(12);
         assertThat(candles.get(candles.size() - 1).get(4).asText()).isEqualTo("101.00000000");
-        assertThat(open.get("/api/v3/ticker/price?symbol=DECUSD").json().has("price"))
+        assertThat(open.get("/api/v3/ticker/price?symbol=DEC31USD").json().has("price"))
                 .isTrue();
-        assertThat(open.get("/api/v3/ticker/24hr").json()).hasSize(4);
+        assertThat(open.get("/api/v3/ticker/24hr").json()).hasSameSizeAs(Sandbox.allSymbols());
         assertThat(trader.send(
                                 "GET",
                                 "allOrders",
-                                "symbol=DECUSD&orderId="
+                                "symbol=DEC31USD&orderId="
                                         + bought.json().get("orderId").asLong())
                         .json()
                         .get(0)
@@ -252,12 +233,12 @@ class SpotApiOverRestTest {
                 limit("BUY", "2", "72", "&cancelReplaceMode=STOP_ON_FAILURE&cancelOrderId=" + first));
         assertThat(code(failed)).isEqualTo(-2022);
         assertThat(failed.json().get("data").get("newOrderResult").asText()).isEqualTo("NOT_ATTEMPTED");
-        assertThat(trader.send("GET", "openOrders", "symbol=DECUSD").json()).hasSize(1);
+        assertThat(trader.send("GET", "openOrders", "symbol=DEC31USD").json()).hasSize(1);
 
         final Answer smaller =
-                trader.send("PUT", "order/amend/keepPriority", "symbol=DECUSD&newQty=1&orderId=" + second);
+                trader.send("PUT", "order/amend/keepPriority", "symbol=DEC31USD&newQty=1&orderId=" + second);
         assertThat(smaller.json().get("amendedOrder").get("qty").asText()).isEqualTo("1.00000000");
-        assertThat(code(trader.send("PUT", "order/amend/keepPriority", "symbol=DECUSD&newQty=3&orderId=" + second)))
+        assertThat(code(trader.send("PUT", "order/amend/keepPriority", "symbol=DEC31USD&newQty=3&orderId=" + second)))
                 .isEqualTo(-1014);
     }
 
@@ -280,11 +261,12 @@ class SpotApiOverRestTest {
         trader.send(
                 "PUT",
                 "order/amend/keepPriority",
-                "symbol=DECUSD&newClientOrderId=smaller&orderId=" + first + "&newQty=" + (most - 1));
+                "symbol=DEC31USD&newClientOrderId=smaller&orderId=" + first + "&newQty=" + (most - 1));
         final String renamed = "&cancelReplaceMode=STOP_ON_FAILURE&cancelOrigClientOrderId=smaller";
         assertThat(code(trader.send("POST", "order/cancelReplace", limit("BUY", most * 2 + "", "70", renamed))))
                 .isEqualTo(-2010);
-        assertThat(trader.send("GET", "order", "symbol=DECUSD&orderId=" + first).text("status"))
+        assertThat(trader.send("GET", "order", "symbol=DEC31USD&orderId=" + first)
+                        .text("status"))
                 .isEqualTo("NEW");
         assertThat(trader.send("POST", "order/cancelReplace", limit("BUY", most + "", "70.5", replace))
                         .status())
@@ -294,25 +276,26 @@ class SpotApiOverRestTest {
     @Test
     void shouldRefuseAStopThatTheMarketHasReachedUnlessItWasTakenInTime() {
         tradeAt("101");
-        final String stop = "symbol=DECUSD&side=SELL&type=STOP_LOSS&quantity=1&stopPrice=";
+        final String stop = "symbol=DEC31USD&side=SELL&type=STOP_LOSS&quantity=1&stopPrice=";
 
         final Answer late = trader.send("POST", "order", stop + "120");
         assertThat(code(late)).isEqualTo(-2010);
         assertThat(late.text("msg")).isEqualTo("Order would trigger immediately.");
         assertThat(code(trader.send("POST", "order/test", stop + "101"))).isEqualTo(-2010);
-        assertThat(code(trader.send("POST", "order/oco", "symbol=DECUSD&side=SELL&quantity=1&price=150&stopPrice=120")))
+        assertThat(code(trader.send(
+                        "POST", "order/oco", "symbol=DEC31USD&side=SELL&quantity=1&price=150&stopPrice=120")))
                 .isEqualTo(-2010);
         trader.send("POST", "order", limit("SELL", "1", "150", "&newClientOrderId=single"));
         assertThat(code(trader.send(
                         "POST",
                         "order/oco",
-                        "symbol=DECUSD&side=SELL&quantity=1&price=150&stopPrice=120&limitClientOrderId=single")))
+                        "symbol=DEC31USD&side=SELL&quantity=1&price=150&stopPrice=120&limitClientOrderId=single")))
                 .isEqualTo(-2010);
 
         other.send("POST", "order", limit("BUY", "5", "100", ""));
         final long inTime = idOf(trader.send("POST", "order", stop + "100.5&newClientOrderId=guard"));
-        trader.send("POST", "order", "symbol=DECUSD&side=SELL&type=MARKET&quantity=1");
-        assertThat(trader.send("GET", "order", "symbol=DECUSD&orderId=" + inTime)
+        trader.send("POST", "order", "symbol=DEC31USD&side=SELL&type=MARKET&quantity=1");
+        assertThat(trader.send("GET", "order", "symbol=DEC31USD&orderId=" + inTime)
                         .text("status"))
                 .isEqualTo("FILLED");
         assertThat(idOf(trader.send("POST", "order", stop + "100.5&newClientOrderId=guard")))
@@ -324,7 +307,7 @@ class SpotApiOverRestTest {
     void shouldSellForAnAmount() {
         other.send("POST", "order", limit("BUY", "1", "101", ""));
         other.send("POST", "order", limit("BUY", "5", "100", ""));
-        final String sale = "symbol=DECUSD&side=SELL&type=MARKET&quoteOrderQty=251&newClientOrderId=cash";
+        final String sale = "symbol=DEC31USD&side=SELL&type=MARKET&quoteOrderQty=251&newClientOrderId=cash";
 
         final Answer sold = trader.send("POST", "order", sale);
         assertThat(sold.text("cummulativeQuoteQty")).isEqualTo("251.00000000");
@@ -335,9 +318,9 @@ class SpotApiOverRestTest {
     @Test
     void shouldCompareBothIdsOfAnOrder() {
         trader.send("POST", "order", limit("BUY", "2", "70", "&newClientOrderId=a3"));
-        trader.send("DELETE", "order", "symbol=DECUSD&origClientOrderId=a3");
+        trader.send("DELETE", "order", "symbol=DEC31USD&origClientOrderId=a3");
         final long id = idOf(trader.send("POST", "order", limit("BUY", "2", "70", "&newClientOrderId=a1")));
-        final String order = "symbol=DECUSD&orderId=" + id + "&origClientOrderId=";
+        final String order = "symbol=DEC31USD&orderId=" + id + "&origClientOrderId=";
 
         assertThat(code(trader.send("GET", "order", order + "a2"))).isEqualTo(-2039);
         assertThat(code(trader.send("DELETE", "order", order + "a2"))).isEqualTo(-2011);
@@ -347,9 +330,9 @@ class SpotApiOverRestTest {
                         .get("clientOrderId")
                         .asText())
                 .isEqualTo("a3");
-        assertThat(idOf(trader.send("GET", "order", "symbol=DECUSD&origClientOrderId=a3")))
+        assertThat(idOf(trader.send("GET", "order", "symbol=DEC31USD&origClientOrderId=a3")))
                 .isEqualTo(id);
-        final String cancel = "symbol=DECUSD&origClientOrderId=a3&cancelRestrictions=";
+        final String cancel = "symbol=DEC31USD&origClientOrderId=a3&cancelRestrictions=";
         assertThat(code(trader.send("DELETE", "order", cancel + "ONLY_PARTIALLY_FILLED")))
                 .isEqualTo(-2011);
         assertThat(trader.send("DELETE", "order", cancel + "ONLY_NEW").status()).isEqualTo(200);
@@ -358,10 +341,10 @@ class SpotApiOverRestTest {
     @Test
     void shouldCancelAPairAsOneWhenAllIsCancelled() {
         trader.send("POST", "order", limit("BUY", "2", "70", ""));
-        trader.send("POST", "order/oco", "symbol=DECUSD&side=SELL&quantity=1&price=150&stopPrice=60");
+        trader.send("POST", "order/oco", "symbol=DEC31USD&side=SELL&quantity=1&price=150&stopPrice=60");
 
         final JsonNode all =
-                trader.send("DELETE", "openOrders", "symbol=DECUSD").json();
+                trader.send("DELETE", "openOrders", "symbol=DEC31USD").json();
         assertThat(all).hasSize(2);
         assertThat(all.get(1).get("listOrderStatus").asText()).isEqualTo("ALL_DONE");
         assertThat(all.get(1).get("orderReports").findValuesAsText("status")).containsExactly("CANCELED", "CANCELED");
@@ -369,9 +352,9 @@ class SpotApiOverRestTest {
 
     @Test
     void shouldTellFeesAndLimitsWhereClientsLookForThem() {
-        final Answer fees = trader.signed("GET", "/sapi/v1/asset/tradeFee", "symbol=DECUSD");
+        final Answer fees = trader.signed("GET", "/sapi/v1/asset/tradeFee", "symbol=DEC31USD");
         assertThat(fees.json().get(0).get("takerCommission"))
-                .isEqualTo(trader.send("GET", "account/commission", "symbol=DECUSD")
+                .isEqualTo(trader.send("GET", "account/commission", "symbol=DEC31USD")
                         .json()
                         .get("standardCommission")
                         .get("taker"));
@@ -384,7 +367,7 @@ class SpotApiOverRestTest {
         final Answer killed = trader.send(
                 "POST",
                 "order",
-                "symbol=DECUSD&side=BUY&type=LIMIT&timeInForce=FOK&quantity=1&price=70&newOrderRespType=RESULT");
+                "symbol=DEC31USD&side=BUY&type=LIMIT&timeInForce=FOK&quantity=1&price=70&newOrderRespType=RESULT");
         assertThat(killed.text("expiryReason")).isEqualTo("UNFILLED_FOK_ORDER_EXPIRED");
     }
 
@@ -403,7 +386,7 @@ class SpotApiOverRestTest {
         final Answer placed = trader.send(
                 "POST",
                 "orderList/oco",
-                "symbol=DECUSD&side=SELL&quantity=1&aboveType=LIMIT_MAKER&abovePrice=150"
+                "symbol=DEC31USD&side=SELL&quantity=1&aboveType=LIMIT_MAKER&abovePrice=150"
                         + "&belowType=STOP_LOSS_LIMIT&belowStopPrice=60&belowPrice=59&belowTimeInForce=GTC"
                         + "&aboveClientOrderId=profit&belowClientOrderId=loss&listClientOrderId=both");
 
@@ -419,8 +402,12 @@ class SpotApiOverRestTest {
                         .asLong())
                 .isEqualTo(list);
         final Answer cancelled =
-                trader.send("DELETE", "orderList", "symbol=DECUSD&listClientOrderId=both&orderListId=" + list);
+                trader.send("DELETE", "orderList", "symbol=DEC31USD&listClientOrderId=both&orderListId=" + list);
         assertThat(cancelled.text("listOrderStatus")).isEqualTo("ALL_DONE");
-        assertThat(trader.send("GET", "openOrders", "symbol=DECUSD").json()).isEmpty();
+        assertThat(trader.send("GET", "openOrders", "symbol=DEC31USD").json()).isEmpty();
+    }
+
+    private static String limit(final String side, final String quantity, final String price, final String more) {
+        return SpotApiClient.limit("DEC31USD", side, quantity, price, more);
     }
 }

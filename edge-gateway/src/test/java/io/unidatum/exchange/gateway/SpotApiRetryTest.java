@@ -1,21 +1,25 @@
 package io.unidatum.exchange.gateway;
 
 import static io.unidatum.exchange.gateway.SpotApiClient.code;
-import static io.unidatum.exchange.gateway.SpotApiClient.limit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.gateway.RestClient.Answer;
-import java.time.Duration;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The same order sent again under the same client's id, each time with a new time stamp and signature. */
 class SpotApiRetryTest {
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(22);
+
     /** Behind it, a time stamp shows that the request is not the one from before. */
     private static final long LATER_MS = 1_500;
+
+    /** A client's clock may be up to a second ahead. */
+    private static final long AHEAD_MS = 900;
 
     private static EdgeGateway gateway;
     private static SpotApiClient trader;
@@ -23,25 +27,17 @@ class SpotApiRetryTest {
 
     @BeforeAll
     static void start() {
-        final long key = Exchange.shared().createApiKey(1007, true, true);
-        final long otherKey = Exchange.shared().createApiKey(1008, true, true);
-        gateway = Exchange.shared().gateway(ctx -> ctx.testAccounts = false);
+        final long key = SANDBOX.exchange().createApiKey(22007, true, true);
+        final long otherKey = SANDBOX.exchange().createApiKey(22008, true, true);
+        gateway = SANDBOX.sharedGateway();
         trader = new SpotApiClient(gateway.restPort(), key);
         other = new SpotApiClient(gateway.restPort(), otherKey);
-        await().atMost(Duration.ofSeconds(60))
-                .until(() -> trader.send("GET", "account", "").status() == 200
-                        && other.send("GET", "account", "").status() == 200);
-    }
-
-    @AfterAll
-    static void stop() {
-        gateway.close();
     }
 
     @AfterEach
     void cancelAll() {
-        trader.send("DELETE", "openOrders", "symbol=DECUSD");
-        other.send("DELETE", "openOrders", "symbol=DECUSD");
+        trader.send("DELETE", "openOrders", "symbol=DEC22USD");
+        other.send("DELETE", "openOrders", "symbol=DEC22USD");
     }
 
     @Test
@@ -53,7 +49,7 @@ class SpotApiRetryTest {
 
         assertThat(first.status()).isEqualTo(200);
         assertThat(id(again)).isEqualTo(id(first));
-        assertThat(trader.send("GET", "openOrders", "symbol=DECUSD").json()).hasSize(1);
+        assertThat(trader.send("GET", "openOrders", "symbol=DEC22USD").json()).hasSize(1);
         assertThat(trader.send("POST", "order", limit("BUY", "1", "51", "&newClientOrderId=open"))
                         .text("msg"))
                 .isEqualTo("Duplicate order sent.");
@@ -62,22 +58,22 @@ class SpotApiRetryTest {
     @Test
     void shouldNotBuyTwiceWhatWasFilled() {
         other.send("POST", "order", limit("SELL", "5", "52", ""));
-        final String order = "symbol=DECUSD&side=BUY&type=MARKET&quantity=1&newClientOrderId=filled";
+        final String order = "symbol=DEC22USD&side=BUY&type=MARKET&quantity=1&newClientOrderId=filled";
 
         final Answer first = trader.send("POST", "order", order);
-        final Answer again = trader.sendAt(System.currentTimeMillis() + 900, "POST", "order", order);
+        final Answer again = trader.sendAt(System.currentTimeMillis() + AHEAD_MS, "POST", "order", order);
 
         assertThat(first.text("status")).isEqualTo("FILLED");
         assertThat(id(again)).isEqualTo(id(first));
         assertThat(again.text("status")).isEqualTo("FILLED");
-        assertThat(other.send("GET", "openOrders", "symbol=DECUSD")
+        assertThat(other.send("GET", "openOrders", "symbol=DEC22USD")
                         .json()
                         .get(0)
                         .get("executedQty")
                         .asText())
                 .isEqualTo("1.00000000");
         final Answer another =
-                trader.send("POST", "order", "symbol=DECUSD&side=BUY&type=MARKET&quantity=2&newClientOrderId=filled");
+                trader.send("POST", "order", "symbol=DEC22USD&side=BUY&type=MARKET&quantity=2&newClientOrderId=filled");
         assertThat(id(another)).isGreaterThan(id(first));
     }
 
@@ -87,34 +83,34 @@ class SpotApiRetryTest {
         final long signedMs = System.currentTimeMillis();
         final Answer first = trader.sendAt(signedMs, "POST", "order", order);
         final long answeredMs = System.currentTimeMillis();
-        trader.send("DELETE", "order", "symbol=DECUSD&orderId=" + id(first));
+        trader.send("DELETE", "order", "symbol=DEC22USD&orderId=" + id(first));
 
         // Overheard, and sent once more as it was.
         final Answer replayed = trader.sendAt(signedMs, "POST", "order", order);
         assertThat(replayed.text("msg")).isEqualTo("Duplicate order sent.");
-        await().atMost(Duration.ofSeconds(10)).until(() -> System.currentTimeMillis() > answeredMs + LATER_MS);
-        final Answer second = trader.send("POST", "order", order);
-        final Answer again = trader.send("POST", "order", order);
+        final long laterMs = timestampAfter(answeredMs);
+        final Answer second = trader.sendAt(laterMs, "POST", "order", order);
+        final Answer again = trader.sendAt(laterMs + 1, "POST", "order", order);
 
         assertThat(second.status()).as(second.json().toString()).isEqualTo(200);
         assertThat(id(second)).isGreaterThan(id(first));
         assertThat(id(again)).isEqualTo(id(second));
-        assertThat(trader.send("GET", "openOrders", "symbol=DECUSD").json()).hasSize(1);
+        assertThat(trader.send("GET", "openOrders", "symbol=DEC22USD").json()).hasSize(1);
     }
 
     @Test
     void shouldTryAgainWhatWasRefused() {
         other.send("POST", "order", limit("SELL", "1", "54", ""));
-        final String order = "symbol=DECUSD&side=BUY&type=LIMIT_MAKER&quantity=1&price=54&newClientOrderId=refused";
+        final String order = "symbol=DEC22USD&side=BUY&type=LIMIT_MAKER&quantity=1&price=54&newClientOrderId=refused";
         final long signedMs = System.currentTimeMillis();
         assertThat(code(trader.sendAt(signedMs, "POST", "order", order))).isEqualTo(-2010);
         final long answeredMs = System.currentTimeMillis();
-        other.send("DELETE", "openOrders", "symbol=DECUSD");
+        other.send("DELETE", "openOrders", "symbol=DEC22USD");
 
         assertThat(code(trader.sendAt(signedMs, "POST", "order", order))).isEqualTo(-2010);
-        await().atMost(Duration.ofSeconds(10)).until(() -> System.currentTimeMillis() > answeredMs + LATER_MS);
-        final Answer placed = trader.send("POST", "order", order);
-        final Answer again = trader.send("POST", "order", order);
+        final long laterMs = timestampAfter(answeredMs);
+        final Answer placed = trader.sendAt(laterMs, "POST", "order", order);
+        final Answer again = trader.sendAt(laterMs + 1, "POST", "order", order);
 
         assertThat(placed.status()).as(placed.json().toString()).isEqualTo(200);
         assertThat(id(again)).isEqualTo(id(placed));
@@ -122,5 +118,13 @@ class SpotApiRetryTest {
 
     private static long id(final Answer answer) {
         return answer.json().path("orderId").asLong();
+    }
+
+    private static String limit(final String side, final String quantity, final String price, final String more) {
+        return SpotApiClient.limit("DEC22USD", side, quantity, price, more);
+    }
+
+    private static long timestampAfter(final long answeredMs) {
+        return await().until(() -> System.currentTimeMillis() + AHEAD_MS, timeMs -> timeMs > answeredMs + LATER_MS);
     }
 }

@@ -1,11 +1,9 @@
 package io.unidatum.exchange.gateway;
 
-import static io.unidatum.exchange.gateway.SpotApiClient.limit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import org.assertj.core.data.Offset;
@@ -13,26 +11,28 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The spot API's market data streams and its WebSocket API. */
 class SpotApiStreamsTest {
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(32);
+
     private static EdgeGateway gateway;
     private static RestClient open;
     private static long key;
+    private static int markers;
     private static SpotApiClient trader;
     private static SpotApiClient other;
 
     @BeforeAll
     static void start() {
-        key = Exchange.shared().createApiKey(1009, true, true);
-        final long otherKey = Exchange.shared().createApiKey(1010, true, true);
-        gateway = Exchange.shared().gateway(ctx -> ctx.testAccounts = false);
-        open = new RestClient(gateway.restPort());
+        key = SANDBOX.exchange().createApiKey(32009, true, true);
+        final long otherKey = SANDBOX.exchange().createApiKey(32010, true, true);
+        gateway = SANDBOX.gateway(ctx -> ctx.testAccounts = false);
+        open = SANDBOX.rest(gateway);
         trader = new SpotApiClient(gateway.restPort(), key);
         other = new SpotApiClient(gateway.restPort(), otherKey);
-        await().atMost(Duration.ofSeconds(60))
-                .until(() -> trader.send("GET", "account", "").status() == 200
-                        && open.get("/api/v3/depth?symbol=DECUSD").status() == 200);
     }
 
     @AfterAll
@@ -48,15 +48,17 @@ class SpotApiStreamsTest {
 
     @AfterEach
     void cancelAll() {
-        trader.send("DELETE", "openOrders", "symbol=DECUSD");
-        other.send("DELETE", "openOrders", "symbol=DECUSD");
+        // The feed must not bring this test's trades to the next one.
+        depth();
+        trader.send("DELETE", "openOrders", "symbol=DEC32USD");
+        other.send("DELETE", "openOrders", "symbol=DEC32USD");
     }
 
     @Test
     void shouldTellEachChangeOfTheWholeBook() {
         final Random random = new Random(17);
         other.send("POST", "order", limit("BUY", "1", "60", ""));
-        try (WsClient client = WsClient.connect(gateway.webSocketPort(), "/ws/decusd@depth@100ms")) {
+        try (WsClient client = WsClient.connect(gateway.webSocketPort(), "/ws/dec32usd@depth@100ms")) {
             client.next(message -> message.has("u"));
             final FollowedBook book = new FollowedBook(depth());
             for (int round = 0; round < 5; round++) {
@@ -67,7 +69,7 @@ class SpotApiStreamsTest {
                             .send("POST", "order", limit(isBuy ? "BUY" : "SELL", "1", "" + price, ""));
                 }
                 if (round == 2) {
-                    trader.send("DELETE", "openOrders", "symbol=DECUSD");
+                    trader.send("DELETE", "openOrders", "symbol=DEC32USD");
                 }
                 final JsonNode now = depth();
                 while (book.sequence() < now.get("lastUpdateId").asLong()) {
@@ -78,29 +80,16 @@ class SpotApiStreamsTest {
         }
     }
 
-    /** A book that stands still for longer than it is told of: then both ways to see it can be compared. */
-    private static JsonNode depth() {
-        final JsonNode[] seen = {null};
-        await().atMost(Duration.ofSeconds(20))
-                .pollInterval(Duration.ofMillis(300))
-                .until(() -> {
-                    final JsonNode before = seen[0];
-                    seen[0] = open.get("/api/v3/depth?symbol=DECUSD&limit=5000").json();
-                    return seen[0].equals(before);
-                });
-        return seen[0];
-    }
-
     @Test
     void shouldSendSeveralStreamsWithTheirNames() {
         try (WsClient client = WsClient.connect(
-                gateway.webSocketPort(), "/stream?streams=decusd@trade/DECUSD@aggTrade/decusd@bookTicker")) {
-            client.send(
-                    "{\"method\":\"SUBSCRIBE\",\"params\":[\"decusd@depth5@100ms\",\"decusd@miniTicker\"],\"id\":7}");
+                gateway.webSocketPort(), "/stream?streams=dec32usd@trade/DEC32USD@aggTrade/dec32usd@bookTicker")) {
+            client.send("{\"method\":\"SUBSCRIBE\",\"params\":[\"dec32usd@depth5@100ms\",\"dec32usd@miniTicker\"],"
+                    + "\"id\":7}");
             assertThat(client.next(message -> message.has("id")).toString()).isEqualTo("{\"result\":null,\"id\":7}");
             client.send("{\"method\":\"LIST_SUBSCRIPTIONS\",\"id\":\"list\"}");
             assertThat(client.next(message -> message.has("id")).get("result")).hasSize(5);
-            client.send("{\"method\":\"SUBSCRIBE\",\"params\":[\"decusd@nothing\"],\"id\":8}");
+            client.send("{\"method\":\"SUBSCRIBE\",\"params\":[\"dec32usd@nothing\"],\"id\":8}");
             assertThat(client.next(message -> message.has("id"))
                             .get("error")
                             .get("code")
@@ -111,30 +100,30 @@ class SpotApiStreamsTest {
             other.send("POST", "order", limit("SELL", "2", "120", ""));
             trader.send("POST", "order", limit("BUY", "3", "120", ""));
 
-            final JsonNode aggregate = data(client, "decusd@aggTrade");
+            final JsonNode aggregate = data(client, "dec32usd@aggTrade");
             assertThat(aggregate.get("q").asText()).isEqualTo("3.00000000");
             assertThat(aggregate.get("l").asLong())
                     .isGreaterThan(aggregate.get("f").asLong());
-            assertThat(data(client, "decusd@miniTicker").get("c").asText()).isNotEmpty();
-            client.send("{\"method\":\"SUBSCRIBE\",\"params\":[\"decusd@nothing\",\"!miniTicker@arr\"],\"id\":8}");
+            assertThat(data(client, "dec32usd@miniTicker").get("c").asText()).isNotEmpty();
+            client.send("{\"method\":\"SUBSCRIBE\",\"params\":[\"dec32usd@nothing\",\"!miniTicker@arr\"],\"id\":8}");
             assertThat(client.next(message -> message.has("id")).has("error")).isFalse();
-            assertThat(data(client, "!miniTicker@arr").findValuesAsText("s")).contains("DECUSD");
-            client.send("{\"method\":\"UNSUBSCRIBE\",\"params\":[\"decusd@miniTicker\"],\"id\":9}");
+            assertThat(data(client, "!miniTicker@arr").findValuesAsText("s")).contains("DEC32USD");
+            client.send("{\"method\":\"UNSUBSCRIBE\",\"params\":[\"dec32usd@miniTicker\"],\"id\":9}");
             client.next(message -> message.path("id").asInt() == 9);
         }
     }
 
     @Test
     void shouldTellTimesInMicrosecondsToWhoAsksForThem() {
-        try (WsClient client =
-                        WsClient.connect(gateway.webSocketPort(), "/stream?streams=decusd@trade&timeUnit=MICROSECOND");
+        try (WsClient client = WsClient.connect(
+                        gateway.webSocketPort(), "/stream?streams=dec32usd@trade&timeUnit=MICROSECOND");
                 WsClient api = WsClient.connect(gateway.webSocketPort(), "/ws-api/v3?timeUnit=microsecond")) {
             api.send("{\"id\":1,\"method\":\"time\"}");
             final long nowUs = api.next().get("result").get("serverTime").asLong();
             assertThat(nowUs / 1_000).isCloseTo(System.currentTimeMillis(), Offset.offset(10_000L));
             other.send("POST", "order", limit("SELL", "1", "120", ""));
             trader.send("POST", "order", limit("BUY", "1", "120", ""));
-            assertThat(data(client, "decusd@trade").get("T").asLong()).isCloseTo(nowUs, Offset.offset(10_000_000L));
+            assertThat(data(client, "dec32usd@trade").get("T").asLong()).isCloseTo(nowUs, Offset.offset(10_000_000L));
         }
     }
 
@@ -157,7 +146,7 @@ class SpotApiStreamsTest {
                             "price", "121",
                             "quantity", "2",
                             "side", "BUY",
-                            "symbol", "DECUSD",
+                            "symbol", "DEC32USD",
                             "timeInForce", "GTC",
                             "type", "LIMIT")));
             final JsonNode accepted = event(client, "executionReport");
@@ -172,11 +161,11 @@ class SpotApiStreamsTest {
             assertThat(filled.get("N").asText()).isEqualTo("USD");
             assertThat(filled.get("m").asBoolean()).isTrue();
             assertThat(event(client, "outboundAccountPosition").get("B").findValuesAsText("a"))
-                    .containsExactlyInAnyOrder("DEC", "USD");
-            trader.send("DELETE", "order", "symbol=DECUSD&origClientOrderId=told");
+                    .containsExactlyInAnyOrder("DEC32", "USD");
+            trader.send("DELETE", "order", "symbol=DEC32USD&origClientOrderId=told");
             assertThat(event(client, "executionReport").get("X").asText()).isEqualTo("CANCELED");
 
-            client.send("{\"id\":5,\"method\":\"depth\",\"params\":{\"symbol\":\"DECUSD\",\"limit\":5}}");
+            client.send("{\"id\":5,\"method\":\"depth\",\"params\":{\"symbol\":\"DEC32USD\",\"limit\":5}}");
             final JsonNode depth = client.next(message -> message.path("id").asInt() == 5);
             assertThat(depth.get("result").has("lastUpdateId")).isTrue();
             assertThat(depth.get("rateLimits").toString()).isEqualTo("[]");
@@ -204,7 +193,7 @@ class SpotApiStreamsTest {
                             "side",
                             "BUY",
                             "symbol",
-                            "DECUSD",
+                            "DEC32USD",
                             "timeInForce",
                             "GTC",
                             "type",
@@ -218,7 +207,7 @@ class SpotApiStreamsTest {
             final long list = trader.send(
                             "POST",
                             "order/oco",
-                            "symbol=DECUSD&side=SELL&quantity=1&price=190&stopPrice=20"
+                            "symbol=DEC32USD&side=SELL&quantity=1&price=190&stopPrice=20"
                                     + "&listClientOrderId=both&limitClientOrderId=profit&stopClientOrderId=loss")
                     .json()
                     .get("orderListId")
@@ -228,7 +217,7 @@ class SpotApiStreamsTest {
             assertThat(begun.get("L").asText()).isEqualTo("EXECUTING");
             assertThat(begun.get("C").asText()).isEqualTo("both");
             assertThat(begun.get("O").findValuesAsText("c")).containsExactly("loss", "profit");
-            trader.send("DELETE", "orderList", "symbol=DECUSD&orderListId=" + list);
+            trader.send("DELETE", "orderList", "symbol=DEC32USD&orderListId=" + list);
             assertThat(event(client, "listStatus").get("L").asText()).isEqualTo("ALL_DONE");
         }
     }
@@ -281,7 +270,7 @@ class SpotApiStreamsTest {
     @Test
     void shouldStillServeOurOwnProtocolOnAnyPath() {
         try (WsClient client = WsClient.connect(gateway.webSocketPort(), "/ws")) {
-            client.send("{\"type\":\"subscribe\",\"channel\":\"ticker\",\"symbol\":\"DEC/USD\"}");
+            client.send("{\"type\":\"subscribe\",\"channel\":\"ticker\",\"symbol\":\"DEC32/USD\"}");
             client.next("welcome");
             client.next("subscribed");
         }
@@ -291,14 +280,29 @@ class SpotApiStreamsTest {
     void shouldGreetWhoWaitsForItAndStillUnderstandTheSpotApi() {
         try (WsClient client = WsClient.connect(gateway.webSocketPort(), "/ws")) {
             client.next("welcome");
-            client.send("{\"method\":\"SUBSCRIBE\",\"params\":[\"decusd@bookTicker\"],\"id\":7}");
+            client.send("{\"method\":\"SUBSCRIBE\",\"params\":[\"dec32usd@bookTicker\"],\"id\":7}");
             assertThat(client.next(message -> message.path("id").asInt() == 7).has("error"))
                     .isFalse();
             client.send("{\"method\":\"LIST_SUBSCRIPTIONS\",\"id\":8}");
             assertThat(client.next(message -> message.path("id").asInt() == 8)
                             .path("result")
                             .toString())
-                    .isEqualTo("[\"decusd@bookTicker\"]");
+                    .isEqualTo("[\"dec32usd@bookTicker\"]");
         }
+    }
+
+    private static String limit(final String side, final String quantity, final String price, final String more) {
+        return SpotApiClient.limit("DEC32USD", side, quantity, price, more);
+    }
+
+    /** The book after all orders so far: it shows a marker order that is placed behind them. */
+    private static JsonNode depth() {
+        final String price = "1.%02d000000".formatted(++markers);
+        assertThat(other.send("POST", "order", limit("BUY", "1", price, "")).status())
+                .isEqualTo(200);
+        return await().until(
+                        () -> open.get("/api/v3/depth?symbol=DEC32USD&limit=5000")
+                                .json(),
+                        book -> book.path("bids").toString().contains('"' + price + '"'));
     }
 }

@@ -20,14 +20,17 @@ import java.util.Random;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.zip.CRC32;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Market data and private streams over real sockets, fed by a real md-publisher and a real cluster. */
 class WebSocketTest {
-    private static final String SYMBOL = "ETH/USD";
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(33);
+
+    private static final String SYMBOL = "ETH33/USD";
 
     private static EdgeGateway gateway;
     private static RestClient rest;
@@ -35,45 +38,33 @@ class WebSocketTest {
 
     @BeforeAll
     static void start() {
-        apiKey = Exchange.shared().createApiKey(1010, true, true);
-        gateway = Exchange.shared().gateway(ctx -> {
+        apiKey = SANDBOX.exchange().createApiKey(33010, true, true);
+        gateway = SANDBOX.gateway(ctx -> {
             ctx.limits.heartbeatInterval = Duration.ofMillis(500);
             ctx.limits.maxSubscriptionsPerConnection = 6;
         });
-        rest = new RestClient(gateway.restPort());
-        OrdersOverRestTest.awaitReady(rest);
-    }
-
-    @AfterAll
-    static void stop() {
-        gateway.close();
+        rest = SANDBOX.rest(gateway);
     }
 
     @AfterEach
     void cancelAll() {
-        for (int account = 1008; account <= 1010; account++) {
-            for (final JsonNode order : rest.as(account)
-                    .get("/api/v1/orders?status=open&limit=500")
-                    .json()
-                    .get("orders")) {
-                rest.as(account)
-                        .delete("/api/v1/orders/" + order.get("order_id").asText());
-            }
+        for (int account = 33008; account <= 33010; account++) {
+            assertThat(rest.as(account).delete("/api/v1/orders?all=true").status())
+                    .isEqualTo(200);
         }
     }
 
     @Test
     void shouldWelcomeThenSendSnapshotThenSubscribedThenUpdates() {
-        order(1008, "sell", "1", "2100");
+        order(33008, "sell", "1", "2100");
         awaitBook("asks", "2100");
         try (WsClient client = WsClient.connect(gateway.webSocketPort())) {
             final JsonNode welcome = client.next();
             assertThat(welcome.get("type").asText()).isEqualTo("welcome");
-            assertThat(welcome.get("symbols").toString())
-                    .isEqualTo("[\"DEC/USD\",\"BTC/USD\",\"ETH/USD\",\"DEC/BTC\"]");
+            assertThat(welcome.get("symbols")).extracting(JsonNode::asText).isEqualTo(Sandbox.allSymbols());
             assertThat(welcome.get("development_mode").asBoolean()).isTrue();
 
-            client.send("{\"type\":\"subscribe\",\"channel\":\"orderbook\",\"symbol\":\"ETH/USD\",\"depth\":20}");
+            client.send("{\"type\":\"subscribe\",\"channel\":\"orderbook\",\"symbol\":\"ETH33/USD\",\"depth\":20}");
 
             final JsonNode snapshot = client.next();
             assertThat(snapshot.get("type").asText()).isEqualTo("orderbook");
@@ -82,10 +73,10 @@ class WebSocketTest {
             assertThat(snapshot.get("asks").toString()).isEqualTo("[[\"2100\",\"1\"]]");
             final JsonNode subscribed = client.next();
             assertThat(subscribed.toString())
-                    .isEqualTo("{\"type\":\"subscribed\",\"channel\":\"orderbook\",\"symbol\":\"ETH/USD\","
+                    .isEqualTo("{\"type\":\"subscribed\",\"channel\":\"orderbook\",\"symbol\":\"ETH33/USD\","
                             + "\"depth\":20}");
 
-            order(1008, "sell", "2", "2099.5");
+            order(33008, "sell", "2", "2099.5");
 
             final JsonNode update = client.next();
             assertThat(update.get("snapshot").asBoolean()).isFalse();
@@ -95,7 +86,7 @@ class WebSocketTest {
             assertThat(update.get("asks").toString()).isEqualTo("[[\"2099.5\",\"2\"]]");
             assertThat(update.get("bids")).isEmpty();
 
-            client.send("{\"action\":\"unsubscribe\",\"channel\":\"orderbook\",\"symbols\":[\"ETH-USD\"]}");
+            client.send("{\"action\":\"unsubscribe\",\"channel\":\"orderbook\",\"symbols\":[\"ETH33-USD\"]}");
             assertThat(client.next("unsubscribed").get("symbol").asText()).isEqualTo(SYMBOL);
         }
     }
@@ -103,17 +94,17 @@ class WebSocketTest {
     @Test
     void shouldKeepAClientsBookEqualToTheRestBookWithoutAGap() {
         try (WsClient client = WsClient.connect(gateway.webSocketPort())) {
-            client.send("{\"type\":\"subscribe\",\"channel\":\"orderbook\",\"symbol\":\"ETH/USD\",\"depth\":5}");
+            client.send("{\"type\":\"subscribe\",\"channel\":\"orderbook\",\"symbol\":\"ETH33/USD\",\"depth\":5}");
             final Book book = new Book(client.next("orderbook"));
             final Random random = new Random(7);
             for (int i = 0; i < 120; i++) {
                 final boolean buy = random.nextBoolean();
                 final int price = 1990 + random.nextInt(20);
-                order(buy ? 1008 : 1009, buy ? "buy" : "sell", Integer.toString(1 + random.nextInt(3)), price + "");
+                order(buy ? 33008 : 33009, buy ? "buy" : "sell", Integer.toString(1 + random.nextInt(3)), price + "");
             }
-            await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+            await().untilAsserted(() -> {
                 final JsonNode expected =
-                        rest.get("/api/v1/market/ETH-USD/orderbook?depth=5").json();
+                        rest.get("/api/v1/market/ETH33-USD/orderbook?depth=5").json();
                 while (book.sequence < expected.get("sequence").asLong()) {
                     book.apply(client.next("orderbook"));
                 }
@@ -127,19 +118,19 @@ class WebSocketTest {
     @Test
     void shouldSendTradesAndTickersOfManySymbols() {
         // Once this order is in the book, the feed has also told the trades of earlier tests.
-        order(1008, "sell", "1", "2050");
+        order(33008, "sell", "1", "2050");
         awaitBook("asks", "2050");
         try (WsClient client = WsClient.connect(gateway.webSocketPort())) {
-            client.send("{\"action\":\"subscribe\",\"channel\":\"trades\",\"symbols\":[\"ETH/USD\",\"BTC-USD\"],"
+            client.send("{\"action\":\"subscribe\",\"channel\":\"trades\",\"symbols\":[\"ETH33/USD\",\"BTC33-USD\"],"
                     + "\"id\":\"a\"}");
             assertThat(client.next("trades").get("snapshot").asBoolean()).isTrue();
             assertThat(client.next("subscribed").get("symbol").asText()).isEqualTo(SYMBOL);
-            assertThat(client.next("subscribed").get("symbol").asText()).isEqualTo("BTC/USD");
-            client.send("{\"type\":\"subscribe\",\"channel\":\"ticker\",\"symbol\":\"ETH/USD\"}");
+            assertThat(client.next("subscribed").get("symbol").asText()).isEqualTo("BTC33/USD");
+            client.send("{\"type\":\"subscribe\",\"channel\":\"ticker\",\"symbol\":\"ETH33/USD\"}");
             assertThat(client.next("ticker").get("snapshot").asBoolean()).isTrue();
             client.next("subscribed");
 
-            order(1009, "buy", "1", "2050");
+            order(33009, "buy", "1", "2050");
 
             final JsonNode trades = client.next("trades");
             assertThat(trades.get("snapshot").asBoolean()).isFalse();
@@ -156,16 +147,16 @@ class WebSocketTest {
     @Test
     void shouldStreamAnAccountsOwnEventsAfterItsSnapshot() {
         try (WsClient client = WsClient.connect(gateway.webSocketPort())) {
-            client.send("{\"type\":\"auth\",\"account\":\"1009\"}");
-            assertThat(client.next("authenticated").get("account").asText()).isEqualTo("1009");
+            client.send("{\"type\":\"auth\",\"account\":\"33009\"}");
+            assertThat(client.next("authenticated").get("account").asText()).isEqualTo("33009");
             client.send("{\"type\":\"subscribe\",\"channel\":\"account\"}");
             final JsonNode snapshot = client.next("account");
             assertThat(snapshot.get("snapshot").asBoolean()).isTrue();
             assertThat(snapshot.get("balances")).hasSize(4);
             assertThat(client.next().get("type").asText()).isEqualTo("subscribed");
 
-            final JsonNode placed = order(1009, "buy", "2", "1500");
-            order(1008, "sell", "1", "1500");
+            final JsonNode placed = order(33009, "buy", "2", "1500");
+            order(33008, "sell", "1", "1500");
 
             final String id = placed.get("order_id").asText();
             final JsonNode accepted = client.next(message -> event(message, "order"));
@@ -186,14 +177,15 @@ class WebSocketTest {
     @Test
     void shouldSendSnapshotsThatEveryLibraryTakes() {
         final int count = 2_304;
-        final String order = "{\"symbol\":\"ETH/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":1}";
+        final String order =
+                "{\"symbol\":\"ETH33/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":1}";
         final String batch = "{\"orders\":[" + String.join(",", Collections.nCopies(64, order)) + "]}";
         for (int i = 0; i < count; i += 64) {
-            assertThat(rest.as(1010).post("/api/v1/orders/batch", batch).status())
+            assertThat(rest.as(33010).post("/api/v1/orders/batch", batch).status())
                     .isEqualTo(200);
         }
         try (WsClient client = WsClient.connect(gateway.webSocketPort())) {
-            client.send("{\"type\":\"subscribe\",\"channel\":\"account\",\"account\":\"1010\"}");
+            client.send("{\"type\":\"subscribe\",\"channel\":\"account\",\"account\":\"33010\"}");
             final JsonNode snapshot = client.next("account");
             assertThat(snapshot.toString().length()).isLessThan(1 << 20);
             final int more = snapshot.get("more_orders").asInt();
@@ -203,7 +195,7 @@ class WebSocketTest {
             }
             assertThat(client.next().get("type").asText()).isEqualTo("subscribed");
         }
-        rest.as(1010).delete("/api/v1/orders?all=true");
+        rest.as(33010).delete("/api/v1/orders?all=true");
     }
 
     @Test
@@ -211,21 +203,21 @@ class WebSocketTest {
         final long cut;
         final String id;
         try (WsClient client = WsClient.connect(gateway.webSocketPort())) {
-            client.send("{\"type\":\"subscribe\",\"channel\":\"account\",\"account\":\"1009\"}");
+            client.send("{\"type\":\"subscribe\",\"channel\":\"account\",\"account\":\"33009\"}");
             client.next("subscribed");
-            id = order(1009, "buy", "2", "1400").get("order_id").asText();
+            id = order(33009, "buy", "2", "1400").get("order_id").asText();
             cut = client.next(message -> event(message, "order"))
                     .get("sequence")
                     .asLong();
         }
-        order(1008, "sell", "1", "1400");
-        final long missed = rest.as(1009)
+        order(33008, "sell", "1", "1400");
+        final long missed = rest.as(33009)
                 .delete("/api/v1/orders/" + id)
                 .json()
                 .get("sequence")
                 .asLong();
         try (WsClient client = WsClient.connect(gateway.webSocketPort())) {
-            client.send("{\"type\":\"subscribe\",\"channel\":\"account\",\"account\":\"1009\",\"from_sequence\":" + cut
+            client.send("{\"type\":\"subscribe\",\"channel\":\"account\",\"account\":\"33009\",\"from_sequence\":" + cut
                     + "}");
             assertThat(client.next("subscribed").get("resumed").asBoolean()).isTrue();
             final JsonNode again = client.next();
@@ -237,11 +229,11 @@ class WebSocketTest {
             final JsonNode cancelled = client.next(
                     message -> "cancelled".equals(message.at("/order/status").asText()));
             assertThat(cancelled.get("sequence").asLong()).isEqualTo(missed);
-            order(1009, "buy", "1", "1401");
+            order(33009, "buy", "1", "1401");
             client.next(message -> "1401".equals(message.at("/order/price").asText()));
         }
         try (WsClient client = WsClient.connect(gateway.webSocketPort())) {
-            client.send("{\"type\":\"subscribe\",\"channel\":\"account\",\"account\":\"1009\",\"from_sequence\":1}");
+            client.send("{\"type\":\"subscribe\",\"channel\":\"account\",\"account\":\"33009\",\"from_sequence\":1}");
             final JsonNode refused = client.next("error");
             assertThat(refused.get("code").asText()).isEqualTo("CANNOT_RESUME");
             assertThat(refused.get("message").asText()).contains("subscribe without from_sequence");
@@ -250,9 +242,8 @@ class WebSocketTest {
 
     @Test
     void shouldAuthenticateByASignatureOverTheConnectionsId() {
-        try (EdgeGateway strict = Exchange.shared().gateway(ctx -> ctx.testAccounts = false);
+        try (EdgeGateway strict = SANDBOX.gateway(ctx -> ctx.testAccounts = false);
                 WsClient client = WsClient.connect(strict.webSocketPort())) {
-            OrdersOverRestTest.awaitReady(new RestClient(strict.restPort()));
             final String id = client.next("welcome").get("connection_id").asText();
 
             client.send("{\"type\":\"subscribe\",\"channel\":\"account\"}");
@@ -260,9 +251,9 @@ class WebSocketTest {
             client.send(auth("another-connection"));
             assertThat(client.next("error").get("code").asText()).isEqualTo("INVALID_SIGNATURE");
             client.send(auth(id));
-            assertThat(client.next("authenticated").get("account").asText()).isEqualTo("1010");
+            assertThat(client.next("authenticated").get("account").asText()).isEqualTo("33010");
             client.send("{\"type\":\"subscribe\",\"channel\":\"account\"}");
-            assertThat(client.next("account").get("account").asText()).isEqualTo("1010");
+            assertThat(client.next("account").get("account").asText()).isEqualTo("33010");
         }
     }
 
@@ -293,12 +284,12 @@ class WebSocketTest {
             expectError(
                     client,
                     "INVALID_DEPTH",
-                    "{\"type\":\"subscribe\",\"channel\":\"orderbook\",\"symbol\":\"ETH/USD\",\"depth\":0}");
+                    "{\"type\":\"subscribe\",\"channel\":\"orderbook\",\"symbol\":\"ETH33/USD\",\"depth\":0}");
             expectError(
                     client,
                     "TOO_MANY_SUBSCRIPTIONS",
                     "{\"type\":\"subscribe\",\"channels\":[\"ticker\",\"trades\"],"
-                            + "\"symbols\":[\"ETH/USD\",\"BTC/USD\",\"DEC/USD\",\"DEC/BTC\"]}");
+                            + "\"symbols\":[\"ETH33/USD\",\"BTC33/USD\",\"DEC33/USD\",\"DEC33/BTC33\"]}");
             assertThat(client.send("{\"type\":\"ping\"}").next("pong").has("time"))
                     .isTrue();
         }
@@ -310,17 +301,17 @@ class WebSocketTest {
             client.next("welcome");
             for (final String id : new String[] {"7", "\"7\"", "123456789012345678901234567890", "\"\""}) {
                 for (final String message : new String[] {
-                    "\"type\":\"subscribe\",\"channel\":\"orderbook\",\"symbol\":\"ETH/USD\"",
-                    "\"type\":\"subscribe\",\"channel\":\"trades\",\"symbol\":\"ETH/USD\"",
-                    "\"type\":\"subscribe\",\"channel\":\"ticker\",\"symbol\":\"ETH/USD\"",
+                    "\"type\":\"subscribe\",\"channel\":\"orderbook\",\"symbol\":\"ETH33/USD\"",
+                    "\"type\":\"subscribe\",\"channel\":\"trades\",\"symbol\":\"ETH33/USD\"",
+                    "\"type\":\"subscribe\",\"channel\":\"ticker\",\"symbol\":\"ETH33/USD\"",
                     "\"type\":\"subscribe\",\"channel\":\"account\"",
                     "\"type\":\"unsubscribe\",\"channel\":\"account\"",
-                    "\"type\":\"unsubscribe\",\"channel\":\"ticker\",\"symbol\":\"ETH/USD\"",
-                    "\"type\":\"auth\",\"account\":\"1009\"",
+                    "\"type\":\"unsubscribe\",\"channel\":\"ticker\",\"symbol\":\"ETH33/USD\"",
+                    "\"type\":\"auth\",\"account\":\"33009\"",
                     "\"type\":\"logout\"",
                     "\"type\":\"ping\"",
                     "\"type\":\"heartbeat\"",
-                    "\"type\":\"subscribe\",\"channel\":\"tickers\",\"symbol\":\"ETH/USD\"",
+                    "\"type\":\"subscribe\",\"channel\":\"tickers\",\"symbol\":\"ETH33/USD\"",
                     "\"type\":\"subscribe\",\"channel\":\"ticker\",\"symbol\":\"DOGE/USD\"",
                     "\"type\":\"subscribe\",\"channel\":\"ticker\"",
                     "\"type\":\"dance\"",
@@ -340,23 +331,23 @@ class WebSocketTest {
         try (WsClient client = WsClient.connect(gateway.webSocketPort())) {
             client.next("welcome");
             client.send("{\"type\":\"subscribe\",\"channel\":\"ticker\","
-                    + "\"symbols\":[\"DEC/USD\",\"DOGE/USD\",\"ETH/USD\"]}");
+                    + "\"symbols\":[\"DEC33/USD\",\"DOGE/USD\",\"ETH33/USD\"]}");
             assertThat(client.next().get("message").asText()).contains("DOGE/USD");
             client.send("{\"type\":\"subscribe\",\"channels\":[\"ticker\",\"trades\"],"
-                    + "\"symbols\":[\"ETH/USD\",\"BTC/USD\",\"DEC/USD\",\"DEC/BTC\"]}");
+                    + "\"symbols\":[\"ETH33/USD\",\"BTC33/USD\",\"DEC33/USD\",\"DEC33/BTC33\"]}");
             assertThat(client.next().get("code").asText()).isEqualTo("TOO_MANY_SUBSCRIPTIONS");
-            client.send("{\"type\":\"subscribe\",\"channels\":[\"ticker\",\"account\"],\"symbol\":\"ETH/USD\","
+            client.send("{\"type\":\"subscribe\",\"channels\":[\"ticker\",\"account\"],\"symbol\":\"ETH33/USD\","
                     + "\"account\":\"5\"}");
             assertThat(client.next().get("code").asText()).isEqualTo("NOT_A_TEST_ACCOUNT");
 
-            client.send("{\"type\":\"subscribe\",\"channel\":\"account\",\"account\":\"1008\"}");
-            assertThat(client.next("subscribed").get("account").asText()).isEqualTo("1008");
-            client.send("{\"type\":\"subscribe\",\"channel\":\"account\",\"account\":\"1009\"}");
+            client.send("{\"type\":\"subscribe\",\"channel\":\"account\",\"account\":\"33008\"}");
+            assertThat(client.next("subscribed").get("account").asText()).isEqualTo("33008");
+            client.send("{\"type\":\"subscribe\",\"channel\":\"account\",\"account\":\"33009\"}");
             assertThat(client.next("error").get("code").asText()).isEqualTo("ALREADY_SUBSCRIBED");
             client.send("{\"type\":\"unsubscribe\",\"channel\":\"account\"}");
             client.next("unsubscribed");
-            client.send("{\"type\":\"subscribe\",\"channel\":\"account\",\"account\":\"1009\"}");
-            assertThat(client.next("subscribed").get("account").asText()).isEqualTo("1009");
+            client.send("{\"type\":\"subscribe\",\"channel\":\"account\",\"account\":\"33009\"}");
+            assertThat(client.next("subscribed").get("account").asText()).isEqualTo("33009");
         }
     }
 
@@ -373,7 +364,7 @@ class WebSocketTest {
         try (WsClient client = WsClient.connect(gateway.webSocketPort())) {
             client.next("welcome");
             client.send("{\"type\":\"ping\",\"id\":\"" + "x".repeat(40_000) + "\"}");
-            await().atMost(Duration.ofSeconds(30)).until(() -> client.isClosed());
+            await().until(() -> client.isClosed());
         }
     }
 
@@ -386,7 +377,7 @@ class WebSocketTest {
                                 URI.create("ws://127.0.0.1:" + gateway.webSocketPort()), new WebSocket.Listener() {})
                         .join())
                 .hasCauseInstanceOf(WebSocketHandshakeException.class);
-        try (EdgeGateway small = Exchange.shared().gateway(ctx -> ctx.limits.maxWebSocketConnections = 1);
+        try (EdgeGateway small = SANDBOX.gateway(ctx -> ctx.limits.maxWebSocketConnections = 1);
                 WsClient first = WsClient.connect(small.webSocketPort())) {
             first.next("welcome");
             assertThatThrownBy(() -> WsClient.connect(small.webSocketPort()))
@@ -414,14 +405,14 @@ class WebSocketTest {
         final RestClient.Answer answer = rest.as(account)
                 .post(
                         "/api/v1/orders",
-                        "{\"symbol\":\"ETH/USD\",\"side\":\"" + side + "\",\"type\":\"limit\",\"quantity\":" + quantity
-                                + ",\"price\":" + price + "}");
+                        "{\"symbol\":\"ETH33/USD\",\"side\":\"" + side + "\",\"type\":\"limit\",\"quantity\":"
+                                + quantity + ",\"price\":" + price + "}");
         assertThat(answer.status()).as(answer.json().toString()).isEqualTo(201);
         return answer.json();
     }
 
     private static void awaitBook(final String side, final String price) {
-        await().atMost(Duration.ofSeconds(30)).until(() -> rest.get("/api/v1/market/ETH-USD/orderbook")
+        await().until(() -> rest.get("/api/v1/market/ETH33-USD/orderbook")
                 .json()
                 .get(side)
                 .toString()

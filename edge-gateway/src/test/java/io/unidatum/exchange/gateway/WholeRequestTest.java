@@ -5,29 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.gateway.RestClient.Answer;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A request over REST that is not understood whole does nothing. */
 class WholeRequestTest {
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(21);
+
     private static final String ORDERS = "/api/v1/orders";
 
-    private static EdgeGateway gateway;
     private static RestClient trader;
 
     @BeforeAll
     static void start() {
-        gateway = Exchange.shared().gateway(ctx -> {});
-        trader = new RestClient(gateway.restPort()).as(1005);
-        OrdersOverRestTest.awaitReady(trader);
-        trader.delete(ORDERS + "?all=true");
-    }
-
-    @AfterAll
-    static void stop() {
-        gateway.close();
+        trader = SANDBOX.rest().as(21005);
     }
 
     @AfterEach
@@ -37,45 +31,45 @@ class WholeRequestTest {
 
     @Test
     void shouldCancelTheOrderThatTheQueryNamesAndNoOther() {
-        final String first = place("DEC/USD", "10", "first");
-        final String second = place("DEC/USD", "11", "second");
-        final String third = place("DEC/USD", "12", "third");
+        final String first = place("DEC21/USD", "10", "first");
+        final String second = place("DEC21/USD", "11", "second");
+        final String third = place("DEC21/USD", "12", "third");
 
-        final Answer byId = trader.delete(ORDERS + "?symbol=DEC-USD&order_id=" + first);
+        final Answer byId = trader.delete(ORDERS + "?symbol=DEC21-USD&order_id=" + first);
         assertThat(byId.status()).isEqualTo(200);
         assertThat(byId.text("order_id")).isEqualTo(first);
         assertThat(byId.text("status")).isEqualTo("cancelled");
         assertThat(open()).containsExactly(third, second);
 
-        assertThat(trader.delete(ORDERS + "?client_order_id=second&SYMBOL=decusd")
+        assertThat(trader.delete(ORDERS + "?client_order_id=second&SYMBOL=dec21usd")
                         .text("order_id"))
                 .isEqualTo(second);
-        assertThat(trader.delete(ORDERS + "/" + third + "?symbol=BTC-USD").code())
+        assertThat(trader.delete(ORDERS + "/" + third + "?symbol=BTC21-USD").code())
                 .isEqualTo("UNKNOWN_ORDER");
-        assertThat(trader.delete(ORDERS + "?symbol=BTC-USD&client_order_id=third")
+        assertThat(trader.delete(ORDERS + "?symbol=BTC21-USD&client_order_id=third")
                         .code())
                 .isEqualTo("UNKNOWN_ORDER");
         assertThat(open()).containsExactly(third);
         assertThat(trader.put(ORDERS + "?order_id=" + third, "{\"price\":13}").text("price"))
                 .isEqualTo("13");
-        assertThat(trader.delete(ORDERS + "/" + third + "?symbol=DEC-USD").text("status"))
+        assertThat(trader.delete(ORDERS + "/" + third + "?symbol=DEC21-USD").text("status"))
                 .isEqualTo("cancelled");
     }
 
     @Test
     void shouldCancelNothingIfAParameterIsUnknownEmptyOrDoubled() {
-        final String id = place("DEC/USD", "10", "stays");
+        final String id = place("DEC21/USD", "10", "stays");
         for (final String query : new String[] {
-            "symbol=DEC-USD&orderId=" + id,
-            "symbol=DEC-USD&price=90",
-            "symbol=DEC-USD&side=",
-            "symbol=DEC-USD&side",
+            "symbol=DEC21-USD&orderId=" + id,
+            "symbol=DEC21-USD&price=90",
+            "symbol=DEC21-USD&side=",
+            "symbol=DEC21-USD&side",
             "symbol=&side=buy",
-            "symbol=DEC-USD&symbol=BTC-USD",
-            "symbol=DEC-USD&Symbol=BTC-USD",
-            "symbol=DEC-USD;side=sell",
-            "symbol=DEC-USD&order_id=",
-            "symbol=DEC-USD&client_order_id=",
+            "symbol=DEC21-USD&symbol=BTC21-USD",
+            "symbol=DEC21-USD&Symbol=BTC21-USD",
+            "symbol=DEC21-USD;side=sell",
+            "symbol=DEC21-USD&order_id=",
+            "symbol=DEC21-USD&client_order_id=",
             "order_id=" + id + "&client_order_id=stays",
             "order_id=" + id + "&side=sell",
             "order_id=0",
@@ -87,7 +81,7 @@ class WholeRequestTest {
             assertThat(open()).as(query).containsExactly(id);
         }
         // A script's empty variable in place of the id.
-        assertThat(trader.delete(ORDERS + "/?symbol=DEC-USD").code()).isEqualTo("MISSING_FIELD");
+        assertThat(trader.delete(ORDERS + "/?symbol=DEC21-USD").code()).isEqualTo("MISSING_FIELD");
         assertThat(open()).containsExactly(id);
     }
 
@@ -97,7 +91,7 @@ class WholeRequestTest {
             "/health",
             ORDERS,
             ORDERS + "/1",
-            "/api/v1/quotes/DEC-USD",
+            "/api/v1/quotes/DEC21-USD",
             "/api/v1/account/balance",
             "/api/v1/account/positions",
             "/api/v1/account/info",
@@ -109,11 +103,11 @@ class WholeRequestTest {
             "/api/v1/settlement/trades/1",
             "/api/v1/market/assets",
             "/api/v1/market/symbols",
-            "/api/v1/market/DEC-USD/orderbook",
-            "/api/v1/market/orderbook/DEC/USD",
-            "/api/v1/market/DEC-USD/trades",
-            "/api/v1/market/DEC-USD/ticker",
-            "/api/v1/market/DEC-USD/auction"
+            "/api/v1/market/DEC21-USD/orderbook",
+            "/api/v1/market/orderbook/DEC21/USD",
+            "/api/v1/market/DEC21-USD/trades",
+            "/api/v1/market/DEC21-USD/ticker",
+            "/api/v1/market/DEC21-USD/auction"
         }) {
             refused("GET", path, null);
         }
@@ -128,8 +122,8 @@ class WholeRequestTest {
             refused("POST", path, "{}");
         }
         refused("PUT", ORDERS, "{}");
-        refused("PUT", "/api/v1/quotes/DEC-USD", "{}");
-        refused("DELETE", "/api/v1/quotes/DEC-USD", null);
+        refused("PUT", "/api/v1/quotes/DEC21-USD", "{}");
+        refused("DELETE", "/api/v1/quotes/DEC21-USD", null);
         assertThat(trader.get("/api/v1/account/info").text("status")).isEqualTo("active");
 
         final Answer empty = trader.get(ORDERS + "?client_order_id=");
@@ -140,14 +134,14 @@ class WholeRequestTest {
     @Test
     void shouldTakeAnEmptyBodyForNoneAndRefuseAnyOtherWhereNoneIsRead() {
         for (final String empty : new String[] {"{}", " { }\n", "null", ""}) {
-            final String id = place("DEC/USD", "10", "body");
+            final String id = place("DEC21/USD", "10", "body");
             assertThat(trader.send("DELETE", ORDERS + "/" + id, empty).text("status"))
                     .as(empty)
                     .isEqualTo("cancelled");
             assertThat(trader.send("GET", ORDERS + "/" + id, empty).text("order_id"))
                     .isEqualTo(id);
         }
-        final String id = place("DEC/USD", "10", "stays");
+        final String id = place("DEC21/USD", "10", "stays");
         for (final String query : new String[] {"?all=true", "/" + id, "?order_id=" + id}) {
             assertThat(trader.send("DELETE", ORDERS + query, "{\"side\":\"sell\"}")
                             .code())
@@ -159,13 +153,14 @@ class WholeRequestTest {
 
     @Test
     void shouldSayWhichFieldIsWrong() {
-        final String order = "{\"symbol\":\"DEC/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":10,";
+        final String order =
+                "{\"symbol\":\"DEC21/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":10,";
         assertThat(message(trader.post(ORDERS, order + "\"stopPrice\":9}"))).contains("\"stopPrice\"");
         assertThat(message(trader.post(ORDERS, order + "\"stop_price\":NaN}")))
                 .contains("\"stop_price\"", "NaN is not a number")
                 .doesNotContain("JsonReadFeature");
         assertThat(message(trader.post(ORDERS, order + "\"price\":11}"))).contains("\"price\"", "Duplicate");
-        assertThat(message(trader.post(ORDERS, order.replace("DEC/USD", "DOGE/USD") + "\"post_only\":true}")))
+        assertThat(message(trader.post(ORDERS, order.replace("DEC21/USD", "DOGE/USD") + "\"post_only\":true}")))
                 .contains("DOGE/USD");
         assertThat(message(trader.post(ORDERS, order + "\"time_in_force\":\"GTD\",\"expire_time\":1893456000}")))
                 .contains("milliseconds");

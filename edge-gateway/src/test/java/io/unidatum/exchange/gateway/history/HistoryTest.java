@@ -11,6 +11,7 @@ import io.unidatum.exchange.gateway.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.view.OrderFilter;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.gateway.view.Span;
+import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.runtime.postgres.LedgerProgress;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.OrderStatus;
@@ -28,7 +29,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -251,7 +251,8 @@ class HistoryTest {
     @Test
     void shouldStartWithoutADatabaseAndSayThatItIsNotThere() {
         assertThat(history.probe().join()).isTrue();
-        try (History none = new History("jdbc:postgresql://127.0.0.1:1/none", "nobody", "", INSTRUMENTS)) {
+        try (History none = new History(
+                "jdbc:postgresql://127.0.0.1:" + FreePorts.basePort(1) + "/none", "nobody", "", INSTRUMENTS)) {
             assertThatThrownBy(() -> none.probe().join()).hasRootCauseInstanceOf(IOException.class);
         }
     }
@@ -266,8 +267,7 @@ class HistoryTest {
                         "postgres",
                         "",
                         INSTRUMENTS)) {
-            await().atMost(30, TimeUnit.SECONDS).ignoreExceptions().until(() -> second.probe()
-                    .join());
+            await().ignoreExceptions().until(() -> second.probe().join());
         }
     }
 

@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 import io.aeron.Aeron;
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
+import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.protocol.FeedLayout;
+import io.unidatum.exchange.testing.Slow;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -14,9 +16,9 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A gateway that gets no processor for a moment while others take the feed: Aeron makes it deaf. */
+@Slow
 class DeafReceiverTest {
-    private static final int PORT = 18_432;
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final int PORT = FreePorts.basePort(1);
     private static final int ON_THE_WAY = 10;
     private static final long BYTES = 2L * FeedLayout.TERM_LENGTH;
 
@@ -61,7 +63,7 @@ class DeafReceiverTest {
                 OneTradeFeed feed = new OneTradeFeed(aeron, PORT)) {
             final Reader first = new Reader(quick);
             final Reader second = new Reader(slow);
-            await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(1)).until(() -> {
+            await().pollInterval(Duration.ofMillis(1)).until(() -> {
                 step(feed, first, second);
                 return !first.trades.isEmpty() && !second.trades.isEmpty();
             });
@@ -71,7 +73,7 @@ class DeafReceiverTest {
                 step(feed, first);
             }
             assertThat(second.trades).doesNotContain(feed.sequence());
-            await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(1)).until(() -> {
+            await().pollInterval(Duration.ofMillis(1)).until(() -> {
                 step(feed, first, second);
                 final long recent = feed.sequence() - ON_THE_WAY;
                 return first.trades.contains(recent) && second.trades.contains(recent);

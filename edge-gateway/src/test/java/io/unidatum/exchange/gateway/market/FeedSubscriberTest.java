@@ -7,19 +7,22 @@ import io.aeron.Aeron;
 import io.aeron.Publication;
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
+import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.protocol.FeedLayout;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.marketdata.TradeReportEncoder;
+import io.unidatum.exchange.testing.Slow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class FeedSubscriberTest {
     private static final long LIVENESS_NS = 1_200_000_000L;
-    private static final int PORT = 18_431;
+    private static final int PORT = FreePorts.basePort(1);
 
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
     private final List<FeedMessage> received = new ArrayList<>();
@@ -57,13 +60,11 @@ class FeedSubscriberTest {
     }
 
     private void awaitATrade(final Publication feed) {
-        await().atMost(Duration.ofSeconds(20))
-                .pollInterval(Duration.ofMillis(10))
-                .until(() -> {
-                    feed.offer(buffer, 0, trade());
-                    subscriber.doWork();
-                    return received.stream().anyMatch(FeedMessage.Trade.class::isInstance);
-                });
+        await().pollInterval(Duration.ofMillis(10)).until(() -> {
+            feed.offer(buffer, 0, trade());
+            subscriber.doWork();
+            return received.stream().anyMatch(FeedMessage.Trade.class::isInstance);
+        });
     }
 
     private int trade() {
