@@ -78,7 +78,7 @@ final class FeedDecoder {
         snapshot.wrapAndApplyHeader(buffer, offset, header);
         final Progress state = progress((int) snapshot.instrumentId());
         final long sequence = snapshot.instrumentSequence();
-        state.trades.onBook(image, sequence + 1, sequence);
+        state.trades.onBook(image, sequence + 1, sequence, out);
         if (sequence < state.bookSequence || sequence == state.bookSequence && !state.truncated) {
             return;
         }
@@ -112,7 +112,7 @@ final class FeedDecoder {
     private void onUpdate(final int image, final DirectBuffer buffer, final int offset, final List<FeedMessage> out) {
         update.wrapAndApplyHeader(buffer, offset, header);
         final Progress state = progress((int) update.instrumentId());
-        state.trades.onBook(image, update.firstSequence(), update.lastSequence());
+        state.trades.onBook(image, update.firstSequence(), update.lastSequence(), out);
         if (state.bookSequence < 0 || update.lastSequence() <= state.bookSequence) {
             return;
         }

@@ -124,12 +124,12 @@ public final class Market {
                 newTrades.add(trade);
             }
         } else if (message instanceof FeedMessage.MissingTrades missing) {
-            // The database has them, for who asks by REST.
+            // The trades before the gap must reach subscribers first. Afterwards, REST reads them from the database.
+            publishTrades();
             trades.clear();
             marks.clear();
             pastKnown = false;
-            missingAfter = told.hasTold(missing.before()) && newTrades.isEmpty() ? missingAfter : missing.after();
-            newTrades.clear();
+            missingAfter = told.hasTold(missing.before()) ? missingAfter : missing.after();
         } else if (message instanceof FeedMessage.Ticker now) {
             ticker = now;
             tickerChanged = true;
@@ -176,6 +176,23 @@ public final class Market {
         if (book.isKnown()) {
             groups.values().forEach(group -> group.publish(this));
         }
+        publishTrades();
+        if (tickerChanged) {
+            tickerChanged = false;
+            if (!tickerMembers.isEmpty()) {
+                final MarketMessage update = tickerMessage(false);
+                tickerMembers.forEach(member -> member.offer(update));
+            }
+        }
+        orders.publish();
+        if (book.isKnown() && !pending.isEmpty()) {
+            final List<ChannelSubscription> waiting = List.copyOf(pending);
+            pending.clear();
+            waiting.forEach(this::add);
+        }
+    }
+
+    private void publishTrades() {
         if (!newTrades.isEmpty()) {
             if (!tradeMembers.isEmpty()) {
                 final MarketMessage update = new MarketMessage(
@@ -191,19 +208,6 @@ public final class Market {
         if (tradesChanged) {
             tradesChanged = false;
             followers.forEach(MarketFollower::onTrades);
-        }
-        if (tickerChanged) {
-            tickerChanged = false;
-            if (!tickerMembers.isEmpty()) {
-                final MarketMessage update = tickerMessage(false);
-                tickerMembers.forEach(member -> member.offer(update));
-            }
-        }
-        orders.publish();
-        if (book.isKnown() && !pending.isEmpty()) {
-            final List<ChannelSubscription> waiting = List.copyOf(pending);
-            pending.clear();
-            waiting.forEach(this::add);
         }
     }
 

@@ -26,9 +26,10 @@ final class TradeOrder {
     private long lastTrade;
     private long deadlineNs;
 
-    /** All trades above one sequence and up to the present have been told. */
+    /** An image has sent every trade whose sequence is greater than {@code above} and at most {@code upTo}. */
     private static final class Told {
         private long above = NOTHING;
+        private long upTo = NOTHING;
         private long bookTo = NOTHING;
     }
 
@@ -38,14 +39,16 @@ final class TradeOrder {
     }
 
     /** Notes a book message by the first sequence that it covers; for a snapshot, the one behind it. */
-    void onBook(final int image, final long first, final long last) {
+    void onBook(final int image, final long first, final long last, final List<FeedMessage> out) {
         final Told told = told(image);
         if (told.above == NOTHING || told.bookTo != NOTHING && first > told.bookTo + 1) {
             told.above = last;
         }
         told.bookTo = Math.max(told.bookTo, last);
+        told.upTo = last;
         if (completeTo == NOTHING || told.above <= completeTo) {
             completeTo = Math.max(completeTo, last);
+            releaseWaiting(out);
         }
     }
 
@@ -56,17 +59,20 @@ final class TradeOrder {
         if (told.above == NOTHING || sequence <= told.above) {
             told.above = sequence - 1;
         }
+        // This moves back when the publisher repeats its latest trades: those after this one are still to come.
+        told.upTo = sequence;
         if (sequence <= lastTrade) {
             return;
         }
-        if (completeTo == NOTHING || sequence <= completeTo || told.above <= completeTo) {
-            letThrough(trade, out);
-            return;
-        }
         if (waiting.isEmpty()) {
+            if (completeTo == NOTHING || told.above <= completeTo) {
+                letThrough(trade, out);
+                return;
+            }
             deadlineNs = nowNs + TIMEOUT_NS;
         }
         waiting.put(sequence, trade);
+        releaseWaiting(out);
         if (waiting.size() > MAX_WAITING) {
             giveUp(out);
         } else {
@@ -81,18 +87,37 @@ final class TradeOrder {
         }
     }
 
+    /** One publisher may close the gap before another's trades and then stop, so that nobody sends them again. */
+    private void releaseWaiting(final List<FeedMessage> out) {
+        while (!waiting.isEmpty()) {
+            if (waiting.firstKey() <= completeTo) {
+                letThrough(waiting.pollFirstEntry().getValue(), out);
+            } else if (!extendCompleteRange()) {
+                return;
+            }
+        }
+    }
+
+    private boolean extendCompleteRange() {
+        for (final Told told : toldByImage.values()) {
+            if (told.above <= completeTo && completeTo < told.upTo) {
+                completeTo = told.upTo;
+                return true;
+            }
+        }
+        return false;
+    }
+
     private void giveUp(final List<FeedMessage> out) {
         final FeedMessage.Trade first = waiting.firstEntry().getValue();
         out.add(new FeedMessage.MissingTrades(first.instrumentId(), completeTo, first.sequence()));
-        List.copyOf(waiting.values()).forEach(trade -> letThrough(trade, out));
+        waiting.values().forEach(trade -> letThrough(trade, out));
+        waiting.clear();
     }
 
     private void letThrough(final FeedMessage.Trade trade, final List<FeedMessage> out) {
         lastTrade = trade.sequence();
         completeTo = Math.max(completeTo, lastTrade);
-        if (!waiting.isEmpty()) {
-            waiting.headMap(lastTrade, true).clear();
-        }
         out.add(trade);
     }
 

@@ -207,6 +207,18 @@ class MarketHubTest {
     }
 
     @Test
+    void shouldSendTheTradesBeforeAGapThatArrivesInTheSameBatch() {
+        final Client reader = new Client(0);
+        hub.onMessages(List.of(snapshot(), trade(1)));
+        hub.subscribe(reader, Channel.TRADES, DEC_USD, 0, null);
+
+        hub.onMessages(List.of(trade(2), new FeedMessage.MissingTrades(1, 2, 9), trade(9)));
+
+        assertThat(reader.tradeIds).containsExactly("1", "2", "9");
+        assertThat(reader.last.get("missing_after").asLong()).isEqualTo(2);
+    }
+
+    @Test
     void shouldReportNoGapWhereTheShortcutHasToldEveryTrade() {
         final Client reader = new Client(0);
         hub.onMessages(List.of(snapshot(), trade(1)));
@@ -280,6 +292,7 @@ class MarketHubTest {
         private final Map<String, String> bids = new TreeMap<>();
         private final Map<String, String> asks = new TreeMap<>();
         private final List<String> types = new ArrayList<>();
+        private final List<String> tradeIds = new ArrayList<>();
         private boolean writable = true;
         private int messages;
         private int snapshots;
@@ -307,6 +320,7 @@ class MarketHubTest {
         private void take(final JsonNode message) {
             messages++;
             last = message;
+            tradeIds.addAll(message.findValuesAsText("trade_id"));
             types.add(message.get("type").asText());
             if (!"orderbook".equals(message.get("type").asText())) {
                 return;
