@@ -44,6 +44,7 @@ final class Feed implements MarketListener {
     private final long tickerIntervalNs;
     private boolean live;
     private int receivers;
+    private Market resending;
     private int nextSnapshot;
     private int nextResync = NONE;
     private long snapshotDueNs;
@@ -84,6 +85,7 @@ final class Feed implements MarketListener {
         live = false;
         orders.reset();
         sentById.clear();
+        resending = null;
         resyncsDueNs.clear();
         nextSnapshot = 0;
         nextResync = NONE;
@@ -137,7 +139,7 @@ final class Feed implements MarketListener {
             return 0;
         }
         orders.doWork(nowNs, markets.all(), journalSequence, journalTime);
-        if (!markets.flush()) {
+        if (!markets.flush() || !finishResending()) {
             return 0;
         }
         int sentCount = 0;
@@ -153,6 +155,9 @@ final class Feed implements MarketListener {
         }
         if (nextResync != NONE) {
             sentCount += resyncNext(markets, journalTime);
+            if (!finishResending()) {
+                return sentCount;
+            }
         }
         if (nowNs - tickersDueNs >= 0) {
             tickersDueNs = nowNs + tickerIntervalNs;
@@ -209,12 +214,26 @@ final class Feed implements MarketListener {
         while (count < newestFirst.size() && newestFirst.get(count).time() > youngerThan) {
             count++;
         }
-        for (int i = count - 1; i >= 0; i--) {
-            if (!offer(encoder.trade(market, newestFirst.get(i)))) {
+        if (count > 0) {
+            final LastTrade oldest = newestFirst.get(count - 1);
+            if (!offer(encoder.trade(market, oldest))) {
                 return false;
             }
+            // Receivers assume that trades continue from here without a gap, so new ones must queue behind the rest.
+            final Sent sent = sent(market);
+            sent.tradesTo = oldest.instrumentSequence();
+            sent.tradesWait = true;
+            resending = market;
         }
         return true;
+    }
+
+    /** Returns false while back pressure holds up repeated trades, which no snapshot may overtake. */
+    private boolean finishResending() {
+        if (resending != null && sendWaitingTrades(resending)) {
+            resending = null;
+        }
+        return resending == null;
     }
 
     private int sendChangedTickers(final Markets markets) {
@@ -242,7 +261,13 @@ final class Feed implements MarketListener {
         final Sent sent = sent(market);
         if (sent.tradesWait) {
             final List<LastTrade> newestFirst = market.tradesAfter(sent.tradesTo, Market.KEPT_TRADES);
-            sent.tradesLeftOut |= newestFirst.size() == Market.KEPT_TRADES;
+            if (newestFirst.size() == Market.KEPT_TRADES) {
+                // Older trades may be gone. The jump in the book's sequence shows receivers where the gap is.
+                if (!offer(encoder.snapshot(market))) {
+                    return false;
+                }
+                sent.tradesLeftOut = true;
+            }
             for (int i = newestFirst.size() - 1; i >= 0; i--) {
                 final LastTrade trade = newestFirst.get(i);
                 if (!offer(encoder.trade(market, trade))) {

@@ -17,7 +17,9 @@ import io.unidatum.exchange.sbe.event.OrderRestedDecoder;
 import io.unidatum.exchange.sbe.event.TradeDecoder;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
@@ -35,6 +37,7 @@ final class Markets implements EventListener {
     private final Long2ObjectHashMap<Market> byId = new Long2ObjectHashMap<>();
     private final List<Market> inOrder = new ArrayList<>();
     private final List<Market> touched = new ArrayList<>();
+    private final Map<String, SavedTrades.KeptMarket> savedBySymbol = new HashMap<>();
     private final MarketListener listener;
     private final EventReader reader = new EventReader();
     private long sequence;
@@ -66,7 +69,25 @@ final class Markets implements EventListener {
         byId.put(instrumentId, market);
         inOrder.add(market);
         inOrder.sort(Comparator.comparingLong(Market::instrumentId));
+        restoreTradesOf(market);
         return market;
+    }
+
+    /** Restores saved trades. A market that is newer than the state image gets its own when the journal creates it. */
+    void restoreTrades(final SavedTrades saved) {
+        tradesKnownTo = saved.point().sequence();
+        savedBySymbol.putAll(saved.markets());
+        inOrder.forEach(this::restoreTradesOf);
+    }
+
+    private void restoreTradesOf(final Market market) {
+        final SavedTrades.KeptMarket saved = savedBySymbol.remove(market.symbol());
+        if (saved != null) {
+            saved.minutes().forEach(market.window()::restore);
+            for (int i = saved.trades().size() - 1; i >= 0; i--) {
+                market.keepTrade(saved.trades().get(i));
+            }
+        }
     }
 
     /** Puts an order into its book as a state image has it. */

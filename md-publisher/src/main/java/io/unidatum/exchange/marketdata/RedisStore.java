@@ -40,6 +40,9 @@ final class RedisStore implements AutoCloseable {
     private final RedisAsyncCommands<String, String> commands;
     private final RedisLease lease;
 
+    /** Whether Redis holds an earlier write. If so, no trade of a market that it lacks has been announced. */
+    private boolean hasEarlierWrite;
+
     private RedisStore(
             final ClientResources resources,
             final RedisClient client,
@@ -130,7 +133,8 @@ final class RedisStore implements AutoCloseable {
         writtenMinute.clear();
         publishedTo.clear();
         final String symbols = await(commands.hget(RedisKeys.STATUS, "symbols"));
-        if (symbols != null) {
+        hasEarlierWrite = symbols != null;
+        if (hasEarlierWrite) {
             for (final String symbol : symbols.split(",")) {
                 publishedTo.put(symbol, newestListed(symbol));
             }
@@ -168,6 +172,7 @@ final class RedisStore implements AutoCloseable {
             writtenMinute.put(market.symbol(), market.newestMinute());
             publishedTo.put(market.symbol(), market.sequence());
         }
+        hasEarlierWrite = true;
         return true;
     }
 
@@ -223,7 +228,7 @@ final class RedisStore implements AutoCloseable {
 
     /** The trades that subscribers were not told of; none where it is not known what they were told. */
     private List<LastTrade> news(final MarketImage market) {
-        final long before = publishedTo.getOrDefault(market.symbol(), Long.MAX_VALUE);
+        final long before = publishedTo.getOrDefault(market.symbol(), hasEarlierWrite ? 0 : Long.MAX_VALUE);
         return market.newTrades().stream()
                 .filter(trade -> trade.instrumentSequence() > before)
                 .toList();
@@ -234,6 +239,10 @@ final class RedisStore implements AutoCloseable {
             final String newest = await(commands.lindex(RedisKeys.trades(symbol), 0));
             return newest == null ? 0 : RedisDocuments.parseTrade(newest).instrumentSequence();
         } catch (final RedisException | IllegalArgumentException ex) {
+            if (ex instanceof RedisException && !String.valueOf(ex.getMessage()).contains("WRONGTYPE")) {
+                // Continuing after a timeout, for example, would skip the trades that nobody has announced yet.
+                throw ex;
+            }
             // Somebody else has spoilt it: it is written anew.
             return Long.MAX_VALUE;
         }

@@ -60,7 +60,7 @@ final class StartPoints {
         final Optional<SavedTrades> kept = trust == Trust.IMAGE_AND_KEPT_TRADES ? keptState() : Optional.empty();
         if (kept.isPresent()) {
             final JournalPoint keptPoint = kept.get().point();
-            restoreTrades(markets, kept.get());
+            markets.restoreTrades(kept.get());
             return new Beginning(
                     markets,
                     keptPoint.sequence() < imagePoint.sequence() ? keptPoint : imagePoint,
@@ -84,19 +84,6 @@ final class StartPoints {
         } catch (final RedisException ex) {
             LOG.warn("redis=DOWN - the trades of the last 24 hours are read from the journal instead");
             return Optional.empty();
-        }
-    }
-
-    private static void restoreTrades(final Markets markets, final SavedTrades kept) {
-        markets.tradesKnownTo(kept.point().sequence());
-        for (final Market market : markets.all()) {
-            final SavedTrades.KeptMarket keptMarket = kept.markets().get(market.symbol());
-            if (keptMarket != null) {
-                keptMarket.minutes().forEach(market.window()::restore);
-                for (int i = keptMarket.trades().size() - 1; i >= 0; i--) {
-                    market.keepTrade(keptMarket.trades().get(i));
-                }
-            }
         }
     }
 }

@@ -5,14 +5,23 @@ import static org.awaitility.Awaitility.await;
 
 import io.aeron.Aeron;
 import io.aeron.Publication;
+import io.aeron.Subscription;
+import io.aeron.logbuffer.FragmentHandler;
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.protocol.FeedLayout;
+import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.sbe.marketdata.BookSnapshotDecoder;
+import io.unidatum.exchange.sbe.marketdata.TradeReportDecoder;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +34,7 @@ import org.junit.jupiter.api.Test;
 
 class FeedTest implements JournalHandler {
     private static final Duration DEADLINE = Duration.ofSeconds(30);
+    private static final long RESEND_DUE_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long TICK = Decimal8.ONE / 100;
 
     private final ModelExchange model = new ModelExchange(new EventScript());
@@ -145,6 +155,28 @@ class FeedTest implements JournalHandler {
     }
 
     @Test
+    void finishesAnInterruptedResendBeforeItSendsANewTrade() {
+        final Subscription subscription = useNarrowFeed();
+        trade(600);
+        feed.goLive(0);
+        feed.doWork(0, markets, model.script().sequence(), model.time());
+        feed.doWork(RESEND_DUE_NS, markets, model.script().sequence(), model.time());
+        trade(1);
+
+        assertThat(receiveRunsOfTrades(subscription)).containsExactly(tradeSequences());
+    }
+
+    @Test
+    void sendsASnapshotWhereItLeavesTradesOut() {
+        final Subscription subscription = useNarrowFeed();
+        feed.goLive(0);
+        trade(2 * Market.KEPT_TRADES);
+
+        assertThat(receiveRunsOfTrades(subscription)).hasSize(2).allSatisfy(run -> assertThat(tradeSequences())
+                .containsSequence(run));
+    }
+
+    @Test
     void deepBookIsCutInSnapshotsAtTheBestLevels() {
         for (int i = 0; i < 1_500; i++) {
             deliver(model.order(2, Side.BUY, (10_000 - i) * TICK, Decimal8.ONE, false));
@@ -175,6 +207,58 @@ class FeedTest implements JournalHandler {
     public void onFrameEnd(
             final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {
         markets.onFrameEnd(lastOfCommand);
+    }
+
+    /** Replaces the feed by one that is back-pressured after a few hundred messages, until the result is polled. */
+    private Subscription useNarrowFeed() {
+        final String channel = "aeron:ipc?term-length=64k";
+        final Subscription subscription = aeron.addSubscription(channel, FeedLayout.STREAM_ID);
+        final Publication publication = aeron.addExclusivePublication(channel, FeedLayout.STREAM_ID);
+        await().until(() -> subscription.isConnected() && publication.availableWindow() > 0);
+        feed = new Feed(publication, new OrderFeed(orders), () -> 1, TimeUnit.MILLISECONDS.toNanos(250));
+        markets = new Markets(feed);
+        markets.add(1, ModelExchange.SYMBOLS[0]);
+        return subscription;
+    }
+
+    private void trade(final int count) {
+        for (int i = 0; i < count; i++) {
+            deliver(model.order(1, Side.SELL, TICK, Decimal8.ONE, false));
+            deliver(model.order(1, Side.BUY, TICK, Decimal8.ONE, true));
+        }
+    }
+
+    private List<Long> tradeSequences() {
+        return model.trades(1).stream().map(LastTrade::instrumentSequence).toList();
+    }
+
+    /** Receives up to the newest trade. Returns the trades' sequences, split wherever a snapshot came between them. */
+    private List<List<Long>> receiveRunsOfTrades(final Subscription subscription) {
+        final long newest = Collections.max(tradeSequences());
+        final MessageHeaderDecoder header = new MessageHeaderDecoder();
+        final TradeReportDecoder report = new TradeReportDecoder();
+        final Deque<List<Long>> runs = new ArrayDeque<>();
+        runs.add(new ArrayList<>());
+        final FragmentHandler handler = (buffer, offset, length, frame) -> {
+            final int templateId = header.wrap(buffer, offset).templateId();
+            if (templateId == TradeReportDecoder.TEMPLATE_ID) {
+                runs.getLast()
+                        .add(report.wrapAndApplyHeader(buffer, offset, header).instrumentSequence());
+            } else if (templateId == BookSnapshotDecoder.TEMPLATE_ID
+                    && !runs.getLast().isEmpty()) {
+                runs.add(new ArrayList<>());
+            }
+        };
+        await().until(() -> {
+            feed.doWork(RESEND_DUE_NS, markets, model.script().sequence(), model.time());
+            while (subscription.poll(handler, 1) > 0) {
+                if (runs.getLast().contains(newest)) {
+                    return true;
+                }
+            }
+            return false;
+        });
+        return List.copyOf(runs);
     }
 
     private void deliver(final List<EventScript.Frame> frames) {

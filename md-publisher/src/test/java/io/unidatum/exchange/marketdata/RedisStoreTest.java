@@ -2,8 +2,12 @@ package io.unidatum.exchange.marketdata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import io.lettuce.core.AclSetuserArgs;
 import io.lettuce.core.RedisException;
+import io.lettuce.core.protocol.CommandType;
+import io.lettuce.core.pubsub.RedisPubSubAdapter;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.RedisAddress;
@@ -11,6 +15,7 @@ import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TradeKind;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -103,6 +108,19 @@ class RedisStoreTest implements MarketListener {
     }
 
     @Test
+    void restoresTheTradesOfAMarketThatIsNewerThanTheStateImage() {
+        trade(2, 1, 100);
+        write(true);
+
+        final Markets restarted = new Markets(this);
+        restarted.restoreTrades(store.load().orElseThrow());
+        final Market created = restarted.add(1, SYMBOL);
+
+        assertThat(created.tradesAfter(0, 10)).hasSize(1).isEqualTo(market.tradesAfter(0, 10));
+        assertThat(created.window().summary()).isEqualTo(market.window().summary());
+    }
+
+    @Test
     void dropsMinutesThatAreOlderThanADay() {
         trade(2, 1, 100);
         write(true);
@@ -144,6 +162,47 @@ class RedisStoreTest implements MarketListener {
         settings.redis = RedisAddress.of("127.0.0.1", redis.port()).withPassword(password);
         settings.takeOverMs = 600_000;
         return settings;
+    }
+
+    @Test
+    void announcesTheTradesOfAMarketThatThePreviousPublisherNeverWrote() {
+        store.write(imager.image(new Markets(this), true, POINT, TIME), TIME);
+        store.yield();
+        trade(2, 1, 100);
+
+        final List<String> announced = new CopyOnWriteArrayList<>();
+        try (var subscriber = redis.client().connectPubSub();
+                RedisStore standby = RedisStore.connect(context)) {
+            subscriber.addListener(new RedisPubSubAdapter<>() {
+                @Override
+                public void message(final String channel, final String message) {
+                    announced.add(channel);
+                }
+            });
+            subscriber.sync().subscribe("md.trades.DEC/USD", "md.status");
+            assertThat(standby.lead(POINT.sequence(), 0)).isTrue();
+            standby.write(imager.image(markets, true, POINT, TIME), TIME);
+            await().until(() -> announced.contains("md.status"));
+        }
+        assertThat(announced).containsExactly("md.trades.DEC/USD", "md.status");
+    }
+
+    @Test
+    void doesNotTakeOverWithoutKnowingWhichTradesWereAnnounced() {
+        write(true);
+        store.yield();
+        redis.commands().aclSetuser("default", AclSetuserArgs.Builder.removeCommand(CommandType.LINDEX));
+
+        assertThatThrownBy(() -> store.lead(POINT.sequence(), 1)).isInstanceOf(RedisException.class);
+    }
+
+    @Test
+    void takesOverAlthoughTheListOfTradesHasAnotherType() {
+        write(true);
+        store.yield();
+        redis.commands().set("md:trades:DEC/USD", "spoilt");
+
+        assertThat(store.lead(POINT.sequence(), 1)).isTrue();
     }
 
     @Test
