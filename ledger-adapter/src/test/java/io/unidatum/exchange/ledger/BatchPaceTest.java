@@ -97,7 +97,11 @@ class BatchPaceTest {
         market.trade(BUSY_ROUNDS);
         assertThat(isWrittenAfter(50)).isFalse();
         final LedgerLease lease = new LedgerLease(
-                PostgresAccess.direct(postgres.context(database)), ledger.terms, 3_000, pace::hurry, () -> nowNs);
+                PostgresAccess.direct(LedgerContexts.of(postgres, database)),
+                ledger.terms,
+                3_000,
+                pace::hurry,
+                () -> nowNs);
         try (Connection reader = postgres.connect(database)) {
             lease.doWork();
             assertThat(LedgerProgress.request(reader, journal.end().sequence())).isEqualTo(ledger.committed());
@@ -126,7 +130,12 @@ class BatchPaceTest {
 
     private void start() {
         ledger = new StepwiseLedger(
-                postgres.context(database), journal, WriteStep.Listener.NONE, LedgerStore.LOCK_KEY, pace, () -> nowNs);
+                LedgerContexts.of(postgres, database),
+                journal,
+                WriteStep.Listener.NONE,
+                LedgerStore.LOCK_KEY,
+                pace,
+                () -> nowNs);
         assertThat(isWrittenAfter(10)).isTrue();
     }
 

@@ -146,7 +146,7 @@ class FundsClusterTest {
         settlementContext.retryMs = 200;
         settlementContext.funds = funds;
         final Settlement settlement = new Settlement(settlementContext);
-        final LedgerContext ledgerContext = postgres.context(database);
+        final LedgerContext ledgerContext = LedgerContexts.of(postgres, database);
         ledgerContext.members = cluster.members();
         ledgerContext.adapterKey = cluster.adapterKey();
         ledgerContext.companions.add(settlement);

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -39,11 +40,12 @@ class LedgerAdapterTest {
     }
 
     @Test
+    @Slow
     void shouldLoseNothingWhenPostgresIsKilledUnderLoad() throws Exception {
         try (TestPostgres victim = TestPostgres.own()) {
             postgres = victim;
             database = postgres.createEmptyDatabase();
-            final LedgerContext ctx = postgres.context(database);
+            final LedgerContext ctx = LedgerContexts.of(postgres, database);
             ctx.maxBatchRows = 300;
             try (LedgerAdapter adapter = launch(ctx)) {
                 awaitWritten(adapter);
@@ -75,7 +77,7 @@ class LedgerAdapterTest {
 
     @Test
     void shouldWaitForPostgresAndSayWhatIsMissing() throws Exception {
-        try (LedgerAdapter adapter = launch(postgres.context("not_there_yet"))) {
+        try (LedgerAdapter adapter = launch(LedgerContexts.of(postgres, "not_there_yet"))) {
             await().atMost(DEADLINE)
                     .until(() ->
                             health(adapter).path("postgresProblem").asText().contains("not_there_yet"));
@@ -88,6 +90,7 @@ class LedgerAdapterTest {
     }
 
     @Test
+    @Slow
     void shouldLetAMigrationTakeAsLongAsItNeeds() throws Exception {
         database = postgres.createEmptyDatabase();
         postgres.migrate(database, "3");
@@ -95,7 +98,7 @@ class LedgerAdapterTest {
                 Statement statement = report.createStatement()) {
             report.setAutoCommit(false);
             statement.execute("LOCK TABLE trades");
-            final LedgerContext ctx = postgres.context(database);
+            final LedgerContext ctx = LedgerContexts.of(postgres, database);
             ctx.callTimeoutS = 1;
             try (LedgerAdapter adapter = launch(ctx)) {
                 await().atMost(DEADLINE).until(() -> !postgres.query(
@@ -117,12 +120,12 @@ class LedgerAdapterTest {
 
     @Test
     void shouldHandOverToASecondAdapterUnderLoad() throws Exception {
-        final LedgerContext ctx = postgres.context(database);
+        final LedgerContext ctx = LedgerContexts.of(postgres, database);
         ctx.maxBatchRows = 200;
         ctx.takeOverMs = 30_000;
         final LedgerAdapter first = launch(ctx);
         awaitWritten(first);
-        final LedgerContext ledgerContext = postgres.context(database);
+        final LedgerContext ledgerContext = LedgerContexts.of(postgres, database);
         ledgerContext.maxBatchRows = 200;
         ledgerContext.takeOverMs = 30_000;
         try (LedgerAdapter second = launch(ledgerContext)) {
@@ -142,7 +145,7 @@ class LedgerAdapterTest {
     @Test
     void shouldStartCompanionsOnceTheTablesAreThere() throws Exception {
         final Companion companion = new Companion();
-        final LedgerContext ctx = postgres.context(database);
+        final LedgerContext ctx = LedgerContexts.of(postgres, database);
         ctx.companions.add(companion);
         try (LedgerAdapter adapter = launch(ctx)) {
             awaitWritten(adapter);
@@ -159,7 +162,7 @@ class LedgerAdapterTest {
     @Test
     void shouldReportWhatStopsItAndChangeNothing() throws Exception {
         exchange.run(100);
-        try (LedgerAdapter adapter = launch(postgres.context(database))) {
+        try (LedgerAdapter adapter = launch(LedgerContexts.of(postgres, database))) {
             awaitWritten(adapter);
         }
         final RandomExchange other = new RandomExchange(8);
@@ -167,7 +170,7 @@ class LedgerAdapterTest {
             other.run(50);
         }
         final AtomicReference<LedgerFault> told = new AtomicReference<>();
-        final LedgerContext ctx = postgres.context(database);
+        final LedgerContext ctx = LedgerContexts.of(postgres, database);
         ctx.faultHandler = told::set;
         try (LedgerAdapter adapter = LedgerAdapter.launch(ctx, other.journal(), WriteStep.Listener.NONE)) {
             await().atMost(DEADLINE).until(() -> told.get() != null);

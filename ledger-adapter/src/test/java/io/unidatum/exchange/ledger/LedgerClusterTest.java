@@ -8,6 +8,7 @@ import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.node.TestSession;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.testing.Slow;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -28,6 +29,7 @@ class LedgerClusterTest {
     private final Random random = new Random(3);
 
     @Test
+    @Slow
     void shouldWriteTheClustersJournalOnceOverTheDeathOfTheNodeItReads() throws SQLException {
         final String database = postgres.createDatabase();
         try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(3)) {
@@ -64,7 +66,7 @@ class LedgerClusterTest {
             try (TestSession operator = cluster.connect(cluster.operatorKey())) {
                 ExchangeTestCluster.accept(operator, TestCommands.setConsumer("ledger", true));
             }
-            final LedgerContext ctx = postgres.context(database);
+            final LedgerContext ctx = LedgerContexts.of(postgres, database);
             ctx.members = cluster.members();
             ctx.adapterKey = cluster.adapterKey();
             try (LedgerAdapter adapter = LedgerAdapter.launch(ctx)) {
@@ -110,7 +112,7 @@ class LedgerClusterTest {
 
     private LedgerAdapter launch(
             final ExchangeTestCluster cluster, final String database, final LedgerCompanion... companions) {
-        final LedgerContext ctx = postgres.context(database);
+        final LedgerContext ctx = LedgerContexts.of(postgres, database);
         ctx.companions.addAll(List.of(companions));
         ctx.members = cluster.members();
         return LedgerAdapter.launch(ctx);

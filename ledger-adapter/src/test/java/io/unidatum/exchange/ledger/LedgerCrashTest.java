@@ -3,6 +3,7 @@ package io.unidatum.exchange.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.unidatum.exchange.testing.Slow;
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,7 +28,7 @@ class LedgerCrashTest {
     void shouldWriteEverythingOnceWhenTheAdapterDiesAtEachStep() throws SQLException {
         for (final WriteStep deadlyStep : WriteStep.values()) {
             market.trade(20);
-            final StepwiseLedger dying = new StepwiseLedger(postgres.context(database), journal, step -> {
+            final StepwiseLedger dying = new StepwiseLedger(LedgerContexts.of(postgres, database), journal, step -> {
                 if (step == deadlyStep) {
                     throw new SuddenDeath();
                 }
@@ -43,9 +44,10 @@ class LedgerCrashTest {
     }
 
     @Test
+    @Slow
     void shouldWriteEverythingOnceWhenTheConnectionBreaksAtEachStep() throws SQLException {
         final WriteStep[] breakAt = {null};
-        try (StepwiseLedger ledger = new StepwiseLedger(postgres.context(database), journal, step -> {
+        try (StepwiseLedger ledger = new StepwiseLedger(LedgerContexts.of(postgres, database), journal, step -> {
             if (step == breakAt[0]) {
                 breakAt[0] = null;
                 dropConnections();
@@ -69,13 +71,13 @@ class LedgerCrashTest {
     void shouldNotWriteWhenAnotherWriterWasFaster() throws SQLException {
         market.trade(20);
         final boolean[] interfere = {true};
-        try (StepwiseLedger slower = new StepwiseLedger(postgres.context(database), journal, step -> {
+        try (StepwiseLedger slower = new StepwiseLedger(LedgerContexts.of(postgres, database), journal, step -> {
             // Between reading the position and moving it another adapter writes that does not see this one's lock.
             if (step == WriteStep.BEFORE_POSITION && interfere[0]) {
                 interfere[0] = false;
                 journal.limit(journal.frames().size() / 2);
-                try (StepwiseLedger faster =
-                        new StepwiseLedger(postgres.context(database), journal, WriteStep.Listener.NONE, OTHER_LOCK)) {
+                try (StepwiseLedger faster = new StepwiseLedger(
+                        LedgerContexts.of(postgres, database), journal, WriteStep.Listener.NONE, OTHER_LOCK)) {
                     faster.stepUntil(() -> faster.committed() == lastVisibleSequence());
                 }
                 journal.limit(Integer.MAX_VALUE);
@@ -90,9 +92,10 @@ class LedgerCrashTest {
     @Test
     void shouldStandByWhileAnotherAdapterWritesAndGoOnWhenItEnds() throws SQLException {
         market.trade(20);
-        try (StepwiseLedger second = new StepwiseLedger(postgres.context(database), journal, WriteStep.Listener.NONE)) {
+        try (StepwiseLedger second =
+                new StepwiseLedger(LedgerContexts.of(postgres, database), journal, WriteStep.Listener.NONE)) {
             try (StepwiseLedger first =
-                    new StepwiseLedger(postgres.context(database), journal, WriteStep.Listener.NONE)) {
+                    new StepwiseLedger(LedgerContexts.of(postgres, database), journal, WriteStep.Listener.NONE)) {
                 first.catchUp(journal);
                 second.stepUntil(() -> second.writer.state().role() == WriterState.Role.STANDBY);
                 market.trade(20);
@@ -109,7 +112,8 @@ class LedgerCrashTest {
     void shouldWriteAgainWhatARestoredBackupDoesNotHave() throws SQLException {
         market.trade(20);
         final String backup = database + "_backup";
-        try (StepwiseLedger ledger = new StepwiseLedger(postgres.context(database), journal, WriteStep.Listener.NONE)) {
+        try (StepwiseLedger ledger =
+                new StepwiseLedger(LedgerContexts.of(postgres, database), journal, WriteStep.Listener.NONE)) {
             ledger.catchUp(journal);
             ledger.writer.onClose();
             postgres.execute("postgres", "ALTER DATABASE " + database + " ALLOW_CONNECTIONS false");
@@ -136,7 +140,7 @@ class LedgerCrashTest {
         other.open();
         other.trade(40);
         try (StepwiseLedger ledger =
-                new StepwiseLedger(postgres.context(database), other.journal(), WriteStep.Listener.NONE)) {
+                new StepwiseLedger(LedgerContexts.of(postgres, database), other.journal(), WriteStep.Listener.NONE)) {
             ledger.stepUntil(() -> ledger.fault() != null);
             assertThat(ledger.fault()).hasMessageContaining("right database");
         }
@@ -148,7 +152,8 @@ class LedgerCrashTest {
         market.trade(5);
         final long known = journal.end().sequence();
         market.script().unknown().end();
-        try (StepwiseLedger ledger = new StepwiseLedger(postgres.context(database), journal, WriteStep.Listener.NONE)) {
+        try (StepwiseLedger ledger =
+                new StepwiseLedger(LedgerContexts.of(postgres, database), journal, WriteStep.Listener.NONE)) {
             ledger.stepUntil(() -> ledger.fault() != null);
             assertThat(ledger.fault()).hasMessageContaining("newer version");
         }
@@ -161,7 +166,8 @@ class LedgerCrashTest {
         catchUp();
         postgres.execute(database, "DELETE FROM orders");
         market.cancelAll();
-        try (StepwiseLedger ledger = new StepwiseLedger(postgres.context(database), journal, WriteStep.Listener.NONE)) {
+        try (StepwiseLedger ledger =
+                new StepwiseLedger(LedgerContexts.of(postgres, database), journal, WriteStep.Listener.NONE)) {
             ledger.stepUntil(() -> ledger.fault() != null);
             assertThat(ledger.fault()).hasMessageContaining("damaged");
         }
@@ -179,7 +185,8 @@ class LedgerCrashTest {
     }
 
     private void catchUp() {
-        try (StepwiseLedger ledger = new StepwiseLedger(postgres.context(database), journal, WriteStep.Listener.NONE)) {
+        try (StepwiseLedger ledger =
+                new StepwiseLedger(LedgerContexts.of(postgres, database), journal, WriteStep.Listener.NONE)) {
             ledger.catchUp(journal);
         }
     }

@@ -3,7 +3,10 @@ package io.unidatum.exchange.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.unidatum.exchange.testing.Slow;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +28,7 @@ class LedgerFaultTest {
     @Test
     void shouldWaitWhileTheDiskIsFullAndGoOnWhenThereIsRoom() throws Exception {
         final String database = openWithRows(postgres);
-        final LedgerContext ctx = postgres.context(database);
+        final LedgerContext ctx = LedgerContexts.of(postgres, database);
         ctx.maxBatchRows = 100;
         try (LedgerAdapter adapter = launch(ctx)) {
             awaitWritten(adapter);
@@ -50,15 +53,20 @@ class LedgerFaultTest {
     }
 
     @Test
+    @Slow
     void shouldSayThatPostgresIsSlowAndCatchUp() throws Exception {
         final String database = openWithRows(postgres);
-        final LedgerContext ctx = postgres.context(database);
+        final LedgerContext ctx = LedgerContexts.of(postgres, database);
         ctx.maxBatchRows = 100;
         try (LedgerAdapter adapter = launch(ctx)) {
             awaitWritten(adapter);
-            obstruct(database, "PERFORM pg_sleep(5)");
-            market.trade(5);
-            awaitProblem(adapter, "not been answered");
+            obstruct(database, "PERFORM pg_advisory_xact_lock(4711)");
+            try (Connection blocker = postgres.connect(database);
+                    Statement statement = blocker.createStatement()) {
+                statement.execute("SELECT pg_advisory_lock(4711)");
+                market.trade(5);
+                awaitProblem(adapter, "not been answered");
+            }
             postgres.execute(database, "DROP TRIGGER obstacle ON ledger_entries");
             market.trade(100);
             awaitWritten(adapter);
@@ -68,11 +76,12 @@ class LedgerFaultTest {
     }
 
     @Test
+    @Slow
     void shouldGoOnAtTheReplicaWithEverythingThatWasAcknowledged() throws Exception {
         try (TestPostgres primary = TestPostgres.own();
                 TestPostgres replica = primary.synchronousReplica()) {
             final String database = openWithRows(primary);
-            final LedgerContext context = primary.context(database);
+            final LedgerContext context = LedgerContexts.of(primary, database);
             context.postgres.host = "127.0.0.1:" + primary.port() + ",127.0.0.1:" + replica.port();
             context.callTimeoutS = 2;
             context.maxBatchRows = 100;
@@ -129,14 +138,15 @@ class LedgerFaultTest {
     void shouldFillUpADatabaseRestoredFromLastNight() throws Exception {
         final String database = openWithRows(postgres);
         final String backup = database + "_night";
-        try (LedgerAdapter adapter = launch(postgres.context(database))) {
+        try (LedgerAdapter adapter = launch(LedgerContexts.of(postgres, database))) {
             awaitWritten(adapter);
         }
         final long night = journal.end().sequence();
         postgres.execute("postgres", "CREATE DATABASE " + backup + " TEMPLATE " + database);
         market.trade(50);
         final RecordingGateway cluster = new RecordingGateway();
-        final StepwiseLedger ledger = new StepwiseLedger(postgres.context(database), journal, WriteStep.Listener.NONE);
+        final StepwiseLedger ledger =
+                new StepwiseLedger(LedgerContexts.of(postgres, database), journal, WriteStep.Listener.NONE);
         final JournalAcknowledger acknowledger =
                 new JournalAcknowledger(cluster, ledger.writer::state, () -> true, SystemNanoClock.INSTANCE);
         try (ledger) {

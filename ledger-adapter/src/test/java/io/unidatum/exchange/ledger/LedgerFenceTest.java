@@ -9,8 +9,8 @@ import io.unidatum.exchange.ledger.fence.TermEndedException;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
-import org.agrona.concurrent.AgentRunner;
-import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.CachedNanoClock;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -80,7 +80,7 @@ class LedgerFenceTest {
         try (StepwiseLedger ledger = ledger(WriteStep.Listener.NONE)) {
             ledger.catchUp(journal);
             final Term old = ledger.terms.current().orElseThrow();
-            final Database before = new Database(PostgresAccess.direct(postgres.context(database)), old);
+            final Database before = new Database(PostgresAccess.direct(LedgerContexts.of(postgres, database)), old);
             insert(before, 1);
 
             ledger.terms.superseded(old.token());
@@ -92,7 +92,7 @@ class LedgerFenceTest {
             final Term now = ledger.terms.current().orElseThrow();
             assertThat(now.token()).isGreaterThan(old.token() + 50);
             assertThatThrownBy(() -> insert(before, 3)).isInstanceOf(TermEndedException.class);
-            insert(new Database(PostgresAccess.direct(postgres.context(database)), now), 4);
+            insert(new Database(PostgresAccess.direct(LedgerContexts.of(postgres, database)), now), 4);
         }
         assertThat(postgres.query(database, "SELECT account_id FROM reconciliation_checkpoints ORDER BY 1"))
                 .containsExactly("1", "2", "4");
@@ -101,7 +101,7 @@ class LedgerFenceTest {
     /** As when a connection breaks while its commit waits for a standby, or without a word. */
     @Test
     void shouldTakeTheLockFromItsOwnConnectionThatHasBroken() throws SQLException {
-        final LedgerContext context = postgres.context(database);
+        final LedgerContext context = LedgerContexts.of(postgres, database);
         context.takeOverMs = 60_000;
 
         try (LedgerStore broken = new LedgerStore(context, WriteStep.Listener.NONE, LedgerStore.LOCK_KEY);
@@ -115,29 +115,40 @@ class LedgerFenceTest {
     }
 
     @Test
-    void shouldNotReplaceAnAdapterThatShowsThatItRuns() throws SQLException {
-        final int takeOverMs = 10_000;
+    void shouldReplaceAnAdapterOnlyWhenItStopsRenewingItsLease() throws SQLException {
+        final int takeOverMs = 60_000;
+        final String letLeaseExpire = "UPDATE ledger_lease SET renewed_at = renewed_at - interval '61 s'";
+        final CachedNanoClock clock = new CachedNanoClock();
         try (StepwiseLedger first = ledger(takeOverMs, WriteStep.Listener.NONE);
-                StepwiseLedger second = ledger(takeOverMs, WriteStep.Listener.NONE);
-                AgentRunner lease = new AgentRunner(
-                        new SleepingMillisIdleStrategy(10),
-                        Throwable::printStackTrace,
-                        null,
-                        new LedgerLease(
-                                PostgresAccess.direct(postgres.context(database)),
-                                first.terms,
-                                takeOverMs,
-                                () -> {},
-                                System::nanoTime))) {
-            AgentRunner.startOnThread(lease);
+                StepwiseLedger second = ledger(takeOverMs, WriteStep.Listener.NONE)) {
             first.catchUp(journal);
-            second.stepUntil(() -> second.writer.state().role() == WriterState.Role.STANDBY);
-            final long startNs = System.nanoTime();
-            second.stepUntil(() -> System.nanoTime() - startNs > 12_000_000_000L);
+            final Term term = first.terms.current().orElseThrow();
+            final LedgerLease lease = new LedgerLease(
+                    PostgresAccess.direct(LedgerContexts.of(postgres, database)),
+                    first.terms,
+                    takeOverMs,
+                    () -> {},
+                    clock);
+            try {
+                for (int renewal = 0; renewal < 3; renewal++) {
+                    postgres.execute(database, letLeaseExpire);
+                    clock.advance(TimeUnit.MILLISECONDS.toNanos(takeOverMs / 2));
+                    lease.doWork();
 
-            assertThat(second.writer.state().role()).isEqualTo(WriterState.Role.STANDBY);
+                    // A standby publishes a new state each time it checks the lease.
+                    final WriterState before = second.writer.state();
+                    second.stepUntil(() -> second.writer.state() != before);
+                    assertThat(second.writer.state().role()).isEqualTo(WriterState.Role.STANDBY);
+                }
+            } finally {
+                lease.onClose();
+            }
             market.trade(20);
             first.catchUp(journal);
+            assertThat(first.terms.current()).containsSame(term);
+
+            postgres.execute(database, letLeaseExpire);
+            second.stepUntil(() -> second.writer.state().role() == WriterState.Role.ACTIVE);
         }
         assertThat(differences()).isEmpty();
     }
@@ -147,7 +158,7 @@ class LedgerFenceTest {
     }
 
     private StepwiseLedger ledger(final int takeOverMs, final WriteStep.Listener steps) {
-        final LedgerContext ctx = postgres.context(database);
+        final LedgerContext ctx = LedgerContexts.of(postgres, database);
         ctx.takeOverMs = takeOverMs;
         return new StepwiseLedger(ctx, journal, steps);
     }

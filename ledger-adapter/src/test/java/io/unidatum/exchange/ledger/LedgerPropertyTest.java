@@ -5,6 +5,7 @@ import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Property;
 import java.sql.SQLException;
 import java.util.List;
@@ -17,6 +18,7 @@ class LedgerPropertyTest {
     private final TestPostgres postgres = TestPostgres.shared();
 
     @Test
+    @Slow
     void shouldEndWithTheStateMachinesState() {
         Property.tries(5).check(inputs -> {
             final long seed = inputs.draw("seed", seeds());
@@ -131,14 +133,14 @@ class LedgerPropertyTest {
         final TestJournal journal = exchange.journal();
         journal.framesPerPoll(framesPerPoll);
         final String database = postgres.createDatabase();
-        final LedgerContext ctx = postgres.context(database);
+        final LedgerContext ctx = LedgerContexts.of(postgres, database);
         ctx.maxBatchRows = maxBatchRows;
         try (StepwiseLedger ledger = new StepwiseLedger(ctx, journal, WriteStep.Listener.NONE)) {
             exchange.run(COMMANDS / 2);
             ledger.catchUp(journal);
             exchange.run(COMMANDS / 2);
         }
-        final LedgerContext ledgerContext = postgres.context(database);
+        final LedgerContext ledgerContext = LedgerContexts.of(postgres, database);
         ledgerContext.maxBatchRows = maxBatchRows;
         try (StepwiseLedger ledger = new StepwiseLedger(ledgerContext, journal, WriteStep.Listener.NONE)) {
             ledger.catchUp(journal);

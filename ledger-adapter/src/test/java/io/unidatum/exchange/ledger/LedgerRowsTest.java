@@ -38,7 +38,8 @@ class LedgerRowsTest {
     @ValueSource(booleans = {true, false})
     void shouldTurnEveryEventIntoItsRows(final boolean commandByCommand) throws SQLException {
         writeScript();
-        try (StepwiseLedger ledger = new StepwiseLedger(postgres.context(database), journal, WriteStep.Listener.NONE)) {
+        try (StepwiseLedger ledger =
+                new StepwiseLedger(LedgerContexts.of(postgres, database), journal, WriteStep.Listener.NONE)) {
             journal.framesPerPoll(1_000);
             if (commandByCommand) {
                 writeCommandByCommand(ledger);

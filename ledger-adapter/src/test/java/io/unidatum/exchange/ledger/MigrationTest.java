@@ -138,7 +138,7 @@ class MigrationTest {
 
     private void catchUp(final ScriptedMarket market, final String database) {
         try (StepwiseLedger ledger =
-                new StepwiseLedger(postgres.context(database), market.journal(), WriteStep.Listener.NONE)) {
+                new StepwiseLedger(LedgerContexts.of(postgres, database), market.journal(), WriteStep.Listener.NONE)) {
             ledger.catchUp(market.journal());
         }
     }
@@ -153,8 +153,8 @@ class MigrationTest {
         final RandomExchange exchange = new RandomExchange(seed);
         exchange.run(500);
         final String database = postgres.createDatabase();
-        try (StepwiseLedger ledger =
-                new StepwiseLedger(postgres.context(database), exchange.journal(), WriteStep.Listener.NONE)) {
+        try (StepwiseLedger ledger = new StepwiseLedger(
+                LedgerContexts.of(postgres, database), exchange.journal(), WriteStep.Listener.NONE)) {
             ledger.catchUp(exchange.journal());
         }
         return database;

@@ -56,7 +56,7 @@ class OrderTermsRowsTest {
         writeOrders();
         writeMarkets();
         writeAccounts();
-        final LedgerContext ctx = postgres.context(database);
+        final LedgerContext ctx = LedgerContexts.of(postgres, database);
         ctx.maxBatchRows = maxBatchRows;
         try (StepwiseLedger ledger = new StepwiseLedger(ctx, journal, WriteStep.Listener.NONE)) {
             journal.framesPerPoll(1_000);
@@ -75,7 +75,8 @@ class OrderTermsRowsTest {
         prepare();
         deadMan(ALICE, 5, LATER_NS);
         deadMan(ALICE, 5, LATER_NS + 1_000);
-        final StepwiseLedger before = new StepwiseLedger(postgres.context(database), journal, WriteStep.Listener.NONE);
+        final StepwiseLedger before =
+                new StepwiseLedger(LedgerContexts.of(postgres, database), journal, WriteStep.Listener.NONE);
         before.catchUp(journal);
         deadMan(ALICE, 5, LATER_NS + 2_000);
         deadMan(BOB, 7, LATER_NS + 2_000);
@@ -84,7 +85,7 @@ class OrderTermsRowsTest {
         if (restart) {
             before.close();
             try (StepwiseLedger after =
-                    new StepwiseLedger(postgres.context(database), journal, WriteStep.Listener.NONE)) {
+                    new StepwiseLedger(LedgerContexts.of(postgres, database), journal, WriteStep.Listener.NONE)) {
                 after.catchUp(journal);
             }
         } else {

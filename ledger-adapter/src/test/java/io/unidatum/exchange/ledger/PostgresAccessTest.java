@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.unidatum.exchange.node.FreePorts;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -12,15 +14,17 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Several PostgreSQL servers, the first of which is a machine without power: nothing there even refuses. */
+@Execution(ExecutionMode.CONCURRENT)
 class PostgresAccessTest {
     /** Long enough for a pool that looks by itself to have come to its longest pauses. */
     private static final long OUTAGE_MS = 3_000;
@@ -68,11 +72,11 @@ class PostgresAccessTest {
     }
 
     @Test
+    @Slow
     void shouldLendAConnectionAsSoonAsTheServerIsBack() throws Exception {
-        final ServerSocket gate = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        final InetSocketAddress address = new InetSocketAddress(gate.getInetAddress(), gate.getLocalPort());
-        gate.close();
-        final LedgerContext ctx = postgres.context("postgres");
+        final InetSocketAddress address =
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.basePort(1));
+        final LedgerContext ctx = LedgerContexts.of(postgres, "postgres");
         ctx.postgres.host = "127.0.0.1:" + address.getPort();
         try (HikariDataSource pool = PostgresAccess.pool(ctx);
                 ServerSocket back = new ServerSocket()) {
@@ -82,11 +86,10 @@ class PostgresAccessTest {
             final Thread server = new Thread(() -> forward(back));
             server.setDaemon(true);
             server.start();
-            final long startNs = System.nanoTime();
+            // The first request must succeed. A pool that is backing off would let it time out.
             try (Connection connection = pool.getConnection()) {
                 assertThat(connection.isValid(5)).isTrue();
             }
-            assertThat(Duration.ofNanos(System.nanoTime() - startNs)).isLessThan(Duration.ofSeconds(2));
         }
     }
 
@@ -118,7 +121,7 @@ class PostgresAccessTest {
     }
 
     private LedgerContext context(final int secondPort) {
-        final LedgerContext ctx = postgres.context("postgres");
+        final LedgerContext ctx = LedgerContexts.of(postgres, "postgres");
         ctx.postgres.host = "127.0.0.1:" + dead.getLocalPort() + ",127.0.0.1:" + secondPort;
         return ctx;
     }

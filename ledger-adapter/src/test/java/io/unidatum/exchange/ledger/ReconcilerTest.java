@@ -284,7 +284,7 @@ class ReconcilerTest {
     }
 
     private DataSource dataSource() {
-        return PostgresAccess.direct(postgres.context(database));
+        return PostgresAccess.direct(LedgerContexts.of(postgres, database));
     }
 
     private BalancesPage page(final long cursor) {

@@ -172,7 +172,7 @@ class WithdrawalRowsTest {
     }
 
     private void write(final ScriptedMarket market, final String database, final int maxBatchRows) {
-        final LedgerContext ctx = postgres.context(database);
+        final LedgerContext ctx = LedgerContexts.of(postgres, database);
         ctx.maxBatchRows = maxBatchRows;
         try (StepwiseLedger ledger = new StepwiseLedger(ctx, market.journal(), WriteStep.Listener.NONE)) {
             ledger.catchUp(market.journal());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.devnet.DevnetFaults.Fault;
 import io.unidatum.exchange.settlement.CrashPoints.SettlementStep;
+import io.unidatum.exchange.testing.Slow;
 import java.util.EnumSet;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -52,6 +53,7 @@ class SettlementCrashTest {
 
     @ParameterizedTest
     @MethodSource("steps")
+    @Slow
     void shouldPayNothingTwiceAfterACrash(final SettlementStep step, final CustodyMode mode) throws Exception {
         for (int visit = 1; visit <= 3; visit++) {
             final SettlementContext ctx = SettlementHarness.fastContext();
@@ -68,6 +70,11 @@ class SettlementCrashTest {
         harness.startAgent(settlementContext);
         harness.runUntilSettled();
         assertSettledExactlyOnce();
+    }
+
+    @Test
+    void shouldPayNothingTwiceAfterACrashWithAPostInFlight() throws Exception {
+        shouldPayNothingTwiceAfterACrash(SettlementStep.POST_SENT, CustodyMode.POOLED);
     }
 
     @Test
@@ -116,6 +123,7 @@ class SettlementCrashTest {
     }
 
     @Test
+    @Slow
     void shouldSurviveRandomCrashesAndFaultsUnderTrading() throws Exception {
         final long seed = 20_261_122L;
         final Random random = new Random(seed);

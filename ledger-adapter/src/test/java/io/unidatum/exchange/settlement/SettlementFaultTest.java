@@ -3,6 +3,7 @@ package io.unidatum.exchange.settlement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.devnet.DevnetFaults.Fault;
+import io.unidatum.exchange.testing.Slow;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,6 +46,7 @@ class SettlementFaultTest {
         "REFUSE, POOLED, the node refuses transfers",
         "REFUSE, SEGREGATED, the node refuses transfers"
     })
+    @Slow
     void shouldHealAfterPostsThatFail(final Fault fault, final CustodyMode custody, final String told)
             throws Exception {
         start(custody);
@@ -61,6 +63,7 @@ class SettlementFaultTest {
     @EnumSource(
             value = Fault.class,
             names = {"GONE", "HANG", "ANSWER_500"})
+    @Slow
     void shouldHealAfterReadsThatFail(final Fault fault) throws Exception {
         start(CustodyMode.POOLED);
         harness.node().faults().reads(fault);
@@ -97,6 +100,7 @@ class SettlementFaultTest {
 
     @ParameterizedTest
     @EnumSource(CustodyMode.class)
+    @Slow
     void shouldStopOnARestartFromGenesisAndBeginAgainWhenTold(final CustodyMode custody) throws Exception {
         start(custody);
         trade(5);

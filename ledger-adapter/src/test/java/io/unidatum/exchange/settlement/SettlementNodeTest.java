@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import io.unidatum.exchange.devnet.DevnetFaults.Fault;
 import io.unidatum.exchange.settlement.decoin.KeyPath;
+import io.unidatum.exchange.testing.Slow;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,6 +59,7 @@ class SettlementNodeTest {
     }
 
     @Test
+    @Slow
     void shouldGrowItsWindowsWhileTheNodeIsSlow() throws Exception {
         harness.startAgent(SettlementHarness.fastContext());
         harness.runUntilSettled();

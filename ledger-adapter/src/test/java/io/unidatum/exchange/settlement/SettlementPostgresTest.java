@@ -2,6 +2,7 @@ package io.unidatum.exchange.settlement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.testing.Slow;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -35,6 +36,7 @@ class SettlementPostgresTest {
     }
 
     @Test
+    @Slow
     void shouldGoOnFromTheRecordsWhenACommitFails() throws Exception {
         shouldSurviveFailingCommits(false);
     }

@@ -10,6 +10,7 @@ import io.unidatum.exchange.settlement.CrashPoints.FundsStep;
 import io.unidatum.exchange.settlement.CrashPoints.SettlementStep;
 import io.unidatum.exchange.settlement.SettlementContext;
 import io.unidatum.exchange.settlement.SimulatedCrash;
+import io.unidatum.exchange.testing.Slow;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +54,7 @@ class FundsCrashTest {
 
     @ParameterizedTest
     @EnumSource(FundsStep.class)
+    @Slow
     void shouldDoEverythingOnceAfterACrashAround(final FundsStep step) throws Exception {
         for (int visit = 1; visit <= 3; visit++) {
             final int[] visits = {0, visit};
@@ -73,6 +75,7 @@ class FundsCrashTest {
             value = SettlementStep.class,
             mode = EnumSource.Mode.EXCLUDE,
             names = {"BEFORE_FLOW_COMMIT", "AFTER_FLOW_COMMIT"})
+    @Slow
     void shouldDoEverythingOnceAfterACrashInSettlementAt(final SettlementStep step) throws Exception {
         for (int visit = 1; visit <= 3; visit++) {
             final SettlementContext ctx = FundsHarness.fastSettlement();
@@ -84,6 +87,12 @@ class FundsCrashTest {
     }
 
     @Test
+    void shouldCreditOnceAfterACrashThatFollowsTheDepositCommand() throws Exception {
+        shouldDoEverythingOnceAfterACrashAround(FundsStep.AFTER_DEPOSIT);
+    }
+
+    @Test
+    @Slow
     void shouldSurviveRandomCrashesAndFaults() throws Exception {
         final Random random = new Random(20_261_123L);
         final Fault[] faults = {Fault.NONE, Fault.NONE, Fault.LOSE_ANSWER, Fault.ANSWER_500, Fault.REFUSE, Fault.HANG};

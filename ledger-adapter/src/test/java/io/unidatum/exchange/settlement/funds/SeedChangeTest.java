@@ -9,6 +9,7 @@ import io.unidatum.exchange.settlement.CustodyMode;
 import io.unidatum.exchange.settlement.SettlementContext;
 import io.unidatum.exchange.settlement.decoin.LocalTransferSigner;
 import io.unidatum.exchange.settlement.decoin.TransferSigner;
+import io.unidatum.exchange.testing.Slow;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -88,6 +89,7 @@ class SeedChangeTest {
     }
 
     @Test
+    @Slow
     void shouldGoOnAfterCrashesAtAnyPoint() throws Exception {
         start(CustodyMode.POOLED, 0);
         harness.runUntil("at rest", harness::isAtRest);

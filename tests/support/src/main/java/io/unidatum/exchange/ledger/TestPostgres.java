@@ -4,7 +4,6 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.node.TestFolders;
-import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,17 +21,21 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.StringJoiner;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.flywaydb.core.Flyway;
 
-/** A real PostgreSQL with fsync on, that can be killed and started again on the same data. */
+/**
+ * A real PostgreSQL. Tests take a database of their own on the {@link #shared()} server. Those that kill a server or
+ * change its settings start their {@link #own()}.
+ */
 public final class TestPostgres implements AutoCloseable {
+    public static final String USER = "postgres";
+
     private static final AtomicInteger DATABASES = new AtomicInteger();
     private static final String TEMPLATE = "ledger_template";
-    private static TestPostgres shared;
+    private static volatile TestPostgres shared;
 
     private final Path folder;
     private final EmbeddedPostgres server;
@@ -41,12 +44,12 @@ public final class TestPostgres implements AutoCloseable {
     private boolean isTemplateThere;
     private String partitioned;
 
-    private TestPostgres() {
+    private TestPostgres(final boolean isDurable) {
         try {
             folder = TestFolders.create("ledger-postgres");
-            server = start();
+            server = start(isDurable);
             port = server.getPort();
-            if (!List.of("on").equals(query("postgres", "SHOW fsync"))) {
+            if (isDurable && !List.of("on").equals(query("postgres", "SHOW fsync"))) {
                 throw new IllegalStateException("these tests need fsync");
             }
         } catch (final IOException ex) {
@@ -64,7 +67,7 @@ public final class TestPostgres implements AutoCloseable {
     }
 
     /** A streaming replica of this server, which this server's commits wait for from now on. */
-    TestPostgres synchronousReplica() throws SQLException, IOException {
+    public TestPostgres synchronousReplica() throws SQLException, IOException {
         final Path replica = TestFolders.create("ledger-replica");
         final Path data = replica.resolve("data");
         final int replicaPort = FreePorts.basePort(1);
@@ -105,13 +108,13 @@ public final class TestPostgres implements AutoCloseable {
         result.restart();
         execute("postgres", "ALTER SYSTEM SET synchronous_standby_names = 'replica'");
         execute("postgres", "SELECT pg_reload_conf()");
-        Awaitility.await().atMost(30, TimeUnit.SECONDS).until(() -> List.of("sync")
-                .equals(query("postgres", "SELECT sync_state FROM pg_stat_replication")));
+        Awaitility.await()
+                .until(() -> List.of("sync").equals(query("postgres", "SELECT sync_state FROM pg_stat_replication")));
         return result;
     }
 
     /** Makes a replica the primary. */
-    void promote() throws SQLException {
+    public void promote() throws SQLException {
         query("postgres", "SELECT pg_promote(true, 30)");
     }
 
@@ -142,68 +145,93 @@ public final class TestPostgres implements AutoCloseable {
         return ProcessHandle.of(pid).orElseThrow().info().command().orElseThrow();
     }
 
-    /** The one server for all tests of the process that do not harm it. */
+    /** Returns the server that the tests of this process share. It is never killed, so it runs with fsync off. */
     public static synchronized TestPostgres shared() {
         if (shared == null) {
-            shared = new TestPostgres();
+            shared = new TestPostgres(false);
             Runtime.getRuntime().addShutdownHook(new Thread(shared::close));
         }
         return shared;
     }
 
-    /** A server to be harmed. */
-    static TestPostgres own() {
-        return new TestPostgres();
+    /** Starts a server with fsync on, which can be killed and restarted. The caller closes it. */
+    public static TestPostgres own() {
+        return new TestPostgres(true);
     }
 
-    int port() {
+    public int port() {
         return port;
     }
 
-    /**
-     * Makes a database with all tables, as the newest migration leaves them.
-     *
-     * @return its name.
-     * @throws SQLException if PostgreSQL refuses.
-     */
-    public synchronized String createDatabase() throws SQLException {
+    /** Creates a database with the ledger's tables and returns its name. It is dropped after the test class. */
+    public String createDatabase() {
+        return dropLater(createLastingDatabase());
+    }
+
+    /** Creates a database with the ledger's tables for a fixture that several classes share. It is never dropped. */
+    public synchronized String createLastingDatabase() {
         if (!isTemplateThere) {
-            execute("postgres", "CREATE DATABASE " + TEMPLATE);
+            administer("postgres", "CREATE DATABASE " + TEMPLATE);
             migrate(TEMPLATE, "latest");
             isTemplateThere = true;
         }
-        return createDatabase(" TEMPLATE " + TEMPLATE);
+        return copyOf(TEMPLATE);
     }
 
-    /**
-     * Makes a database that has partitions for today's rows as well.
-     *
-     * @return its name.
-     * @throws SQLException if PostgreSQL refuses.
-     */
-    public synchronized String createPartitionedDatabase() throws SQLException {
+    /** Works like {@link #createDatabase()}, and adds the partitions for today's rows. */
+    public synchronized String createPartitionedDatabase() {
         if (partitioned == null) {
-            partitioned = createDatabase();
-            execute(partitioned, "SELECT ensure_partitions(now())");
+            partitioned = createLastingDatabase();
+            administer(partitioned, "SELECT ensure_partitions(now())");
         }
-        return createDatabase(" TEMPLATE " + partitioned);
+        return dropLater(copyOf(partitioned));
     }
 
-    /** Creates a database without tables, and returns its name. */
-    String createEmptyDatabase() throws SQLException {
-        return createDatabase("");
+    /** Creates a database without tables and returns its name. It is dropped after the test class. */
+    public String createEmptyDatabase() {
+        return dropLater(copyOf("template1"));
     }
 
-    private String createDatabase(final String template) throws SQLException {
+    private String copyOf(final String template) {
         final String name = "ledger_" + DATABASES.incrementAndGet();
-        execute("postgres", "CREATE DATABASE " + name + template);
+        // Copying files writes no WAL, but needs checkpoints, which are cheap only without fsync.
+        final String strategy = this == shared ? "FILE_COPY" : "WAL_LOG";
+        administer("postgres", "CREATE DATABASE " + name + " TEMPLATE " + template + " STRATEGY " + strategy);
         return name;
     }
 
+    private String dropLater(final String database) {
+        if (this == shared) {
+            DatabaseCleanup.register(() -> dropIfUnused(database));
+        }
+        return database;
+    }
+
+    private boolean dropIfUnused(final String database) {
+        try {
+            if (!query("postgres", "SELECT 1 FROM pg_stat_activity WHERE datname = '" + database + "'")
+                    .isEmpty()) {
+                return false;
+            }
+            execute("postgres", "DROP DATABASE IF EXISTS " + database + " WITH (FORCE)");
+            return true;
+        } catch (final SQLException ex) {
+            throw new IllegalStateException("cannot drop " + database, ex);
+        }
+    }
+
+    private void administer(final String database, final String sql) {
+        try {
+            execute(database, sql);
+        } catch (final SQLException ex) {
+            throw new IllegalStateException(sql, ex);
+        }
+    }
+
     /** Brings a database's tables up to a version of the migrations. */
-    void migrate(final String database, final String target) {
+    public void migrate(final String database, final String target) {
         Flyway.configure()
-                .dataSource(url(database), "postgres", "")
+                .dataSource(url(database), USER, "")
                 .target(target)
                 .load()
                 .migrate();
@@ -219,23 +247,23 @@ public final class TestPostgres implements AutoCloseable {
     public HikariDataSource dataSource(final String database, final int size) {
         final HikariConfig config = new HikariConfig();
         config.setJdbcUrl(url(database));
-        config.setUsername("postgres");
+        config.setUsername(USER);
         config.setMaximumPoolSize(size);
         config.setMinimumIdle(0);
-        config.setConnectionTimeout(5_000);
+        config.setConnectionTimeout(30_000);
         return new HikariDataSource(config);
     }
 
-    private String url(final String database) {
-        return "jdbc:postgresql://127.0.0.1:" + port() + "/" + database;
+    public String url(final String database) {
+        return "jdbc:postgresql://127.0.0.1:" + port() + "/" + database + "?user=" + USER;
     }
 
-    Connection connect(final String database) throws SQLException {
-        return DriverManager.getConnection(url(database), "postgres", "");
+    public Connection connect(final String database) throws SQLException {
+        return DriverManager.getConnection(url(database), USER, "");
     }
 
     /** All rows of a query, a line each, columns joined by '|', nulls as '-'. */
-    List<String> query(final String database, final String sql) throws SQLException {
+    public List<String> query(final String database, final String sql) throws SQLException {
         try (Connection connection = connect(database);
                 Statement statement = connection.createStatement()) {
             statement.execute("SET timezone = 'UTC'");
@@ -255,26 +283,15 @@ public final class TestPostgres implements AutoCloseable {
         }
     }
 
-    void execute(final String database, final String sql) throws SQLException {
+    public void execute(final String database, final String sql) throws SQLException {
         try (Connection connection = connect(database);
                 Statement statement = connection.createStatement()) {
             statement.execute(sql);
         }
     }
 
-    /** Settings of an adapter that writes to a database here. */
-    LedgerContext context(final String database) {
-        final LedgerContext ctx = new LedgerContext();
-        ctx.members = MemberEndpoints.parse("127.0.0.1", 9000);
-        ctx.statusPort = 0;
-        ctx.postgres.port = port();
-        ctx.postgres.database = database;
-        ctx.postgres.user = "postgres";
-        return ctx;
-    }
-
     /** Kills the server at once, with all its processes. */
-    void kill() throws IOException {
+    public void kill() throws IOException {
         final long pid = Long.parseLong(
                 Files.readAllLines(folder.resolve("data/postmaster.pid")).get(0));
         final ProcessHandle postmaster = ProcessHandle.of(pid).orElseThrow();
@@ -286,12 +303,11 @@ public final class TestPostgres implements AutoCloseable {
         processes.add(postmaster);
         postmaster.destroyForcibly();
         processes.forEach(ProcessHandle::destroyForcibly);
-        Awaitility.await().atMost(30, TimeUnit.SECONDS).until(() -> processes.stream()
-                .noneMatch(ProcessHandle::isAlive));
+        Awaitility.await().until(() -> processes.stream().noneMatch(ProcessHandle::isAlive));
     }
 
     /** Starts the killed server again as it was, on its data and port. */
-    void restart() throws IOException {
+    public void restart() throws IOException {
         final List<String> command = new ArrayList<>();
         if ("root".equals(System.getProperty("user.name"))) {
             // PostgreSQL refuses to run as root: a user namespace makes it nobody.
@@ -302,7 +318,7 @@ public final class TestPostgres implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("restarted.log").toFile())
                 .start();
-        Awaitility.await().atMost(30, TimeUnit.SECONDS).ignoreExceptions().until(() -> !query("postgres", "SELECT 1")
+        Awaitility.await().ignoreExceptions().until(() -> !query("postgres", "SELECT 1")
                 .isEmpty());
     }
 
@@ -323,17 +339,15 @@ public final class TestPostgres implements AutoCloseable {
         }
     }
 
-    private EmbeddedPostgres start() throws IOException {
-        return EmbeddedPostgres.builder()
-                .setPort(FreePorts.basePort(1))
-                .setDataDirectory(folder.resolve("data"))
+    private EmbeddedPostgres start(final boolean isDurable) throws IOException {
+        final String durability = isDurable ? "on" : "off";
+        return PostgresBinaries.start(builder -> builder.setDataDirectory(folder.resolve("data"))
                 .setCleanDataDirectory(false)
-                .setServerConfig("fsync", "on")
+                .setServerConfig("fsync", durability)
                 .setServerConfig("synchronous_commit", "on")
-                .setServerConfig("full_page_writes", "on")
+                .setServerConfig("full_page_writes", durability)
                 .setServerConfig("shared_buffers", "64MB")
-                // It would go round hundreds of databases whose tests have ended.
-                .setServerConfig("autovacuum", "off")
-                .start();
+                // It would change query plans at unpredictable moments.
+                .setServerConfig("autovacuum", "off"));
     }
 }
