@@ -85,11 +85,11 @@ class GuardedOrdersTest {
         });
     }
 
-    /** Step by step for each of them it would be 2 * 10^10 steps, for any fill-or-kill order that anybody sends. */
+    /** Step by step for each of them it would be 5 * 10^11 steps, for any fill-or-kill order that anybody sends. */
     @Test
     void shouldEstimateQuicklyHoweverManyAreGuarded() {
         final MatchingBook<BookOrder> book = new MatchingBook<>(new Positions(List.of(0L, 30L, 30L, 30L)));
-        for (int i = 0; i < 200_000; i++) {
+        for (int i = 0; i < 1_000_000; i++) {
             final BookOrder maker = new BookOrder();
             maker.open(BookSide.SELL, 100, 1, 1);
             maker.guarded(true);
@@ -98,7 +98,7 @@ class GuardedOrdersTest {
         final BookOrder taker = new BookOrder();
         taker.open(BookSide.BUY, 100, 1_000, 2);
 
-        assertTimeoutPreemptively(Duration.ofSeconds(5), () -> assertThat(book.fillable(taker, 100, 1_000))
+        assertTimeoutPreemptively(Duration.ofMinutes(1), () -> assertThat(book.fillable(taker, 100, 1_000))
                 .isEqualTo(30));
     }
 

@@ -4,6 +4,7 @@ import static io.unidatum.exchange.testing.property.Generators.byteArrays;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.Arrays;
 import java.util.Random;
@@ -24,6 +25,7 @@ class ExtremeValuesTest {
 
     @ParameterizedTest
     @EnumSource(SampleCommands.class)
+    @Slow
     void shouldRejectOrCarryOutEveryExtremeOfEveryField(final SampleCommands sample) {
         final int length = encode(sample).length;
         for (int width = 1; width <= Long.BYTES; width *= 2) {

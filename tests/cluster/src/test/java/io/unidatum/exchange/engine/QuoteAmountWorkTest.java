@@ -2,6 +2,7 @@ package io.unidatum.exchange.engine;
 
 import static io.unidatum.exchange.engine.Market.TAKER;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.unidatum.exchange.book.BookSide;
@@ -24,9 +25,10 @@ final class QuoteAmountWorkTest {
         order.instrument = market.instrument();
         final long ticks = order.instrument.book.best(BookSide.SELL).price();
 
-        assertTimeoutPreemptively(Duration.ofSeconds(5), () -> {
-            for (int i = 0; i < 1_000_000; i++) {
-                assertThat(QuoteAmount.lots(order, 1, ticks, 100)).isZero();
+        // Visiting every order would take 4 * 10^11 steps, so the limit only has to detect a hang.
+        assertTimeoutPreemptively(Duration.ofMinutes(1), () -> {
+            for (int i = 0; i < 20_000_000; i++) {
+                assertEquals(0, QuoteAmount.lots(order, 1, ticks, 100));
             }
         });
         assertThat(QuoteAmount.lots(order, Exchange.d("100"), ticks, MAKERS)).isEqualTo(100);

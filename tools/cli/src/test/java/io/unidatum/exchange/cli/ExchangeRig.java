@@ -6,13 +6,11 @@ import io.unidatum.exchange.gateway.GatewayContext;
 import io.unidatum.exchange.marketdata.MarketDataContext;
 import io.unidatum.exchange.marketdata.MarketDataPublisher;
 import io.unidatum.exchange.node.ExchangeTestCluster;
+import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.runtime.RedisAddress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -52,14 +50,8 @@ public final class ExchangeRig implements AutoCloseable {
         this.folder = folder;
         cluster = ExchangeTestCluster.launch(1);
         cluster.bootstrap(TEST_ACCOUNTS);
-        final int feedPort;
-        try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            feedPort = socket.getLocalPort();
-        }
-        final int redisPort;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            redisPort = socket.getLocalPort();
-        }
+        final int feedPort = FreePorts.basePort(1);
+        final int redisPort = FreePorts.basePort(1);
         final MarketDataContext ctx = new MarketDataContext();
         ctx.members = cluster.members();
         ctx.feedPort = feedPort;

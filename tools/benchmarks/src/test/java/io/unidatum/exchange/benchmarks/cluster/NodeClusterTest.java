@@ -8,6 +8,7 @@ import io.unidatum.exchange.benchmarks.engine.OrderCycle;
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
 import io.unidatum.exchange.node.BenchmarkNode;
+import io.unidatum.exchange.testing.Slow;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +23,7 @@ class NodeClusterTest {
     private Path folder;
 
     @Test
+    @Slow
     void shouldCarryOutTheOrdersOverAndOver() throws Exception {
         final OrderCycle cycle = new OrderCycle(COMMANDS, 1);
         try (NodeCluster cluster = new NodeCluster(BenchmarkNode.EXCHANGE, 1, cycle.frameLength(), folder, Map.of());

@@ -3,6 +3,7 @@ package io.unidatum.exchange.benchmarks.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.benchmarks.Sample;
+import io.unidatum.exchange.testing.Slow;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,7 @@ class BareHandlerTest {
     private Path folder;
 
     @Test
+    @Slow
     void shouldAnswerEachRequest() throws Exception {
         try (BareExchange exchange = new BareExchange(1, folder);
                 HttpLoad load = new HttpLoad(exchange.port(), 4, RestOrders::of)) {

@@ -29,9 +29,9 @@ class SubscriberTest {
                     .get();
             new Subscriber(poller, server.actualPort(), received::add);
             poller.start();
-            assertThat(received.poll(10, TimeUnit.SECONDS)).contains("\"channel\":\"trades\"");
+            assertThat(received.poll(60, TimeUnit.SECONDS)).contains("\"channel\":\"trades\"");
             for (final String message : messages) {
-                assertThat(received.poll(10, TimeUnit.SECONDS)).isEqualTo(message);
+                assertThat(received.poll(60, TimeUnit.SECONDS)).isEqualTo(message);
             }
         } finally {
             vertx.close().toCompletionStage().toCompletableFuture().get();

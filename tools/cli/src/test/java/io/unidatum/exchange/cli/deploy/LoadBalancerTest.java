@@ -2,13 +2,14 @@ package io.unidatum.exchange.cli.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import io.unidatum.exchange.node.FreePorts;
+import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -23,8 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real HAProxy with the project's configuration, before a gateway that answers whatever it is asked. */
+@Needs(Tool.HAPROXY)
 class LoadBalancerTest {
-    private static final Path PROGRAM = Path.of("/usr/sbin/haproxy");
     private static final InetAddress HERE = InetAddress.getLoopbackAddress();
 
     @TempDir
@@ -37,16 +38,13 @@ class LoadBalancerTest {
 
     @BeforeEach
     void setUp() throws IOException {
-        assumeTrue(Files.isExecutable(PROGRAM), "no HAProxy here: install Debian's package haproxy");
         gateway = HttpServer.create(new InetSocketAddress(HERE, 0), 0);
         gateway.createContext("/", exchange -> {
             exchange.sendResponseHeaders(200, -1);
             exchange.close();
         });
         gateway.start();
-        try (ServerSocket socket = new ServerSocket(0, 1, HERE)) {
-            port = socket.getLocalPort();
-        }
+        port = FreePorts.basePort(1);
         final String file = Files.readString(Path.of("../../deploy/balancer/haproxy.cfg"))
                 .replace("bind :8000", "bind 127.0.0.1:" + port)
                 .replaceAll(
@@ -55,7 +53,7 @@ class LoadBalancerTest {
                 // What is not asked here needs no port.
                 .replaceAll("bind (?:127\\.0\\.0\\.1)?:(8\\d{3}) ?", "bind " + folder + "/$1 ");
         final ProcessBuilder builder = new ProcessBuilder(
-                        PROGRAM.toString(),
+                        Tool.HAPROXY.path().toString(),
                         "-db",
                         "-f",
                         Files.writeString(folder.resolve("haproxy.cfg"), file).toString())

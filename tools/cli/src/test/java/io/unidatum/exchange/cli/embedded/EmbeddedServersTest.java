@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.cli.base.UserError;
-import java.net.ServerSocket;
+import io.unidatum.exchange.node.FreePorts;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -26,7 +26,7 @@ class EmbeddedServersTest {
 
     @Test
     void shouldKeepWhatPostgresHoldsOverARestartAndKnowItsPassword() throws Exception {
-        final int port = freePort();
+        final int port = FreePorts.basePort(1);
         final String password = "it's a $ecret";
         final PostgresServer server = postgres("pg", port, "exchange", password);
         server.prepare();
@@ -66,7 +66,7 @@ class EmbeddedServersTest {
     @Test
     void shouldCopyATemplateForTheDefaultUserAndDatabase() throws Exception {
         new PostgresTemplate(folder).prepare();
-        final int port = freePort();
+        final int port = FreePorts.basePort(1);
         final PostgresServer server = postgres("from-template", port, "exchange", "other");
         server.prepare();
         final Process process = start(server.command());
@@ -79,7 +79,7 @@ class EmbeddedServersTest {
 
     @Test
     void shouldRunRedisWithAPassword() throws Exception {
-        final int port = freePort();
+        final int port = FreePorts.basePort(1);
         final RedisServer server = new RedisServer(folder, folder.resolve("redis data"), HOST, port, "pass \"word");
         server.prepare();
         final Process process = start(server.command());
@@ -124,11 +124,5 @@ class EmbeddedServersTest {
     private static void stop(final Process process) throws Exception {
         new ProcessBuilder("sh", "-c", "kill -INT " + process.pid()).start().waitFor();
         assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-    }
-
-    private static int freePort() throws Exception {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
     }
 }

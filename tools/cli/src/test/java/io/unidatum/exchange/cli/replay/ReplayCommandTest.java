@@ -1,18 +1,19 @@
 package io.unidatum.exchange.cli.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.cli.ExchangeRig;
 import io.unidatum.exchange.cli.rest.RestClient;
 import io.unidatum.exchange.cli.rest.RestRequest;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -33,12 +34,8 @@ class ReplayCommandTest {
     static void start() throws IOException {
         exchange = new ExchangeRig(folder);
         try (RestClient rest = new RestClient("127.0.0.1", exchange.restPort(), 1)) {
-            final long deadlineNs = System.nanoTime() + 30_000_000_000L;
-            while (!rest.call(RestRequest.get("/api/v1/market/DEC-USD/orderbook", 0))
-                            .isOk()
-                    && System.nanoTime() - deadlineNs < 0) {
-                LockSupport.parkNanos(20_000_000);
-            }
+            await("market data").until(() -> rest.call(RestRequest.get("/api/v1/market/DEC-USD/orderbook", 0))
+                    .isOk());
         }
     }
 
@@ -59,6 +56,7 @@ class ReplayCommandTest {
     }
 
     @Test
+    @Slow
     void everyRowIsAsTheModelSaysWhenTheBookBeginsEmpty() throws IOException {
         new LobsterModel(2, false).run(MESSAGES).write(messages, book);
         final ExchangeRig.Run run =

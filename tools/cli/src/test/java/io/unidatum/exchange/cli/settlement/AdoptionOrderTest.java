@@ -3,12 +3,10 @@ package io.unidatum.exchange.cli.settlement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.unidatum.exchange.cli.embedded.PostgresServer;
 import io.unidatum.exchange.cli.settlement.AdoptionOrder.LostPayment;
+import io.unidatum.exchange.ledger.TestPostgres;
 import io.unidatum.exchange.runtime.postgres.PostgresServers;
 import io.unidatum.exchange.runtime.postgres.Sql;
-import java.net.ServerSocket;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -17,53 +15,27 @@ import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
-import org.flywaydb.core.Flyway;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What the command and the ledger adapter tell each other by way of a real PostgreSQL. */
 class AdoptionOrderTest {
     private static final String ADDRESS = "DEC00112233445566778899aabbccddeeff00112233";
 
-    @TempDir
-    private static Path folder;
-
-    private static Process server;
-    private static String url;
+    private static String ledger;
 
     @BeforeAll
-    static void start() throws Exception {
-        final int port;
-        try (ServerSocket socket = new ServerSocket(0)) {
-            port = socket.getLocalPort();
-        }
-        final PostgresServer postgres =
-                new PostgresServer(folder, folder.resolve("data"), "127.0.0.1", port, "exchange", "exchange", "secret");
-        postgres.prepare();
-        server = new ProcessBuilder(postgres.command())
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("server.log").toFile())
-                .start();
-        await().atMost(Duration.ofSeconds(60)).until(postgres::isReady);
-        url = "jdbc:postgresql://127.0.0.1:" + port + "/";
-        Flyway.configure().dataSource(database("exchange")).load().migrate();
+    static void createDatabase() throws SQLException {
+        ledger = TestPostgres.shared().createDatabase();
         execute("""
                 INSERT INTO settlement_control (chain, custody_wallets, clearing_wallets, node_height, last_trade_id)
                   VALUES (1, 8, 4, 0, 0);
                 INSERT INTO assets VALUES (7, 'DEC', 1, now())""");
     }
 
-    @AfterAll
-    static void stop() throws Exception {
-        new ProcessBuilder("sh", "-c", "kill -INT " + server.pid()).start().waitFor();
-        assertThat(server.waitFor(60, TimeUnit.SECONDS)).isTrue();
-    }
-
     @Test
     void shouldHaveItCarriedOutAndTellWhatWasFound() throws Exception {
-        final AdoptionOrder order = new AdoptionOrder(database("exchange"));
+        final AdoptionOrder order = new AdoptionOrder(database(ledger));
         assertThat(order.isStopped()).isFalse();
         final CompletableFuture<String> given = CompletableFuture.supplyAsync(() -> {
             try {
@@ -117,7 +89,7 @@ class AdoptionOrderTest {
                   requested_sequence, requested_at, request_id, actor)
                 VALUES (8, 1001, 7, 200000000, 0, 'ADDRESS', 1, 1, now(),
                   gen_random_uuid(), 0)""".replace("ADDRESS", ADDRESS));
-        final PreviousLedger books = new PreviousLedger(database("exchange"));
+        final PreviousLedger books = new PreviousLedger(database(ledger));
         assertThat(books.accountOf(lost)).contains(1001L);
         assertThat(books.lastIds()).isEqualTo(new LastIds(0, 0, 8));
     }
@@ -128,9 +100,9 @@ class AdoptionOrderTest {
         execute("INSERT INTO accounts SELECT id, 1, 0, 0, 0, 1, now(), now()"
                 + " FROM unnest('{1000000007, 2000000000}'::bigint[])" + " AS id");
 
-        new PreviousLedger(database("exchange")).skipAccounts(database("exchange"));
+        new PreviousLedger(database(ledger)).skipAccounts(database(ledger));
 
-        try (Connection connection = database("exchange").getConnection()) {
+        try (Connection connection = database(ledger).getConnection()) {
             assertThat(Sql.number(connection, "SELECT nextval('people.account_number')"))
                     .isEqualTo(1_000_000_008);
         }
@@ -138,9 +110,9 @@ class AdoptionOrderTest {
 
     private static DataSource database(final String name) {
         final Properties properties = new Properties();
-        properties.setProperty("user", "exchange");
-        properties.setProperty("password", "secret");
-        return new PostgresServers(url + name, properties);
+        properties.setProperty("user", TestPostgres.USER);
+        return new PostgresServers(
+                "jdbc:postgresql://127.0.0.1:" + TestPostgres.shared().port() + "/" + name, properties);
     }
 
     private static void execute(final String sql) throws SQLException {
@@ -148,7 +120,7 @@ class AdoptionOrderTest {
     }
 
     private static int update(final String sql) throws SQLException {
-        try (Connection connection = database("exchange").getConnection();
+        try (Connection connection = database(ledger).getConnection();
                 Statement statement = connection.createStatement()) {
             return statement.executeUpdate(sql);
         }

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.cli.embedded.RedisServer;
+import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.runtime.RedisAddress;
 import java.io.BufferedReader;
 import java.io.PrintWriter;
 import java.io.StringReader;
 import java.io.StringWriter;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +25,7 @@ class RedisShellTest {
 
     @Test
     void shouldShowEveryKindOfAnswer() throws Exception {
-        final int port = freePort();
+        final int port = FreePorts.basePort(1);
         final RedisServer server = new RedisServer(folder, folder.resolve("redis"), HOST, port, "");
         server.prepare();
         final Process process = new ProcessBuilder(server.command())
@@ -68,12 +68,6 @@ class RedisShellTest {
         } finally {
             process.destroy();
             assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-        }
-    }
-
-    private static int freePort() throws Exception {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
         }
     }
 }

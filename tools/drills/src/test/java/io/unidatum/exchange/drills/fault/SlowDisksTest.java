@@ -1,8 +1,9 @@
 package io.unidatum.exchange.drills.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -14,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Needs(Tool.CC)
 class SlowDisksTest {
     private static final String NODE = "node-1";
     private static final int BYTES = 1_000;
@@ -23,13 +25,15 @@ class SlowDisksTest {
 
     @Test
     void shouldSlowWritesDownToAPositionOnly() throws IOException, InterruptedException {
-        assumeTrue(SlowDisks.whyNot().isEmpty(), () -> SlowDisks.whyNot().get());
         final SlowDisks disks = SlowDisks.create(folder);
 
-        disks.set(NODE, Duration.ofMillis(500), Duration.ofMillis(1));
+        disks.set(NODE, Duration.ofMillis(200), Duration.ofNanos(200_000));
 
-        assertThat(writingMs(disks, "position")).isGreaterThanOrEqualTo(1_500);
-        assertThat(writingMs(disks, "end")).isLessThan(1_500);
+        assertThat(writingMs(disks, "position")).isGreaterThanOrEqualTo(400);
+
+        // An append that was delayed would not finish before the test gives up.
+        disks.set(NODE, Duration.ofHours(1), Duration.ZERO);
+        assertThat(writingMs(disks, "end")).isLessThan(Duration.ofHours(1).toMillis());
     }
 
     private long writingMs(final SlowDisks disks, final String where) throws IOException, InterruptedException {
@@ -43,6 +47,10 @@ class SlowDisksTest {
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
         writer.environment().putAll(disks.settings(NODE));
         final Process process = writer.start();
+        if (!process.waitFor(1, TimeUnit.MINUTES)) {
+            process.destroyForcibly();
+            throw new AssertionError("the write to the " + where + " did not finish");
+        }
         final String answer = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         assertThat(process.waitFor()).isZero();
         return Long.parseLong(answer);

@@ -1,8 +1,9 @@
 package io.unidatum.exchange.drills.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Needs(Tool.CC)
 class SteppedClocksTest {
     private static final String NODE = "node-1";
     private static final long TOLERANCE_S = 60;
@@ -19,8 +21,6 @@ class SteppedClocksTest {
 
     @Test
     void shouldSetTheClockOfOneProcessOnly() throws IOException {
-        assumeTrue(
-                SteppedClocks.whyNot().isEmpty(), () -> SteppedClocks.whyNot().get());
         final SteppedClocks clocks = SteppedClocks.create(folder);
 
         assertThat(aheadSeconds(clocks)).isBetween(-TOLERANCE_S, TOLERANCE_S);

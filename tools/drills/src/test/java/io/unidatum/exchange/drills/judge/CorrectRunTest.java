@@ -26,11 +26,8 @@ class CorrectRunTest {
     }
 
     @Test
-    void shouldJudgeTwentyThousandOperationsQuickly() {
-        final RandomRun run = new RandomRun(4711, 20, 20_000, 60);
-        final long startNs = System.nanoTime();
-        check(run);
-        assertThat(Duration.ofNanos(System.nanoTime() - startNs)).isLessThan(Duration.ofSeconds(60));
+    void shouldJudgeTwentyThousandOperationsWithinTheStepLimit() {
+        check(new RandomRun(4711, 20, 20_000, 60));
     }
 
     private static void check(final RandomRun run) {
