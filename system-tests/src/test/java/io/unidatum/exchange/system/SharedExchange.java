@@ -37,7 +37,7 @@ final class SharedExchange implements ParameterResolver {
                 throw new UncheckedIOException(ex);
             }
             // The default is /dev/shm, which is too small in a container.
-            settings.put("AERON_DIR", folder.toString());
+            settings.put("AERON_FOLDER", folder.toString());
             exchange = new RunningExchange(Launcher.prepared(), folder.resolve("data"), settings);
             try {
                 exchange.start();
