@@ -92,7 +92,7 @@ public final class GatewayContext extends ComponentContext {
     /** The port of /health and /metrics for internal use; it is served only if there is a certificate. */
     public int statusPort = 9041;
 
-    /** The clock that refills the order rate limits and times the drain. */
+    /** The clock of the order rate limits, the drain and the FIX session store's timeout. */
     public NanoClock nanoClock = SystemNanoClock.INSTANCE;
 
     public TraceSettings trace = TraceSettings.OFF;

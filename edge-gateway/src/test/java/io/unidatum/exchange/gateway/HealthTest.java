@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.ledger.PostgresBinaries;
 import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.runtime.RedisAddress;
@@ -255,7 +256,7 @@ class HealthTest {
     }
 
     private static EmbeddedPostgres postgres(final int port) throws IOException {
-        return EmbeddedPostgres.builder().setPort(port).start();
+        return PostgresBinaries.start(builder -> builder.setPort(port));
     }
 
     private static RedisServer redis(final int port) throws IOException {

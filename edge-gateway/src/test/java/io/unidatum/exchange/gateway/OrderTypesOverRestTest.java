@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Every type of order over REST on a real cluster. Prices are in DEC/BTC: tick 0.000001, lot 1. */
+/** Every type of order over REST on a real cluster. Prices are in DEC15/BTC15: tick 0.000001, lot 1. */
 class OrderTypesOverRestTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(15);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** An order of which the fee would take the half is refused, whichever way it comes. A lot of DEC/BTC is 1 DEC. */
+/** An order of which the fee would take the half is refused, whichever way it comes. The lot size is 1. */
 class SmallestOrderTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(20);

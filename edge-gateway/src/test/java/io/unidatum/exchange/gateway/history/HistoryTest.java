@@ -11,12 +11,12 @@ import io.unidatum.exchange.gateway.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.view.OrderFilter;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.gateway.view.Span;
+import io.unidatum.exchange.ledger.TestPostgres;
 import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.runtime.postgres.LedgerProgress;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.Side;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -42,14 +42,16 @@ class HistoryTest {
     private static final long WRITTEN = 100;
     private static final History.Need NOW = new History.Need(WRITTEN, Duration.ZERO);
 
-    private static EmbeddedPostgres postgres;
+    private static TestPostgres postgres;
+    private static String database;
     private static History history;
 
     private final AtomicInteger asked = new AtomicInteger();
 
     @BeforeAll
     static void start() throws IOException, SQLException {
-        postgres = EmbeddedPostgres.start();
+        postgres = TestPostgres.shared();
+        database = postgres.createEmptyDatabase();
         INSTRUMENTS.replace(List.of(
                 new Instrument(
                         1,
@@ -79,7 +81,7 @@ class HistoryTest {
                         InstrumentStatus.OPEN,
                         0,
                         Instrument.CollarRules.NONE)));
-        try (Connection connection = postgres.getPostgresDatabase().getConnection();
+        try (Connection connection = postgres.connect(database);
                 Statement statement = connection.createStatement()) {
             for (final String name :
                     new String[] {"V1__ledger", "V3__order_terms", "V4__partitions_and_withdrawals", "V91__order_lists"
@@ -104,13 +106,12 @@ class HistoryTest {
                     + " 6, 12, '2026-01-02T03:04:05.678901Z', 1), (8, 71, 1, 6, 10000000000, 40, 40, 11, 10, 1001,"
                     + " 1001, 4, 8, '2026-01-02T03:04:06Z', 2)");
         }
-        history = new History(postgres.getJdbcUrl("postgres", "postgres"), "postgres", "", INSTRUMENTS);
+        history = new History(postgres.url(database), "postgres", "", INSTRUMENTS);
     }
 
     @AfterAll
-    static void stop() throws IOException {
+    static void stop() {
         history.close();
-        postgres.close();
     }
 
     @Test
@@ -133,7 +134,7 @@ class HistoryTest {
 
     @Test
     void shouldAskTheLedgerToCommitWhatAReadNeeds() throws SQLException {
-        try (Connection ledger = postgres.getPostgresDatabase().getConnection();
+        try (Connection ledger = postgres.connect(database);
                 Statement statement = ledger.createStatement()) {
             statement.execute("LISTEN " + LedgerProgress.CHANNEL);
             history.order(1001, 10, new History.Need(WRITTEN + 1, Duration.ZERO))
@@ -242,7 +243,7 @@ class HistoryTest {
     }
 
     private static void moveLedgerTo(final long sequence) throws SQLException {
-        try (Connection connection = postgres.getPostgresDatabase().getConnection();
+        try (Connection connection = postgres.connect(database);
                 Statement statement = connection.createStatement()) {
             statement.execute("UPDATE journal_position SET sequence = " + sequence + " WHERE consumer = 'ledger'");
         }
@@ -262,8 +263,8 @@ class HistoryTest {
     void shouldReadFromTheNextServerWhenTheFirstOneDoesNotAnswer() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 History second = new History(
-                        "jdbc:postgresql://127.0.0.1:" + silent.getLocalPort() + ",127.0.0.1:" + postgres.getPort()
-                                + "/postgres?targetServerType=preferPrimary",
+                        "jdbc:postgresql://127.0.0.1:" + silent.getLocalPort() + ",127.0.0.1:" + postgres.port() + "/"
+                                + database + "?targetServerType=preferPrimary",
                         "postgres",
                         "",
                         INSTRUMENTS)) {
