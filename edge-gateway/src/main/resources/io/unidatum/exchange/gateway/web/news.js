@@ -44,6 +44,8 @@ export class News extends Source {
     account.on('change', () => {
       this.saver ??= setTimeout(() => this.save(), SAVED_MS);
     });
+    // The timer ends with the page. Changes that have not been reported yet must come again on the next visit.
+    addEventListener('pagehide', () => this.changes.size === 0 && this.save());
   }
 
   /** Whoever comes back hears what happened in between. */
