@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.agrona.CloseHelper;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
@@ -64,7 +65,7 @@ public final class AdminConsole implements AutoCloseable {
     }
 
     private List<ActionForm> readForms() {
-        return commandLine().getSubcommands().get(ADMIN).getSubcommands().values().stream()
+        return commandLine(new AdminCommand()).getSubcommands().get(ADMIN).getSubcommands().values().stream()
                 .flatMap(action -> Stream.concat(Stream.of(action), action.getSubcommands().values().stream()))
                 .distinct()
                 .filter(action ->
@@ -185,7 +186,7 @@ public final class AdminConsole implements AutoCloseable {
     }
 
     private CommandSpec parse(final List<String> words, final StringWriter out) {
-        final CommandLine commandLine = commandLine();
+        final CommandLine commandLine = commandLine(adminWithOnly(words.get(1)));
         commandLine.setOut(new PrintWriter(out, true));
         try {
             ParseResult action = commandLine.parseArgs(words.toArray(String[]::new));
@@ -198,9 +199,19 @@ public final class AdminConsole implements AutoCloseable {
         }
     }
 
-    private CommandLine commandLine() {
+    /** Building all actions for each request would cost more than carrying one out. */
+    private static CommandLine adminWithOnly(final String action) {
+        final CommandLine admin = new CommandLine(
+                CommandSpec.wrapWithoutInspection(new AdminCommand()).name(ADMIN));
+        Stream.of(AdminCommand.class.getAnnotation(Command.class).subcommands())
+                .filter(type -> type.getAnnotation(Command.class).name().equals(action))
+                .forEach(admin::addSubcommand);
+        return admin;
+    }
+
+    private CommandLine commandLine(final Object admin) {
         return new CommandLine(CommandSpec.create().name("exchange"))
-                .addSubcommand(ADMIN, new AdminCommand())
+                .addSubcommand(ADMIN, admin)
                 .setDefaultValueProvider(source)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 // What people type must not name files of this machine.

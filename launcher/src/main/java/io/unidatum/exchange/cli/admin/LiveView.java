@@ -97,7 +97,9 @@ final class LiveView implements AutoCloseable {
                 problem = String.valueOf(ex.getMessage());
                 LOG.warn("event=state_not_read reason=\"{}\"", problem);
             }
-            LockSupport.parkNanos(this, RETRY_NS);
+            if (!isClosed) {
+                LockSupport.parkNanos(this, RETRY_NS);
+            }
         }
     }
 
