@@ -1,7 +1,6 @@
 package io.unidatum.exchange.gateway;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -11,15 +10,20 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
+import java.util.function.Consumer;
 import java.util.logging.Level;
-import org.junit.jupiter.api.Assumptions;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
+import org.openqa.selenium.ElementNotInteractableException;
 import org.openqa.selenium.JavascriptExecutor;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.NotFoundException;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.StaleElementReferenceException;
+import org.openqa.selenium.WebDriver;
+import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -29,19 +33,19 @@ import org.openqa.selenium.interactions.PointerInput;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
+import org.openqa.selenium.support.ui.FluentWait;
 import org.openqa.selenium.support.ui.Select;
 import org.openqa.selenium.support.ui.WebDriverWait;
 import org.openqa.selenium.virtualauthenticator.VirtualAuthenticatorOptions;
 
-/** A real browser without a window, that looks at the trading page as a person does. */
+/**
+ * Drives headless Chromium with real key and pointer events. Each action waits until its element can be used. Most of
+ * the waiting happens inside the page, because a call to the driver costs far more than a look at the document.
+ */
 public final class Browser implements AutoCloseable {
-    private static final Path DRIVER = Path.of("/usr/bin/chromedriver");
-    private static final Path BINARY = Path.of("/usr/bin/chromium");
-    /** The engine alone, which takes less processor time. Its script in /usr/bin would leave it running at the end. */
-    private static final Path SHELL = Path.of("/usr/lib/chromium/chromium-headless-shell");
-
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
-    private static final Duration POLL = Duration.ofMillis(100);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration POLL = Duration.ofMillis(10);
+    private static final String AXE = axe();
 
     private final ChromeDriver driver;
 
@@ -49,25 +53,44 @@ public final class Browser implements AutoCloseable {
         this.driver = driver;
     }
 
-    /** Starts one; a test without a browser is skipped, except in continuous integration, which installs it. */
+    /** Starts a browser that can reach only this machine. Skips the current test if none is installed. */
     public static Browser launch() {
-        if (!Files.isExecutable(DRIVER)) {
-            assertThat(System.getenv("CI"))
-                    .as("chromium-driver is not installed")
-                    .isNull();
-            Assumptions.abort("no browser here: install Debian's packages chromium and chromium-driver");
-        }
         final LoggingPreferences logs = new LoggingPreferences();
         logs.enable(LogType.BROWSER, Level.ALL);
         final ChromeOptions options = new ChromeOptions();
-        options.setBinary((Files.isExecutable(SHELL) ? SHELL : BINARY).toFile());
+        options.setBinary(Tool.CHROMIUM.path().toFile());
         options.addArguments(
-                "--headless=new", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--lang=en-US");
+                "--headless=new",
+                "--disable-gpu",
+                "--disable-dev-shm-usage",
+                "--lang=en-US",
+                "--disable-background-networking",
+                "--disable-component-update",
+                "--no-proxy-server",
+                "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1",
+                // Nothing is clicked or checked for contrast halfway through an animation.
+                "--force-prefers-reduced-motion",
+                "--disable-smooth-scrolling");
+        if ("root".equals(System.getProperty("user.name"))) {
+            // Chromium refuses to start its sandbox as root.
+            options.addArguments("--no-sandbox");
+        }
+        options.setScriptTimeout(TIMEOUT);
         options.setCapability("goog:loggingPrefs", logs);
         final ChromeDriverService service = new ChromeDriverService.Builder()
-                .usingDriverExecutable(DRIVER.toFile())
+                .usingDriverExecutable(Tool.CHROMEDRIVER.path().toFile())
                 .build();
-        return new Browser(new ChromeDriver(service, options));
+        final ChromeDriver driver = new ChromeDriver(service, options);
+        driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", PageScripts.COUNT_FETCHES));
+        return new Browser(driver);
+    }
+
+    /** Leaves the page and discards other tabs, cookies and web storage, so that the next test starts afresh. */
+    public void reset() {
+        closeOtherTabs();
+        run(PageScripts.CLEAR_STORAGE);
+        open("about:blank");
+        driver.executeCdpCommand("Network.clearBrowserCookies", Map.of());
     }
 
     /** Gives this machine a fingerprint reader, and a finger that it knows. */
@@ -107,7 +130,7 @@ public final class Browser implements AutoCloseable {
 
     /** Opens another tab, as a click on a link to one does, and looks at it. */
     public Browser nextTab() {
-        await(() -> driver.getWindowHandles().size() > 1);
+        waiting().until(page -> page.getWindowHandles().size() > 1);
         final List<String> tabs = List.copyOf(driver.getWindowHandles());
         driver.switchTo().window(tabs.get(tabs.size() - 1));
         return this;
@@ -126,39 +149,40 @@ public final class Browser implements AutoCloseable {
     }
 
     public void click(final String selector) {
-        await(() -> {
-            shown(selector).click();
-            return true;
-        });
+        act(selector, WebElement::click);
     }
 
     /** Clicks so many pixels to the right of an element's middle, and below it. */
     void click(final String selector, final int right, final int down) {
-        new Actions(driver).moveToElement(shown(selector), right, down).click().perform();
+        act(selector, element -> new Actions(driver)
+                .moveToElement(element, right, down)
+                .click()
+                .perform());
     }
 
     void hover(final String selector) {
-        new Actions(driver).moveToElement(shown(selector)).perform();
+        act(selector, element -> new Actions(driver).moveToElement(element).perform());
     }
 
     /** Drags an element by so many pixels, with a mouse or a finger. */
     void drag(final PointerInput.Kind kind, final String selector, final int right, final int down) {
-        new Actions(driver)
+        act(selector, element -> new Actions(driver)
                 .setActivePointer(kind, kind.name())
-                .clickAndHold(shown(selector))
+                .clickAndHold(element)
                 .moveByOffset(right, down)
                 .release()
-                .perform();
+                .perform());
     }
 
     public void type(final String selector, final String text) {
-        final WebElement field = shown(selector);
-        field.clear();
-        field.sendKeys(text);
+        act(selector, field -> {
+            field.clear();
+            field.sendKeys(text);
+        });
     }
 
     public void choose(final String selector, final String value) {
-        new Select(shown(selector)).selectByValue(value);
+        act(selector, list -> new Select(list).selectByValue(value));
     }
 
     /** Presses keys wherever the focus is. */
@@ -171,19 +195,19 @@ public final class Browser implements AutoCloseable {
     }
 
     public String text(final String selector) {
-        return driver.findElement(By.cssSelector(selector)).getText();
+        return waiting()
+                .until(page -> page.findElement(By.cssSelector(selector)).getText());
     }
 
     public void awaitText(final String selector, final String part) {
         final String[] seen = {""};
-        new WebDriverWait(driver, TIMEOUT, POLL)
+        waiting()
                 .withMessage(
                         () -> selector + " has no \"" + part + "\" but \"" + seen[0] + "\"; " + errors() + pictured())
-                .ignoring(StaleElementReferenceException.class)
                 .until(done -> {
                     seen[0] = String.join(
                             " | ",
-                            driver.findElements(By.cssSelector(selector)).stream()
+                            find(PageScripts.AWAIT_TEXT, selector, part).stream()
                                     .map(WebElement::getText)
                                     .toList());
                     return seen[0].contains(part);
@@ -233,13 +257,10 @@ public final class Browser implements AutoCloseable {
     /** What axe finds in a part of the page. */
     @SuppressWarnings("unchecked")
     public List<String> findings(final String selector) {
-        driver.executeScript(axe());
-        final Object found = driver.executeAsyncScript("const done = arguments[arguments.length - 1];"
-                + "axe.run('" + selector
-                + "', {runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice']})"
-                + ".then(r => done(r.violations.flatMap(v => v.nodes.map(n => v.id + ' ' + n.target + ': '"
-                + " + n.failureSummary))), e => done(['axe failed: ' + e]));");
-        return (List<String>) found;
+        if (run("return typeof axe").equals("undefined")) {
+            run(AXE);
+        }
+        return (List<String>) driver.executeScript(PageScripts.RUN_AXE, selector);
     }
 
     @Override
@@ -247,19 +268,30 @@ public final class Browser implements AutoCloseable {
         driver.quit();
     }
 
-    private WebElement shown(final String selector) {
-        return new WebDriverWait(driver, TIMEOUT, POLL)
-                .withMessage(() -> "not shown: " + selector + "; " + errors())
-                .until(done -> driver.findElements(By.cssSelector(selector)).stream()
-                        .filter(WebElement::isDisplayed)
-                        .findFirst()
-                        .orElse(null));
+    /** Acts on the first usable match. The driver sends no input to an element that is covered or was replaced. */
+    private void act(final String selector, final Consumer<WebElement> action) {
+        waiting()
+                .withMessage(() -> "not usable: " + selector + "; " + errors() + pictured())
+                .ignoring(ElementNotInteractableException.class)
+                .until(page -> {
+                    final List<WebElement> usable = find(PageScripts.AWAIT_USABLE, selector);
+                    usable.stream().findFirst().ifPresent(action);
+                    return !usable.isEmpty();
+                });
     }
 
-    private void await(final java.util.function.BooleanSupplier condition) {
-        new WebDriverWait(driver, TIMEOUT, POLL)
-                .ignoring(StaleElementReferenceException.class)
-                .until(done -> condition.getAsBoolean());
+    @SuppressWarnings("unchecked")
+    private List<WebElement> find(final String script, final Object... arguments) {
+        try {
+            return Objects.requireNonNullElse((List<WebElement>) driver.executeScript(script, arguments), List.of());
+        } catch (final WebDriverException ex) {
+            // A navigation aborts the script, which drivers report in several ways. The caller's wait continues.
+            throw new NotFoundException("the page could not be searched", ex);
+        }
+    }
+
+    private FluentWait<WebDriver> waiting() {
+        return new WebDriverWait(driver, TIMEOUT, POLL).ignoring(StaleElementReferenceException.class);
     }
 
     /** Keeps a picture of the page for whoever looks for the reason. */
