@@ -2,8 +2,7 @@ package io.unidatum.exchange.cli.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.cli.ExchangeCommand;
-import io.unidatum.exchange.cli.settings.SettingSource;
+import io.unidatum.exchange.cli.CommandLines;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.node.TestSession;
@@ -269,7 +268,7 @@ class AdminCommandTest {
         environment.put("OPERATOR_KEY_FILE", folder.resolve("operator.key").toString());
         environment.put("DATA_DIR", folder.toString());
         environment.put("API_MASTER_SECRET", "of this test's API keys");
-        final CommandLine commandLine = ExchangeCommand.commandLine(SettingSource.load(environment));
+        final CommandLine commandLine = CommandLines.of(environment, arguments);
         final StringWriter out = new StringWriter();
         commandLine.setOut(new PrintWriter(out, true));
         commandLine.setErr(new PrintWriter(out, true));

@@ -3,24 +3,25 @@ package io.unidatum.exchange.cli.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Slow;
+import io.unidatum.exchange.testing.Tool;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With restic itself, into a folder. */
+@Needs(Tool.RESTIC)
 class EncryptedCopiesTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
     private Path folder;
@@ -30,22 +31,18 @@ class EncryptedCopiesTest {
 
     @BeforeEach
     void setUp() throws IOException {
-        Assumptions.assumeTrue(
-                Files.isExecutable(Path.of("/usr/bin/restic")), "no restic here: install Debian's package restic");
         repository = folder.resolve("repository");
         password = Files.writeString(folder.resolve("password"), "a password\n");
     }
 
     @Test
+    @Slow
     void shouldKeepTheNewestCopyAfterOneThatWasKilled() throws Exception {
         copies().add(1, backup("first"));
         // It takes the lock that pruning takes, and holds it while it waits for a new password.
         final Process killed = start("key", "passwd");
         final File locks = repository.resolve("locks").toFile();
-        Awaitility.await()
-                .atMost(TIMEOUT)
-                .pollInterval(Duration.ofMillis(1))
-                .until(() -> locks.list((of, name) -> !name.contains("tmp")).length > 0);
+        Awaitility.await().until(() -> locks.list((of, name) -> !name.contains("tmp")).length > 0);
         killed.destroyForcibly().waitFor();
         assertThat(locks.list()).isNotEmpty();
 
@@ -92,7 +89,7 @@ class EncryptedCopiesTest {
     }
 
     private Process start(final String... arguments) throws IOException {
-        final List<String> command = new ArrayList<>(List.of("restic"));
+        final List<String> command = new ArrayList<>(List.of(Tool.RESTIC.path().toString()));
         command.addAll(List.of(arguments));
         final ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment()

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.accounts.OneTimeCodes;
 import io.unidatum.exchange.gateway.Browser;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -58,13 +57,10 @@ abstract class DeskCases {
     }
 
     static void awaitRow(final String cells) {
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(20))
-                .pollInterval(Duration.ofMillis(50))
-                .untilAsserted(() -> assertThat(
-                                browser.run("return document.querySelector('#view').innerText.replace(/\\s+/g, ' ')"))
-                        .asString()
-                        .contains(cells));
+        Awaitility.await().untilAsserted(() -> assertThat(
+                        browser.run("return document.querySelector('#view').innerText.replace(/\\s+/g, ' ')"))
+                .asString()
+                .contains(cells));
     }
 
     static void choose(final String row, final String action) {

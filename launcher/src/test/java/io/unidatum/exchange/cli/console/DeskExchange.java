@@ -22,7 +22,6 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -119,9 +118,7 @@ final class DeskExchange implements AutoCloseable {
             }
         }
         final long last = sequence;
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .until(() -> number("SELECT max(sequence) FROM journal_position") >= last);
+        Awaitility.await().until(() -> number("SELECT max(sequence) FROM journal_position") >= last);
     }
 
     void fire(final Map<String, String> summaries) {

@@ -6,7 +6,6 @@ import static io.unidatum.exchange.node.TestCommands.requestWithdrawal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.awaitility.Awaitility;
@@ -105,8 +104,6 @@ abstract class DeskMoneyCases extends DeskCases {
         browser.click(button);
         confirm("checked", result);
         // The list is drawn again without it, which moves the other buttons.
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(20))
-                .until(() -> browser.run("return document.querySelector('" + button + "')") == null);
+        Awaitility.await().until(() -> browser.run("return document.querySelector('" + button + "')") == null);
     }
 }

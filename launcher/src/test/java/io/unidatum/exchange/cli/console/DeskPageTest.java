@@ -1,6 +1,8 @@
 package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.gateway.Browser;
+import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.agrona.CloseHelper;
@@ -12,9 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Operators run a real exchange in a real browser. Each case has accounts and markets of its own. The topics are
- * nested, so that they share both even where test classes run in several JVMs.
+ * nested, so that they share the exchange and the browser.
  */
 @Timeout(300)
+@Needs({Tool.CHROMIUM, Tool.CHROMEDRIVER})
 class DeskPageTest {
     @BeforeAll
     static void start(@TempDir final Path folder) throws IOException {
