@@ -53,6 +53,7 @@ final class FixPorts {
                         ctx.neighbours.postgresUser,
                         ctx.neighbours.postgresPassword,
                         "edge-gateway-fix"),
+                ctx.nanoClock,
                 () -> views.readModel().journalEnd().thenApply(AccountChange::positionBehind)));
         final FixVerticle.Parts shared = new FixVerticle.Parts(sessions, trading.keys(), trading.testAccounts());
         services(views, trading, core, marketLoop).forEach((purpose, service) -> {

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import org.agrona.concurrent.NanoClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,12 +34,15 @@ final class SessionWriter implements AutoCloseable {
      */
     private static final long LONGEST_GATHERING_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
-    private static final long IDLE_MS = 1_000;
+    /** How long an idle writer takes to notice that it is closed. */
+    private static final long IDLE_MS = 100;
+
     private static final long CLEANING_NS = TimeUnit.MINUTES.toNanos(10);
     private static final long CLOSE_MS = 5_000;
 
     private final BlockingQueue<SessionWrite> queue = new ArrayBlockingQueue<>(CAPACITY);
     private final SessionDatabase database;
+    private final NanoClock clock;
     private final Runnable cleaning;
     private final AtomicLong added = new AtomicLong();
     private final Thread thread;
@@ -46,13 +50,15 @@ final class SessionWriter implements AutoCloseable {
     private long settled = -1;
 
     private volatile boolean isClosing;
+    private boolean isFailing;
     private long failingSinceNs;
     private long pauseMs;
     private long cleanedNs = System.nanoTime();
 
     /** Starts; {@code cleaning} is called from time to time and must not block. */
-    SessionWriter(final SessionDatabase database, final Runnable cleaning) {
+    SessionWriter(final SessionDatabase database, final NanoClock clock, final Runnable cleaning) {
         this.database = database;
+        this.clock = clock;
         this.cleaning = cleaning;
         thread = Daemons.start("fix-sessions", this::run);
     }
@@ -128,7 +134,7 @@ final class SessionWriter implements AutoCloseable {
         try {
             database.migrate();
             settle(1);
-            failingSinceNs = 0;
+            isFailing = false;
         } catch (final RuntimeException ex) {
             onFailure(ex);
         }
@@ -139,7 +145,7 @@ final class SessionWriter implements AutoCloseable {
         while (!isDone) {
             try {
                 database.write(batch);
-                failingSinceNs = 0;
+                isFailing = false;
                 isDone = true;
             } catch (final SQLException | RuntimeException ex) {
                 if (isRefused(ex)) {
@@ -147,7 +153,7 @@ final class SessionWriter implements AutoCloseable {
                     return;
                 }
                 onFailure(ex);
-                isDone = System.nanoTime() - failingSinceNs > TIMEOUT_NS;
+                isDone = clock.nanoTime() - failingSinceNs > TIMEOUT_NS;
             }
         }
         final Map<FixConnection, Boolean> connections = new LinkedHashMap<>();
@@ -156,7 +162,7 @@ final class SessionWriter implements AutoCloseable {
         connections.forEach((connection, isStored) -> {
             if (isStored) {
                 connection.onStored();
-            } else if (failingSinceNs == 0) {
+            } else if (!isFailing) {
                 connection.onTakenOver();
             } else {
                 connection.onStoreLost();
@@ -188,8 +194,9 @@ final class SessionWriter implements AutoCloseable {
     }
 
     private void onFailure(final Exception failure) throws InterruptedException {
-        if (failingSinceNs == 0) {
-            failingSinceNs = System.nanoTime();
+        if (!isFailing) {
+            isFailing = true;
+            failingSinceNs = clock.nanoTime();
             pauseMs = FIRST_PAUSE_MS;
             LOGGER.warn("event=fix_database_unavailable reason={}", failure.toString());
         }

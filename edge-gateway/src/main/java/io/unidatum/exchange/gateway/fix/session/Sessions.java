@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
+import org.agrona.concurrent.NanoClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,12 +37,12 @@ public final class Sessions implements AutoCloseable {
     private final Supplier<CompletableFuture<Long>> present;
     private final ThreadPoolExecutor executor;
 
-    /** Constructs with a database, which need not be there yet. */
-    public Sessions(final DataSource source, final Supplier<CompletableFuture<Long>> present) {
+    /** Constructs with a database, which need not be there yet, and the clock that times its outages. */
+    public Sessions(final DataSource source, final NanoClock clock, final Supplier<CompletableFuture<Long>> present) {
         this.database = new SessionDatabase(source);
         this.present = present;
         this.executor = Daemons.pool("fix-log-ons", THREADS, MAX_WAITING);
-        this.writer = new SessionWriter(database, () -> run(() -> database.forget(MAX_MESSAGES, MAX_DAYS)));
+        this.writer = new SessionWriter(database, clock, () -> run(() -> database.forget(MAX_MESSAGES, MAX_DAYS)));
     }
 
     /** Takes a session over, from another gateway if one has it. At some ports each begins anew. */
