@@ -4,7 +4,6 @@ import io.unidatum.exchange.gateway.fix.session.FixPurpose;
 import io.unidatum.exchange.runtime.Hmac;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -26,7 +25,6 @@ import quickfix.field.MsgType;
 
 /** A back office that follows accounts with QuickFIX/J, and keeps its numbers in files. */
 final class BackOffice extends ApplicationAdapter implements AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofSeconds(40);
     private static final SessionID ID = new SessionID("FIX.4.4", "BOOKS", "SPOT");
 
     final List<Message> received = new CopyOnWriteArrayList<>();
@@ -69,11 +67,11 @@ final class BackOffice extends ApplicationAdapter implements AutoCloseable {
     }
 
     void awaitLogon() {
-        Awaitility.await().atMost(TIMEOUT).until(() -> Session.lookupSession(ID).isLoggedOn());
+        Awaitility.await().until(() -> Session.lookupSession(ID).isLoggedOn());
     }
 
     void await(final Predicate<Message> condition) {
-        Awaitility.await().atMost(TIMEOUT).until(() -> received.stream().anyMatch(condition));
+        Awaitility.await().until(() -> received.stream().anyMatch(condition));
     }
 
     /** Loses its connection without a word. */

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.URI;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -21,6 +22,15 @@ final class CutLine implements AutoCloseable {
         this.target = target;
         server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         start(this::accept);
+    }
+
+    static CutLine toDatabase(final String jdbcUrl) throws IOException {
+        return new CutLine(URI.create(jdbcUrl.substring("jdbc:".length())).getPort());
+    }
+
+    /** Rewrites a URL of the server so that it leads through this line. */
+    String reroute(final String url) {
+        return url.replace(":" + target + "/", ":" + port() + "/");
     }
 
     int port() {
@@ -45,8 +55,14 @@ final class CutLine implements AutoCloseable {
                     continue;
                 }
                 final Socket there = new Socket(InetAddress.getLoopbackAddress(), target);
+                client.setTcpNoDelay(true);
+                there.setTcpNoDelay(true);
                 sockets.add(client);
                 sockets.add(there);
+                if (isCut) {
+                    // The line was cut while this connection was being made.
+                    client.close();
+                }
                 start(() -> copy(client, there));
                 start(() -> copy(there, client));
             } catch (final IOException ex) {

@@ -1,25 +1,26 @@
 package io.unidatum.exchange.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** The documentation that a gateway serves: it can be read and searched, and its first programs run. */
 class DocsTest {
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(57);
+
     private static EdgeGateway gateway;
     private static RestClient client;
 
@@ -28,14 +29,8 @@ class DocsTest {
 
     @BeforeAll
     static void start() {
-        gateway = Exchange.shared().gateway(ctx -> ctx.testAccounts = false);
-        client = new RestClient(gateway.restPort());
-        OrdersOverRestTest.awaitReady(client);
-    }
-
-    @AfterAll
-    static void stop() {
-        gateway.close();
+        gateway = SANDBOX.gateway(ctx -> ctx.testAccounts = false);
+        client = SANDBOX.rest(gateway);
     }
 
     @Test
@@ -66,6 +61,7 @@ class DocsTest {
     }
 
     @Test
+    @Needs({Tool.CHROMIUM, Tool.CHROMEDRIVER})
     void shouldFindWhatOneLooksFor() {
         try (Browser browser = Browser.launch()) {
             browser.size(1280, 900).open("http://127.0.0.1:" + gateway.restPort() + "/docs");
@@ -82,21 +78,39 @@ class DocsTest {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"first.py, python3", "first.mjs, node", "First.java, java"})
-    void shouldShowProgramsThatRun(final String file, final String command) throws IOException, InterruptedException {
-        assumeTrue(isInstalled(command), command + " is not installed");
-        final String program = file.endsWith(".py")
-                ? client.get("/docs/first-program.md")
-                        .response()
-                        .body()
-                        .split("```python\n")[1]
-                        .split("```")[0]
-                : client.get("/docs/examples/" + file).response().body();
-        final Path source = Files.writeString(folder.resolve(file), program);
-        final long key = Exchange.shared().createApiKey(1010, true, true);
+    @Test
+    @Needs(Tool.PYTHON)
+    void shouldShowAPythonProgramThatRuns() throws IOException, InterruptedException {
+        final String page = client.get("/docs/first-program.md").response().body();
+        assertRuns(
+                "first.py",
+                page.split("```python\n")[1].split("```")[0],
+                Tool.PYTHON.path().toString());
+    }
 
-        final ProcessBuilder builder = new ProcessBuilder(command, source.toString()).redirectErrorStream(true);
+    @Test
+    @Needs(Tool.NODE)
+    void shouldShowAJavaScriptProgramThatRuns() throws IOException, InterruptedException {
+        assertRuns("first.mjs", example("first.mjs"), Tool.NODE.path().toString());
+    }
+
+    @Test
+    void shouldShowAJavaProgramThatRuns() throws IOException, InterruptedException {
+        final Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+        assertRuns("First.java", example("First.java"), java.toString(), "-XX:TieredStopAtLevel=1");
+    }
+
+    private static String example(final String file) {
+        return client.get("/docs/examples/" + file).response().body();
+    }
+
+    private void assertRuns(final String file, final String program, final String... command)
+            throws IOException, InterruptedException {
+        final Path source = Files.writeString(folder.resolve(file), program.replaceAll("\\bDEC\\b", "DEC57"));
+        final long key = SANDBOX.exchange().createApiKey(57010, true, true);
+
+        final ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.command().add(source.toString());
         builder.environment()
                 .putAll(Map.of(
                         "EXCHANGE_URL",
@@ -113,10 +127,5 @@ class DocsTest {
                 .contains("best prices:", "placed:", "now:", "cancelled")
                 .doesNotContain("error");
         assertThat(process.exitValue()).isZero();
-    }
-
-    private static boolean isInstalled(final String command) {
-        return List.of(System.getenv("PATH").split(":")).stream()
-                .anyMatch(path -> Files.isExecutable(Path.of(path, command)));
     }
 }

@@ -13,7 +13,6 @@ import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -27,7 +26,6 @@ import quickfix.Message;
 /** Firms, fees and maker protection, on an exchange with a ledger whose other tests trade only DEC/USD. */
 abstract class FirmCases {
     private static final ApiDescription API = new ApiDescription();
-    private static final Duration SOON = Duration.ofSeconds(40);
     private static final long ONE = BinaryTrader.ONE;
     private static final String ACCOUNT = "/api/v1/account/";
     private static final String SUBS = ACCOUNT + "sub-accounts";
@@ -128,7 +126,7 @@ abstract class FirmCases {
                 stranger.post(TRANSFERS, transfer(sibling, STRANGER, "1")))) {
             assertThat(refused.code()).as(refused.response().uri().toString()).isEqualTo("UNKNOWN_SUB_ACCOUNT");
         }
-        final long reading = known(exchange.createApiKey(1007, false, true));
+        final long reading = exchange.createApiKey(1007, false, true);
         assertThat(signed(reading, "DELETE", ORDERS + "?all=true&sub_account=" + desk, null)
                         .code())
                 .isEqualTo("NOT_PERMITTED");
@@ -259,7 +257,7 @@ abstract class FirmCases {
         try (WsClient socket = WsClient.connect(gateway.webSocketPort());
                 BinaryTrader binary = new BinaryTrader(
                         new BinaryClientContext().testAccount(1010).eventsAfter(0), gateway.binaryPort())) {
-            await().atMost(SOON).until(() -> binary.heard.contains("start SNAPSHOT"));
+            await().until(() -> binary.heard.contains("start SNAPSHOT"));
             socket.send(json("{'type':'subscribe','channel':'account','account':1010}"))
                     .next("subscribed");
             socket.send(json(
@@ -304,7 +302,7 @@ abstract class FirmCases {
                             "asset",
                             "amount"))
                     .isEqualTo(moved + " USD -2");
-            await().atMost(SOON).untilAsserted(() -> assertThat(binary.heard)
+            await().untilAsserted(() -> assertThat(binary.heard)
                     .containsSubsequence(
                             "protection 50000000",
                             "protection 50000000 frozen",
@@ -395,13 +393,7 @@ abstract class FirmCases {
     }
 
     private long key(final long account) {
-        return known(exchange.createApiKey(account, true, true));
-    }
-
-    private long known(final long key) {
-        await().atMost(SOON)
-                .until(() -> signed(key, "GET", ACCOUNT + "info", null).status() == 200);
-        return key;
+        return exchange.createApiKey(account, true, true);
     }
 
     private Answer signed(final long key, final String method, final String path, final String body) {

@@ -6,50 +6,53 @@ import static org.awaitility.Awaitility.await;
 import io.unidatum.exchange.gateway.account.AccountChange;
 import io.unidatum.exchange.gateway.account.Execution;
 import io.unidatum.exchange.gateway.view.Instrument;
-import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
-import java.time.Duration;
+import io.unidatum.exchange.testing.Slow;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import org.agrona.CloseHelper;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What happened to accounts, told live and from PostgreSQL: clients must read the same, from wherever they go on. */
+@Slow
 class FixExecutionsTest {
-    private static final Duration SOON = Duration.ofSeconds(60);
-    private static final Set<Long> ACCOUNTS = Set.of(1001L, 1002L);
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(51);
+
+    private static final Set<Long> ACCOUNTS = Set.of(51001L, 51002L);
     private static final long ONE = 100_000_000L;
     private static final Instrument DEC_USD = new Instrument(
-            1, "DEC/USD", 1, 2, "DEC", "USD", 1, 1, ONE, 1, InstrumentStatus.OPEN, 0, Instrument.CollarRules.NONE);
+            511,
+            "DEC51/USD",
+            511,
+            2,
+            "DEC51",
+            "USD",
+            1,
+            1,
+            ONE,
+            1,
+            InstrumentStatus.OPEN,
+            0,
+            Instrument.CollarRules.NONE);
 
-    private static Exchange exchange;
-    private static Books books;
-    private static EdgeGateway gateway;
     private static RestClient rest;
 
     @BeforeAll
     static void start() {
-        exchange = Exchange.launch(1, FreePorts.basePort(1));
-        books = new Books(exchange);
-        gateway = books.gateway();
-        rest = new RestClient(gateway.restPort());
-    }
-
-    @AfterAll
-    static void stop() {
-        CloseHelper.quietCloseAll(gateway, books, exchange);
+        rest = SANDBOX.rest();
     }
 
     @Test
     void shouldTellTheSameLiveAndFromTheTablesAndFromAnyPositionOn() {
-        try (FollowedAccounts accounts = new FollowedAccounts(exchange.cluster(), books, List.of(DEC_USD));
+        try (FollowedAccounts accounts =
+                        new FollowedAccounts(SANDBOX.exchange().cluster(), SANDBOX.books(), List.of(DEC_USD));
                 FollowedAccounts.Told live = accounts.follow(ACCOUNTS, 0)) {
             final long lastOrder = trade(accounts);
-            await().atMost(SOON).until(() -> live.hasOrder(lastOrder));
+            await().until(() -> live.hasOrder(lastOrder));
             final List<AccountChange> changes = live.changes();
             final List<String> texts = FollowedAccounts.Told.texts(changes);
             assertThat(kinds(changes)).isEqualTo(EnumSet.allOf(Execution.Kind.class));
@@ -60,7 +63,7 @@ class FixExecutionsTest {
                 final int known = i == 0 ? 0 : random.nextInt(changes.size() - 1);
                 final long after = known == 0 ? 0 : changes.get(known - 1).position();
                 try (FollowedAccounts.Told stored = accounts.follow(ACCOUNTS, after)) {
-                    await().atMost(SOON).until(() -> stored.hasOrder(lastOrder));
+                    await().until(() -> stored.hasOrder(lastOrder));
                     assertThat(FollowedAccounts.Told.texts(stored.changes()))
                             .as("behind " + after)
                             .isEqualTo(texts.subList(known, texts.size()));
@@ -71,34 +74,34 @@ class FixExecutionsTest {
 
     /** Makes trades of every kind while somebody comes and goes, and returns the id of the last order. */
     private static long trade(final FollowedAccounts accounts) {
-        try (RandomTrading trading = RandomTrading.begin(rest, 11)) {
+        try (RandomTrading trading = RandomTrading.begin(rest, SANDBOX.firstAccount(), 11)) {
             for (int i = 0; i < 12; i++) {
                 trading.awaitOrders(25);
-                order(1001 + i % 2, "buy", "\"type\":\"stop\",\"quantity\":1,\"stop_price\":" + (96 + i % 9));
-                order(1001, "sell", "\"type\":\"limit\",\"quantity\":3,\"price\":104");
+                order(51001 + i % 2, "buy", "\"type\":\"stop\",\"quantity\":1,\"stop_price\":" + (96 + i % 9));
+                order(51001, "sell", "\"type\":\"limit\",\"quantity\":3,\"price\":104");
                 order(
-                        1001,
+                        51001,
                         "buy",
                         "\"type\":\"limit\",\"quantity\":5,\"price\":104,"
                                 + "\"self_trade_prevention\":\"decrement_and_cancel\"");
                 order(
-                        1002,
+                        51002,
                         "buy",
                         "\"type\":\"limit\",\"quantity\":1,\"price\":90,\"time_in_force\":\"GTD\"," + "\"expire_time\":"
                                 + (System.currentTimeMillis() + 1_500));
-                try (FollowedAccounts.Told visitor = accounts.follow(Set.of(1003L), 0)) {
-                    await().atMost(SOON).until(() -> !visitor.changes().isEmpty());
+                try (FollowedAccounts.Told visitor = accounts.follow(Set.of(51003L), 0)) {
+                    await().until(() -> !visitor.changes().isEmpty());
                 }
             }
             trading.end();
         }
         // Those that expire do so by themselves, and this is the last word.
-        await().atMost(SOON).until(() -> rest.as(1002)
+        await().until(() -> rest.as(51002)
                 .get("/api/v1/orders?status=open")
                 .json()
                 .findValuesAsText("expire_time")
                 .isEmpty());
-        return order(1002, "buy", "\"type\":\"limit\",\"quantity\":1,\"price\":91")
+        return order(51002, "buy", "\"type\":\"limit\",\"quantity\":1,\"price\":91")
                 .json()
                 .path("order_id")
                 .asLong();
@@ -106,7 +109,7 @@ class FixExecutionsTest {
 
     private static RestClient.Answer order(final long account, final String side, final String terms) {
         return rest.as(account)
-                .post("/api/v1/orders", "{\"symbol\":\"DEC/USD\",\"side\":\"" + side + "\"," + terms + "}");
+                .post("/api/v1/orders", "{\"symbol\":\"DEC51/USD\",\"side\":\"" + side + "\"," + terms + "}");
     }
 
     private static Set<Execution.Kind> kinds(final List<AccountChange> changes) {

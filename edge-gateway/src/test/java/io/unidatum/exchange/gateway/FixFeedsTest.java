@@ -5,11 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.gateway.fix.session.FixPurpose;
-import io.unidatum.exchange.node.FreePorts;
+import io.unidatum.exchange.testing.Slow;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,6 +19,8 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
@@ -31,9 +32,11 @@ import quickfix.DataDictionary;
 import quickfix.Group;
 import quickfix.Message;
 
-/** What FIX tells of accounts and markets, compared with what REST says of them. */
+/**
+ * What FIX tells of accounts and markets, compared with what REST says of them. The cluster is not shared,
+ * because {@link FirmCases} changes the fee tiers.
+ */
 class FixFeedsTest {
-    private static final Duration SOON = Duration.ofSeconds(60);
     private static final List<Long> ACCOUNTS = List.of(1001L, 1002L);
 
     private static Exchange exchange;
@@ -47,7 +50,7 @@ class FixFeedsTest {
 
     @BeforeAll
     static void start() {
-        exchange = Exchange.launch(1, FreePorts.basePort(1));
+        exchange = Exchange.launch(1);
         books = new Books(exchange);
         first = gateway();
         second = gateway();
@@ -61,19 +64,16 @@ class FixFeedsTest {
 
     private static EdgeGateway gateway() {
         final EdgeGateway gateway = exchange.gateway(ctx -> {
-            ctx.neighbours.postgresUrl = books.postgresUrl();
-            ctx.neighbours.postgresUser = "postgres";
-
-            ctx.limits.readWait = Duration.ofSeconds(10);
-
+            books.configure(ctx);
             ctx.fix.port = 0;
             ctx.binary.port = 0;
         });
-        OrdersOverRestTest.awaitReady(new RestClient(gateway.restPort()));
+        FixGateways.awaitLogons(gateway.fixPort(FixPurpose.ORDERS), 1004);
         return gateway;
     }
 
     @Test
+    @Slow
     void shouldCopyEachFillOnceThoughTheBackOfficeWasCutOffAndAwayAndChangedGateways() throws Exception {
         final long[] keys = ACCOUNTS.stream()
                 .mapToLong(account -> exchange.createApiKey(account, false, true))
@@ -86,7 +86,7 @@ class FixFeedsTest {
                 office.cutOff();
                 trading.awaitOrders(60);
                 final int count = office.received.size();
-                await().atMost(SOON).until(() -> office.received.size() > count + 20);
+                await().until(() -> office.received.size() > count + 20);
                 before = office.received;
             }
             trading.awaitOrders(200);
@@ -113,12 +113,7 @@ class FixFeedsTest {
                     .mapToLong(report -> Long.parseLong(BackOffice.text(report, 37)))
                     .min()
                     .orElseThrow();
-            final List<String> fills = new ArrayList<>();
-            rest.as(account)
-                    .get("/api/v1/account/fills?limit=1000&after=0")
-                    .json()
-                    .path("fills")
-                    .forEach(fill -> fills.add(fill.path("trade_id").asText()));
+            final List<String> fills = tradeIds(account);
             assertThat(own.stream()
                             .filter(report -> BackOffice.text(report, 150).equals("F"))
                             .map(report -> BackOffice.text(report, 1003)))
@@ -143,6 +138,34 @@ class FixFeedsTest {
         }
     }
 
+    /** Reads all pages, because the number of trades depends on the machine's speed. */
+    private static List<String> tradeIds(final long account) {
+        final List<String> ids = new ArrayList<>();
+        String after = "0";
+        while (ids.addAll(rest.as(account)
+                .get("/api/v1/account/fills?limit=100&after=" + after)
+                .json()
+                .findValuesAsText("trade_id"))) {
+            after = ids.get(ids.size() - 1);
+        }
+        return ids;
+    }
+
+    @Test
+    void shouldContinueAnOrderSessionAtAnotherGateway() {
+        try (RawFixClient before = new RawFixClient(first.fixPort(FixPurpose.ORDERS), "MOVING");
+                RawFixClient after = new RawFixClient(second.fixPort(FixPurpose.ORDERS), "MOVING")) {
+            before.logOn(1004);
+            before.send("35=D|", "11=m1|55=DECUSD|54=1|40=2|38=1|44=30|");
+            final String orderId = RawFixClient.field(before.read("8"), 37);
+
+            after.next(before.next());
+            assertThat(after.logOn(1004, "")).contains("|35=A|34=3|");
+            after.send("35=2|", "7=2|16=2|");
+            assertThat(after.read("8")).contains("|34=2|", "|43=Y|", "|37=" + orderId + "|");
+        }
+    }
+
     @Nested
     class Firms extends FirmCases {
         Firms() {
@@ -162,12 +185,8 @@ class FixFeedsTest {
     void shouldNotFollowAnAccountWhoseKeyIsSwitchedOff() {
         final long other = exchange.createApiKey(1004, false, false);
         final long own = exchange.createApiKey(1003, false, true);
-        await().atMost(SOON)
-                .until(() -> rest.signed(own, "GET", "/api/v1/account/info", null, null)
-                                .status()
-                        == 200);
         try (BackOffice office = new BackOffice(folder, first.fixPort(FixPurpose.DROP_COPY), own, other)) {
-            await().atMost(SOON).until(() -> !office.farewells.isEmpty());
+            await().until(() -> !office.farewells.isEmpty());
             assertThat(office.farewells.get(0)).contains("FurtherKey (25202) " + other);
             assertThat(office.received).isEmpty();
         }
@@ -188,8 +207,7 @@ class FixFeedsTest {
             }
             // A book that the publisher is still changing may never be sent as it is: wait for a last order.
             assertThat(rest.as(1003).order("buy", "1", "79").status()).isEqualTo(201);
-            final JsonNode expected = await().atMost(SOON)
-                    .until(
+            final JsonNode expected = await().until(
                             () -> rest.get("/api/v1/market/DEC-USD/orderbook?depth=1000")
                                     .json(),
                             json -> json.path("bids").toString().contains("[\"79\","));
@@ -240,8 +258,21 @@ class FixFeedsTest {
 
     @Test
     void shouldShowAFirstSessionThatRuns() throws Exception {
+        runFirstSession(Long.toString(exchange.createApiKey(1005, true, true)));
+    }
+
+    @Test
+    @Slow
+    void shouldContinueTheFirstSessionAndBeginAnotherForAnotherAccount() throws Exception {
+        runFirstSession("", "", Long.toString(exchange.createApiKey(1004, true, true)));
+    }
+
+    /** Runs the manual's example once for each API key. An empty key stands for the test account. */
+    private void runFirstSession(final String... keys) throws Exception {
         final String manual = Files.readString(Path.of("../docs/fix-api.md"));
-        final String libraries = System.getProperty("java.class.path");
+        final String libraries = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(entry -> new File(entry).getName().matches("(quickfixj|mina|slf4j-api)-.*"))
+                .collect(Collectors.joining(File.pathSeparator));
         // Once, and not in each run: compiling costs several times what the session does.
         final String[] compilation = {
             "-proc:none", "-cp", libraries, "-d", folder.toString(), "../docs/examples/FirstFix.java"
@@ -253,8 +284,7 @@ class FixFeedsTest {
                 .replace(
                         "edge-gateway/src/main/resources",
                         Path.of("src/main/resources").toAbsolutePath().toString());
-        // The second time the session goes on; with the key of another account there is another one.
-        for (final String key : List.of("", "", Long.toString(exchange.createApiKey(1005, true, true)))) {
+        for (final String key : keys) {
             final Path home = Files.createDirectories(folder.resolve("key" + key));
             Files.writeString(home.resolve("first.cfg"), settings);
             final ProcessBuilder builder = new ProcessBuilder(
@@ -262,6 +292,7 @@ class FixFeedsTest {
                                     .toString(),
                             // It ends soon: the second compiler would double the cost.
                             "-XX:TieredStopAtLevel=1",
+                            "-XX:+UseSerialGC",
                             "-cp",
                             folder + File.pathSeparator + libraries,
                             "FirstFix")

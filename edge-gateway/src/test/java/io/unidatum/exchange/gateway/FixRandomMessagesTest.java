@@ -7,40 +7,26 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.unidatum.exchange.gateway.fix.session.FixPurpose;
-import io.unidatum.exchange.node.FreePorts;
 import java.util.List;
 import java.util.Random;
-import org.agrona.CloseHelper;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 /** Messages without sense break nothing: each is answered, and the session goes on. */
 class FixRandomMessagesTest {
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(54);
+
     private static final int BURST = 25;
 
-    private static Exchange exchange;
-    private static Books books;
     private static EdgeGateway gateway;
 
     @BeforeAll
     static void start() {
-        exchange = Exchange.launch(1, FreePorts.basePort(1));
-        books = new Books(exchange);
-        gateway = exchange.gateway(ctx -> {
-            ctx.neighbours.postgresUrl = books.postgresUrl();
-            ctx.neighbours.postgresUser = "postgres";
-
-            ctx.fix.port = 0;
-        });
-        OrdersOverRestTest.awaitReady(new RestClient(gateway.restPort()));
-    }
-
-    @AfterAll
-    static void stop() {
-        CloseHelper.quietCloseAll(gateway, books, exchange);
+        gateway = FixGateways.start(SANDBOX);
     }
 
     @ParameterizedTest
@@ -57,7 +43,7 @@ class FixRandomMessagesTest {
         final RandomFixMessages messages = new RandomFixMessages(purpose.dictionary(), new Random(seed));
         final StringBuilder answers = new StringBuilder();
         try (RawFixClient client = new RawFixClient(gateway.fixPort(purpose), "RANDOM")) {
-            assertThat(client.logOn(1001)).contains("|35=A|");
+            assertThat(client.logOn(54001)).contains("|35=A|");
             for (int sent = 0; sent < count; sent += BURST) {
                 final StringBuilder last = new StringBuilder();
                 for (int i = 0; i < BURST; i++) {
@@ -84,7 +70,7 @@ class FixRandomMessagesTest {
         assertThat(answers.toString().split(sense).length)
                 .as("messages that made sense all the same")
                 .isGreaterThan(20);
-        final RestClient rest = new RestClient(gateway.restPort()).as(1001);
+        final RestClient rest = SANDBOX.rest(gateway).as(54001);
         assertThat(rest.get("/api/v1/account/balance").status()).isEqualTo(200);
         assertThat(rest.delete("/api/v1/orders?all=true").status()).isEqualTo(200);
     }

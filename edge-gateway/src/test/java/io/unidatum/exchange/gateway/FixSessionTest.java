@@ -3,14 +3,14 @@ package io.unidatum.exchange.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.gateway.fix.session.FixPurpose;
-import io.unidatum.exchange.node.FreePorts;
+import io.unidatum.exchange.gateway.orders.OrderEntry;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.agrona.CloseHelper;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,35 +19,23 @@ import org.junit.jupiter.params.provider.CsvSource;
  * standard says, and what is right goes on.
  */
 class FixSessionTest {
-    private static final AtomicInteger NAMES = new AtomicInteger();
-    private static final String STATUS = "790=1|11=nothing|54=1|55=DECUSD|";
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(55);
 
-    private static Exchange exchange;
-    private static Books books;
+    private static final AtomicInteger NAMES = new AtomicInteger();
+    private static final String STATUS = "790=1|11=nothing|54=1|55=DEC55USD|";
+
     private static EdgeGateway gateway;
 
     @BeforeAll
     static void start() {
-        exchange = Exchange.launch(1, FreePorts.basePort(1));
-        books = new Books(exchange);
-        gateway = exchange.gateway(ctx -> {
-            ctx.neighbours.postgresUrl = books.postgresUrl();
-            ctx.neighbours.postgresUser = "postgres";
-
-            ctx.fix.port = 0;
-        });
-        OrdersOverRestTest.awaitReady(new RestClient(gateway.restPort()));
-    }
-
-    @AfterAll
-    static void stop() {
-        CloseHelper.quietCloseAll(gateway, books, exchange);
+        gateway = FixGateways.start(SANDBOX);
     }
 
     @Test
     void shouldLogOnAnswerTestRequestsAndLogOut() {
         try (RawFixClient client = client()) {
-            assertThat(client.logOn(1001)).contains("|35=A|34=1|", "|49=SPOT|", "|108=30|");
+            assertThat(client.logOn(55001)).contains("|35=A|34=1|", "|49=SPOT|", "|108=30|");
             client.send("35=1|", "112=hello|");
             assertThat(client.read()).contains("|35=0|34=2|", "|112=hello|");
             client.send("35=5|", "");
@@ -82,7 +70,7 @@ class FixSessionTest {
     @Test
     void shouldAskForWhatIsMissingAndTakeItInOrder() {
         try (RawFixClient client = client()) {
-            client.logOn(1001);
+            client.logOn(55001);
             client.next(4);
             client.send("35=1|", "112=fourth|");
             assertThat(client.read()).contains("|35=2|", "|7=2|");
@@ -95,7 +83,7 @@ class FixSessionTest {
     @Test
     void shouldEndASessionWhoseNumbersGoBack() {
         try (RawFixClient client = client()) {
-            client.logOn(1001);
+            client.logOn(55001);
             client.echo();
             client.next(1);
             client.send("35=1|", "112=again|");
@@ -107,7 +95,7 @@ class FixSessionTest {
     @Test
     void shouldPassOverWhatWasSentBeforeIfItSaysSo() {
         try (RawFixClient client = client()) {
-            client.logOn(1001);
+            client.logOn(55001);
             client.echo();
             client.send("35=1|" + client.header(2) + "43=Y|122=" + RawFixClient.time(-1) + "|112=again|");
             assertThat(client.echo()).isEmpty();
@@ -122,13 +110,13 @@ class FixSessionTest {
     @Test
     void shouldPlaceOrdersAsTheyWereSentThoughSomeMustBeLookedUpFirst() {
         try (RawFixClient client = client()) {
-            client.logOn(1009);
+            client.logOn(55009);
             final List<String> sent = new ArrayList<>();
             for (int i = 0; i < 20; i++) {
                 sent.add("turn-" + i);
                 client.send(
                         "35=D|",
-                        (i % 3 == 0 ? "97=Y|" : "") + "11=turn-" + i + "|55=DECUSD|54=1|40=2|59=1|38=1|44=60|");
+                        (i % 3 == 0 ? "97=Y|" : "") + "11=turn-" + i + "|55=DEC55USD|54=1|40=2|59=1|38=1|44=60|");
             }
             final List<String> placed = new ArrayList<>();
             while (placed.size() < sent.size()) {
@@ -136,17 +124,27 @@ class FixSessionTest {
             }
             assertThat(placed).isEqualTo(sent);
         }
-        assertThat(new RestClient(gateway.restPort())
-                        .as(1009)
+        assertThat(SANDBOX.rest(gateway)
+                        .as(55009)
                         .delete("/api/v1/orders?all=true")
                         .status())
                 .isEqualTo(200);
     }
 
     @Test
+    void shouldRefuseAResentOrderThatIsTooOld() {
+        try (RawFixClient client = client()) {
+            client.logOn(55010);
+            final String firstSent = RawFixClient.time(-OrderEntry.REMEMBERED.toSeconds() - 1);
+            client.send("35=D|", "43=Y|122=" + firstSent + "|11=old|55=DEC55USD|54=1|40=2|38=1|44=60|");
+            assertThat(client.read("8")).contains("|11=old|", "|150=8|", "arrived too late");
+        }
+    }
+
+    @Test
     void shouldSendAgainWhatTheClientAsksFor() {
         try (RawFixClient client = client()) {
-            client.logOn(1001);
+            client.logOn(55001);
             client.send("35=H|", STATUS);
             final String report = client.read("8");
             client.echo();
@@ -164,14 +162,14 @@ class FixSessionTest {
     void shouldResetBothNumbersAndGoOnWithThemLater() {
         final String name = name();
         try (RawFixClient client = new RawFixClient(port(), name)) {
-            client.logOn(1001);
+            client.logOn(55001);
             client.echo();
             client.send("35=5|", "");
             client.read("5");
         }
         try (RawFixClient client = new RawFixClient(port(), name)) {
             client.next(4);
-            assertThat(client.logOn(1001, "")).contains("|35=A|34=4|");
+            assertThat(client.logOn(55001, "")).contains("|35=A|34=4|");
             client.send("35=4|", "36=20|");
             client.next(20);
             assertThat(client.echo()).isEmpty();
@@ -180,7 +178,7 @@ class FixSessionTest {
             assertThat(client.read()).contains("|35=3|").contains("|373=5|");
         }
         try (RawFixClient client = new RawFixClient(port(), name)) {
-            assertThat(client.logOn(1001)).contains("|35=A|34=1|", "|141=Y|");
+            assertThat(client.logOn(55001)).contains("|35=A|34=1|", "|141=Y|");
             assertThat(client.echo()).isEmpty();
         }
     }
@@ -191,12 +189,12 @@ class FixSessionTest {
         final String name = name();
         for (int i = 0; i < 3; i++) {
             try (RawFixClient client = new RawFixClient(port(), name)) {
-                client.send("35=A|", "98=0|108=999|553=1001|");
+                client.send("35=A|", "98=0|108=999|553=55001|");
                 assertThat(client.read()).contains("|35=5|34=0|");
             }
         }
         try (RawFixClient client = new RawFixClient(port(), name)) {
-            assertThat(client.logOn(1001, "")).contains("|35=A|34=4|");
+            assertThat(client.logOn(55001, "")).contains("|35=A|34=4|");
             client.send("35=5|", "58=MsgSeqNum too low, expecting 20 but received 4|");
             assertThat(client.read()).contains("|35=5|34=20|");
         }
@@ -206,11 +204,11 @@ class FixSessionTest {
     void shouldNotCountWhatStrangersAreToldInAClientsName() {
         final String name = name();
         try (RawFixClient stranger = new RawFixClient(port(), name)) {
-            stranger.send("35=A|", "98=0|108=30|553=1001|95=5|96=wrong|");
+            stranger.send("35=A|", "98=0|108=30|553=55001|95=5|96=wrong|");
             assertThat(stranger.read()).contains("|35=5|34=0|");
         }
         try (RawFixClient client = new RawFixClient(port(), name)) {
-            assertThat(client.logOn(1001, "")).contains("|35=A|34=1|");
+            assertThat(client.logOn(55001, "")).contains("|35=A|34=1|");
         }
     }
 
@@ -218,14 +216,14 @@ class FixSessionTest {
     void shouldTellAClientThatHasLostItsNumbersWhatToDo() {
         final String name = name();
         try (RawFixClient client = new RawFixClient(port(), name)) {
-            client.logOn(1001);
+            client.logOn(55001);
             client.echo();
             // Without a log-out, the gateway may hear of the connection's end after the next log-on.
             client.send("35=5|", "");
             assertThat(client.read()).contains("|35=5|");
         }
         try (RawFixClient client = new RawFixClient(port(), name)) {
-            assertThat(client.logOn(1001, ""))
+            assertThat(client.logOn(55001, ""))
                     .contains("expecting 4 but received 1")
                     .contains("ResetSeqNumFlag (141)");
         }
@@ -233,12 +231,12 @@ class FixSessionTest {
 
     @Test
     void shouldTradeWithAClientThatKnowsOnlyTheFieldsOfFix44() {
-        try (FixTrader trader = new FixTrader("STOCK", 1011, null, "FIX44.xml", List.of("554=none"), port())) {
+        try (FixTrader trader = new FixTrader("STOCK", 55011, null, "FIX44.xml", List.of("554=none"), port())) {
             trader.awaitLogon();
-            final String order = "|55=DECUSD|54=1|60=20260101-00:00:00|";
+            final String order = "|55=DEC55USD|54=1|60=20260101-00:00:00|";
             trader.send("D", "11=s1" + order + "40=2|38=2|44=90");
             trader.report("s1", '0');
-            new RestClient(gateway.restPort()).as(1012).order("sell", "1", "90");
+            SANDBOX.rest(gateway).as(55012).order("sell", "1", "90");
             assertThat(FixTrader.text(trader.report("s1", 'F'), 6)).isEqualTo("90");
             trader.send("F", "11=s2|41=s1" + order + "38=2");
             trader.report("s2", '4');
@@ -261,7 +259,7 @@ class FixSessionTest {
         for (int i = 0; i < 30; i++) {
             try (RawFixClient client = new RawFixClient(port(), name)) {
                 client.next(next);
-                client.logOn(1001, "");
+                client.logOn(55001, "");
                 assertThat(client.echo()).as("log-on %d", i).isEmpty();
                 client.send("35=5|", "");
                 assertThat(client.read()).contains("|35=5|");
@@ -278,7 +276,7 @@ class FixSessionTest {
         for (int i = 0; i < 30; i++) {
             try (RawFixClient client = new RawFixClient(port(), name)) {
                 client.next(next);
-                client.logOn(1001, "");
+                client.logOn(55001, "");
                 assertThat(client.echo()).as("log-on %d", i).isEmpty();
                 client.echo();
                 next = client.next();
@@ -291,19 +289,19 @@ class FixSessionTest {
             delimiter = ';',
             value = {
                 "a field that does not exist; 35=H|; 99999=x|; 371=99999|",
-                "a field of another message; 35=1|; 112=x|55=DECUSD|; 371=55|",
-                "a missing field; 35=D|; 11=a|54=1|55=DECUSD|38=1|; 371=40|",
-                "a field without a value; 35=H|; 11=|55=DECUSD|54=1|; 371=11|",
-                "a value that is not allowed; 35=H|; 11=a|55=DECUSD|54=9|; 371=54|",
+                "a field of another message; 35=1|; 112=x|55=DEC55USD|; 371=55|",
+                "a missing field; 35=D|; 11=a|54=1|55=DEC55USD|38=1|; 371=40|",
+                "a field without a value; 35=H|; 11=|55=DEC55USD|54=1|; 371=11|",
+                "a value that is not allowed; 35=H|; 11=a|55=DEC55USD|54=9|; 371=54|",
                 "a value of another type; 35=V|; 262=a|263=1|264=x|; 372=V|",
-                "a NUL; 35=D|; 11=a|55=DECUSD\0|54=1|40=2|38=1|44=90|; 371=55|",
-                "a field twice; 35=H|; 11=a|11=b|55=DECUSD|54=1|; 371=11|",
-                "a list with fewer entries than it says; 35=E|; 25014=a|1385=1|73=2|11=a|40=2|54=1|55=DECUSD|; 371=73|",
+                "a NUL; 35=D|; 11=a|55=DEC55USD\0|54=1|40=2|38=1|44=90|; 371=55|",
+                "a field twice; 35=H|; 11=a|11=b|55=DEC55USD|54=1|; 371=11|",
+                "a list with too few entries; 35=E|; 25014=a|1385=1|73=2|11=a|40=2|54=1|55=DEC55USD|; 371=73|",
                 "a message that does not exist; 35=ZZ|; 58=x|; 372=ZZ|"
             })
     void shouldRejectAndGoOnBehind(final String what, final String type, final String body, final String named) {
         try (RawFixClient client = client()) {
-            client.logOn(1001);
+            client.logOn(55001);
             client.send(type, body);
             final String reject = client.read();
             assertThat(RawFixClient.field(reject, 35)).as(what + ": " + reject).matches("[3j]");
@@ -315,7 +313,7 @@ class FixSessionTest {
     @Test
     void shouldPassOverGarbage() {
         try (RawFixClient client = client()) {
-            client.logOn(1001);
+            client.logOn(55001);
             final String good = RawFixClient.framed("FIX.4.4", "35=1|" + client.header(2) + "112=x|");
             client.sendText(good.replaceFirst("10=[0-9]{3}", "10=" + (good.contains("10=000") ? "001" : "000")));
             client.sendText(good.replaceFirst("9=[0-9]+", "9=5"));
@@ -325,11 +323,14 @@ class FixSessionTest {
 
     @Test
     void shouldEndASessionOfAnotherName() {
-        try (RawFixClient client = client()) {
-            client.logOn(1001);
+        try (FixClock clock = new FixClock();
+                RawFixClient client = client()) {
+            client.logOn(55001);
             client.send("35=1|34=2|49=OTHER|52=" + RawFixClient.now() + "|56=SPOT|112=x|");
             assertThat(client.read()).contains("|35=3|").contains("|373=9|");
             assertThat(client.read()).contains("|35=5|");
+            // The gateway waits two seconds for a Logout in reply.
+            clock.advance(Duration.ofSeconds(3));
             assertThat(client.read()).isNull();
         }
     }
@@ -339,8 +340,8 @@ class FixSessionTest {
         final String name = name();
         try (RawFixClient first = new RawFixClient(port(), name);
                 RawFixClient second = new RawFixClient(port(), name)) {
-            first.logOn(1001);
-            assertThat(second.logOn(1001)).contains("|35=A|");
+            first.logOn(55001);
+            assertThat(second.logOn(55001)).contains("|35=A|");
             assertThat(first.read()).contains("|35=5|");
             assertThat(first.read()).isNull();
             assertThat(second.echo()).isEmpty();
@@ -349,11 +350,14 @@ class FixSessionTest {
 
     @Test
     void shouldSendHeartbeatsAndMissThoseOfTheClient() {
-        try (RawFixClient client = client()) {
-            client.send("35=A|", "98=0|108=1|141=Y|553=1001|");
-            client.read();
-            assertThat(client.read("0")).isNotNull();
-            assertThat(client.read("1")).contains("|112=");
+        try (FixClock clock = new FixClock();
+                RawFixClient client = client()) {
+            client.logOn(55001);
+            clock.advance(Duration.ofSeconds(31));
+            assertThat(client.read()).contains("|35=0|");
+            clock.advance(Duration.ofSeconds(15));
+            assertThat(client.read()).contains("|35=1|", "|112=");
+            clock.advance(Duration.ofSeconds(30));
             assertThat(client.read("5")).as("who does not answer is gone").isNotEqualTo("");
         }
     }

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.gateway.orders.OrderEntry;
-import io.unidatum.exchange.node.FreePorts;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,10 +32,13 @@ import quickfix.Message;
  * Gateways die and stand still while an institution trades. Its client goes on at another one with the same sequence
  * numbers, and in the end it has been told of each order and trade exactly once.
  */
+@Slow
 class FixTakeoverTest {
     private static final long ACCOUNT = 1005;
     private static final int ORDERS = 400;
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    /** Longer than a gateway may stand still (10 s), and than a client waits for a heartbeat (12 s). */
+    private static final Duration PAUSE = Duration.ofSeconds(14);
 
     @TempDir
     static Path folder;
@@ -48,7 +51,7 @@ class FixTakeoverTest {
 
     @BeforeAll
     static void start() throws IOException {
-        exchange = Exchange.launch(1, FreePorts.basePort(1));
+        exchange = Exchange.launch(1);
         books = new Books(exchange);
         steady = books.gateway();
         one = gateway("one");
@@ -72,8 +75,13 @@ class FixTakeoverTest {
                 gateway.start();
             }
         }
-        OrdersOverRestTest.awaitReady(new RestClient(one.restPort()));
-        OrdersOverRestTest.awaitReady(new RestClient(other.restPort()));
+        awaitReady(one);
+        awaitReady(other);
+    }
+
+    private static void awaitReady(final GatewayProcess gateway) {
+        new RestClient(gateway.restPort()).awaitReady();
+        FixGateways.awaitLogons(gateway.fixPort(), 1001);
     }
 
     @Test
@@ -91,18 +99,18 @@ class FixTakeoverTest {
                 } else if (i == ORDERS / 2) {
                     trader.awaitLogon();
                     one.start();
-                    OrdersOverRestTest.awaitReady(new RestClient(one.restPort()));
+                    awaitReady(one);
                 } else if (i == 3 * ORDERS / 4) {
                     other.kill();
                 }
                 TimeUnit.MILLISECONDS.sleep(2);
             }
             trader.awaitLogon();
-            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(names(trader, '0'))
+            await().untilAsserted(() -> assertThat(names(trader, '0'))
                     .as("refused: %s", reports(trader, '8'))
                     .hasSize(ORDERS));
             trader.send("q", "11=end|530=7");
-            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(told(trader)).isEqualTo(rest()));
+            await().untilAsserted(() -> assertThat(told(trader)).isEqualTo(rest()));
             assertThat(trader.session().isLoggedOn()).isTrue();
             assertThat(trader.farewells).isEmpty();
             assertNothingTwice(trader);
@@ -119,7 +127,7 @@ class FixTakeoverTest {
             traders.forEach(FixTrader::awaitLogon);
             final Thread pause = new Thread(() -> {
                 try {
-                    one.suspend(Duration.ofSeconds(25));
+                    one.suspend(PAUSE);
                 } catch (final Exception ex) {
                     throw new IllegalStateException(ex);
                 }
@@ -131,19 +139,18 @@ class FixTakeoverTest {
                 sent.put(order, LocalDateTime.now(ZoneOffset.UTC));
                 traders.forEach(trader -> trader.send("D", "11=" + order + "|55=DECUSD|54=1|40=2|38=1|44=40"));
                 // The first of them are under way when the gateway stops.
-                TimeUnit.MILLISECONDS.sleep(i < 10 ? 2 : 1_000);
+                TimeUnit.MILLISECONDS.sleep(i < 10 ? 2 : 550);
             }
             pause.join();
             for (final FixTrader trader : traders) {
-                await().atMost(TIMEOUT).untilAsserted(() -> assertThat(answered(trader))
-                        .containsExactlyInAnyOrderElementsOf(sent.keySet()));
+                await().untilAsserted(
+                                () -> assertThat(answered(trader)).containsExactlyInAnyOrderElementsOf(sent.keySet()));
                 for (final Message refusal : reports(trader, '8')) {
                     assertRightlyRefused(refusal, sent.get(FixTrader.text(refusal, 11)));
                 }
                 final int placed = names(trader, '0').size();
                 trader.send("q", "11=pend|530=7");
-                await().atMost(TIMEOUT)
-                        .untilAsserted(() -> assertThat(names(trader, '4')).hasSize(placed));
+                await().untilAsserted(() -> assertThat(names(trader, '4')).hasSize(placed));
                 assertThat(trader.isLoggedOn()).isTrue();
                 assertNothingTwice(trader);
             }

@@ -6,7 +6,6 @@ import io.unidatum.exchange.gateway.fix.session.FixPurpose;
 import io.unidatum.exchange.runtime.Hmac;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -38,7 +37,7 @@ import quickfix.field.Username;
  * gateways, and goes on at the next one by itself.
  */
 final class FixTrader extends ApplicationAdapter implements AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofSeconds(40);
+    private static final long MAX_TEST_ACCOUNT = 1_000_000;
 
     /** All messages but those of the session itself. */
     final List<Message> received = new CopyOnWriteArrayList<>();
@@ -113,7 +112,7 @@ final class FixTrader extends ApplicationAdapter implements AutoCloseable {
     }
 
     void awaitLogon() {
-        Awaitility.await().atMost(TIMEOUT).until(this::isLoggedOn);
+        Awaitility.await().until(this::isLoggedOn);
     }
 
     boolean isLoggedOn() {
@@ -157,7 +156,7 @@ final class FixTrader extends ApplicationAdapter implements AutoCloseable {
     }
 
     Message await(final Predicate<Message> condition) {
-        Awaitility.await().atMost(TIMEOUT).untilAsserted(() -> assertThat(received)
+        Awaitility.await().untilAsserted(() -> assertThat(received)
                 .as("rejected so far: %s; received", farewells)
                 .anyMatch(condition));
         return received.stream().filter(condition).findFirst().orElseThrow();
@@ -177,7 +176,7 @@ final class FixTrader extends ApplicationAdapter implements AutoCloseable {
             return;
         }
         message.setString(Username.FIELD, Long.toString(apiKeyId));
-        if (apiKeyId < 10_000) {
+        if (apiKeyId <= MAX_TEST_ACCOUNT) {
             return;
         }
         try {

@@ -2,18 +2,16 @@ package io.unidatum.exchange.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.testing.Slow;
 import java.util.Map;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /** Phones, screen readers and other languages. */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class PageAccessibilityCases extends PageCases {
     @Test
-    @Order(1)
+    @Slow
     void shouldFitAPhone() {
+        tradeBitcoin(1004, 60_000);
         browser.size(390, 800).open(url("?account=1004&market=BTC-USD"));
         browser.awaitText(".state", "Live");
         browser.type("#ticket-price", "50000");
@@ -36,9 +34,11 @@ abstract class PageAccessibilityCases extends PageCases {
     }
 
     @Test
-    @Order(2)
+    @Slow
     void shouldBeAccessibleInBothThemes() {
-        browser.size(1440, 900).open(url("?account=1004&market=BTC-USD"));
+        tradeBitcoin(1004, 60_000);
+        bitcoin(new RestClient(PORT).as(1004), "buy", 50_000);
+        browser.open(url("?account=1004&market=BTC-USD"));
         browser.awaitText("#panel-open", "50,000");
         for (final String theme : new String[] {"dark", "light"}) {
             browser.run("document.documentElement.dataset.theme = '" + theme + "'");
@@ -54,30 +54,24 @@ abstract class PageAccessibilityCases extends PageCases {
             browser.click("#bell");
             assertThat(browser.findings()).as(theme).isEmpty();
         }
-        browser.click("#tab-open");
     }
 
     @Test
-    @Order(3)
     void shouldSpeakOtherLanguagesOnAPhoneWithoutMisreadingNumbers() {
         browser.size(390, 800).open(url("?account=1001&market=BTC-USD"));
-        try {
-            browser.click("account-menu button");
-            browser.choose("#language", "es");
-            browser.awaitText(".state", "En vivo");
-            browser.type("#ticket-price", "50.000");
-            browser.type("#ticket-quantity", "0,125");
-            browser.awaitText("[data-field=price] .error", "Escribe 50000 o 50,000.");
-            browser.type("#ticket-price", "50.000,5");
-            browser.awaitText("order-ticket form .submit", "Comprar 0,125 BTC a 50.000,5");
+        browser.click("account-menu button");
+        browser.choose("#language", "es");
+        browser.awaitText(".state", "En vivo");
+        browser.type("#ticket-price", "50.000");
+        browser.type("#ticket-quantity", "0,125");
+        browser.awaitText("[data-field=price] .error", "Escribe 50000 o 50,000.");
+        browser.type("#ticket-price", "50.000,5");
+        browser.awaitText("order-ticket form .submit", "Comprar 0,125 BTC a 50.000,5");
 
-            browser.click("account-menu button");
-            browser.choose("#language", "ar");
-            browser.awaitText(".state", "مباشر");
-            assertThat(browser.run("return `${document.dir} ${document.documentElement.scrollWidth}`"))
-                    .isEqualTo("rtl 390");
-        } finally {
-            browser.run("document.cookie = 'language=; max-age=0'");
-        }
+        browser.click("account-menu button");
+        browser.choose("#language", "ar");
+        browser.awaitText(".state", "مباشر");
+        assertThat(browser.run("return `${document.dir} ${document.documentElement.scrollWidth}`"))
+                .isEqualTo("rtl 390");
     }
 }

@@ -1,8 +1,13 @@
 package io.unidatum.exchange.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.FreePorts;
+import java.util.List;
+import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
@@ -12,7 +17,16 @@ abstract class PageCases {
 
     static Browser browser;
     static Exchange exchange;
-    static EdgeGateway gateway;
+
+    static void launch(final int members) {
+        browser = Browser.launch();
+        exchange = Exchange.launch(members);
+        exchange.gateway(ctx -> ctx.restPort = PORT);
+    }
+
+    static void close() {
+        CloseHelper.closeAll(browser, exchange);
+    }
 
     @BeforeEach
     void sitAtADesk() {
@@ -24,7 +38,23 @@ abstract class PageCases {
         // A gateway that is gone is no fault of the page, and there is no ledger adapter here.
         assertThat(browser.errors())
                 .allMatch(error -> error.contains("net::ERR_") || error.contains("Failed to load resource"));
-        browser.closeOtherTabs();
+    }
+
+    @AfterEach
+    void cleanUp() {
+        browser.reset();
+        final RestClient rest = new RestClient(PORT);
+        for (int i = 0; i < Exchange.ACCOUNTS; i++) {
+            rest.as(ExchangeTestCluster.FIRST_ACCOUNT + i).delete("/api/v1/orders?all=true");
+        }
+        await("empty books").untilAsserted(() -> {
+            for (final String market : List.of("DEC-USD", "BTC-USD", "ETH-USD")) {
+                final JsonNode book =
+                        rest.get("/api/v1/market/" + market + "/orderbook").json();
+                assertThat(book.get("bids")).isEmpty();
+                assertThat(book.get("asks")).isEmpty();
+            }
+        });
     }
 
     /** The account buys 0.01 BTC at each of the prices. */
@@ -43,14 +73,10 @@ abstract class PageCases {
     }
 
     static String url(final String query) {
-        return "http://localhost:" + PORT + "/" + query;
+        return url(PORT, query);
     }
 
-    static void startGateway(final boolean testAccounts) {
-        gateway = exchange.gateway(ctx -> {
-            ctx.restPort = PORT;
-            ctx.testAccounts = testAccounts;
-        });
-        OrdersOverRestTest.awaitReady(new RestClient(PORT));
+    static String url(final int port, final String query) {
+        return "http://localhost:" + port + "/" + query;
     }
 }

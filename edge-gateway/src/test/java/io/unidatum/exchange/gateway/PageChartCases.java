@@ -13,7 +13,7 @@ abstract class PageChartCases extends PageCases {
     @Test
     void shouldPlaceMoveAndCancelOrdersOnTheChart() {
         tradeBitcoin(1009, 59_000, 61_000, 60_000);
-        browser.size(1440, 900).open(url("?account=1009&market=BTC-USD"));
+        browser.open(url("?account=1009&market=BTC-USD"));
         browser.awaitText(".mark.entry", "60,000.00");
         browser.click(".u-over", 100, 80);
         browser.press("0,5");
@@ -70,7 +70,7 @@ abstract class PageChartCases extends PageCases {
     @Test
     void shouldKeepWhatPeopleArrangeDrawAndStar() {
         tradeBitcoin(1003, 60_000);
-        browser.size(1440, 900).open(url("?account=1003&market=BTC-USD"));
+        browser.open(url("?account=1003&market=BTC-USD"));
         browser.awaitText(".legend", "Close 60,000.00");
         browser.click("#indicators");
         browser.click("dialog [name=VWAP]");
@@ -91,7 +91,6 @@ abstract class PageChartCases extends PageCases {
                 .isEqualTo("true,true");
         assertThat(browser.run("return document.querySelector('price-chart').scene.drawings.length"))
                 .isEqualTo(1L);
-        browser.run("localStorage.clear()");
     }
 
     private static double priceOfOpenOrder(final long account) {

@@ -3,10 +3,16 @@ package io.unidatum.exchange.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The page's modules, each called by itself in the browser. */
 abstract class PageModuleCases extends PageCases {
+    @BeforeEach
+    void openPage() {
+        browser.open(url(""));
+    }
+
     /** Typed; understood in a language with a decimal point; in one with a decimal comma. A guess is refused. */
     @Test
     void shouldReadNumbersAsPeopleOfAllLanguagesTypeThem() {
@@ -32,8 +38,6 @@ abstract class PageModuleCases extends PageCases {
                 1² | refused | refused
                 1e5 | refused | refused
                 """;
-        browser.open(url(""));
-
         final Object read = browser.use("decimal.js", """
                 const read = (typed, sign) => {
                   try { return module.text(module.read(typed, sign)); } catch { return 'refused'; }
@@ -57,8 +61,6 @@ abstract class PageModuleCases extends PageCases {
 
     @Test
     void shouldTellWhatAnOrderTradedBeforeItsOwnerCancelledIt() {
-        browser.open(url(""));
-
         final Object told = browser.use("news.js", """
                 const source = { on() {} };
                 const news = new module.News(source, source, { symbols: new Map() });
@@ -79,8 +81,6 @@ abstract class PageModuleCases extends PageCases {
 
     @Test
     void shouldNotSayThatThereAreNoTradesBeforeTheyAreLoaded() {
-        browser.open(url(""));
-
         final Object said = browser.use("market.js", """
                 const market = new module.Market(null, { on() {}, want() {} });
                 const list = Object.assign(document.createElement('trade-list'), { market });
@@ -102,8 +102,6 @@ abstract class PageModuleCases extends PageCases {
 
     @Test
     void shouldGiveTheNextPersonAnEmptyOrderForm() {
-        browser.open(url(""));
-
         final Object next = browser.use("ticket-fields.js", """
                 const form = document.createElement('form');
                 const terms = { base: 'DEC', quote: 'USD' };
@@ -124,8 +122,6 @@ abstract class PageModuleCases extends PageCases {
 
     @Test
     void shouldNotTakeAnAmountOfMoneyForAQuantity() {
-        browser.open(url(""));
-
         final Object quantity = browser.use("ticket-fields.js", """
                 const form = document.createElement('form');
                 const terms = { base: 'BTC', quote: 'USD' };
@@ -146,8 +142,6 @@ abstract class PageModuleCases extends PageCases {
 
     @Test
     void shouldNotRepeatARequestForAnotherAccount() {
-        browser.open(url(""));
-
         final Object outcome = browser.use("api.js", """
                 const session = { name: 'first' };
                 const api = new module.Api(session);
@@ -165,8 +159,6 @@ abstract class PageModuleCases extends PageCases {
 
     @Test
     void shouldComputeIndicatorsProfitAndSheets() {
-        browser.open(url(""));
-
         assertThat(browser.use("chart/indicators.js", """
                         const closes = [10, 12, 11, 14];
                         return [module.sma(closes, 2), module.ema(closes, 3), module.rsi(closes, 2),

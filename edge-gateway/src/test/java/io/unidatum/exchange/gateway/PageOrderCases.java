@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.testing.Slow;
 import java.util.List;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.openqa.selenium.Keys;
 
-/** Placing orders, and hearing what became of them. The first case needs markets without trades. */
+/** Placing orders, and hearing what became of them. The cases that need a market without trades come first. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class PageOrderCases extends PageCases {
     private static final String SUBMIT = "order-ticket form .submit:enabled";
@@ -18,7 +19,7 @@ abstract class PageOrderCases extends PageCases {
     @Test
     @Order(1)
     void shouldLetTwoPeopleTradeWithoutReadingAnything() {
-        browser.size(1440, 900).open(url(""));
+        browser.open(url(""));
         browser.awaitText(".state", "Live");
         browser.click("#start");
         browser.click("label.sell");
@@ -49,6 +50,7 @@ abstract class PageOrderCases extends PageCases {
 
     @Test
     @Order(2)
+    @Slow
     void shouldSayWhatAnOrderHolds() {
         final RestClient trader = new RestClient(PORT).as(1008);
         // A trailing stop needs a last price.
@@ -56,7 +58,7 @@ abstract class PageOrderCases extends PageCases {
                 .isEqualTo(201);
         assertThat(new RestClient(PORT).as(1011).order("buy", "1", "100").status())
                 .isEqualTo(201);
-        browser.size(1440, 900).open(url("?account=1008&market=DEC-USD"));
+        browser.open(url("?account=1008&market=DEC-USD"));
         browser.awaitText(".state", "Live");
         browser.awaitText("status-line .price", "100.00");
         for (final String order : new String[] {
@@ -162,6 +164,8 @@ abstract class PageOrderCases extends PageCases {
         final RestClient owner = new RestClient(PORT).as(1002);
         final RestClient maker = new RestClient(PORT).as(1010);
         final RestClient taker = new RestClient(PORT).as(1011);
+        placed(maker, "buy", "limit", "2", "\"price\":2000");
+        placed(owner, "sell", "limit", "0.125", "\"price\":2100");
         placed(taker, "sell", "market", "1", "\"time_in_force\":\"IOC\"");
         browser.open(url("?account=1002&market=ETH-USD"));
         browser.awaitText(".state", "Live");
@@ -182,15 +186,13 @@ abstract class PageOrderCases extends PageCases {
         browser.awaitText("#panel-news", "Stop triggered at 1,995.");
         owner.delete("/api/v1/orders?all=true");
         browser.awaitText("#panel-news", "Your order to sell 0.125 ETH at 2,100 was cancelled");
-        maker.delete("/api/v1/orders?all=true");
-        browser.click("#tab-open");
     }
 
     @Test
     @Order(7)
     void shouldAttachExitsAndRefuseAReachedTriggerWithoutAQuestion() {
         tradeBitcoin(1005, 60_000);
-        browser.size(1440, 900).open(url("?account=1005&market=BTC-USD"));
+        browser.open(url("?account=1005&market=BTC-USD"));
         browser.awaitText("status-line .price", "60,000.00");
         browser.type("#ticket-price", "61000");
         browser.type("#ticket-quantity", "0.01");
@@ -215,7 +217,6 @@ abstract class PageOrderCases extends PageCases {
         browser.type("#ticket-stop_price", "59000");
         browser.type("#ticket-quantity", "0.01" + Keys.ENTER);
         browser.awaitText("#notices", "Order not placed. The last price has already reached the trigger.");
-        browser.run("localStorage.clear()");
     }
 
     @Test
@@ -225,7 +226,7 @@ abstract class PageOrderCases extends PageCases {
         final RestClient maker = new RestClient(PORT).as(1006);
         bitcoin(maker, "sell", 62_000);
         bitcoin(maker, "sell", 62_100);
-        browser.size(1440, 900).open(url("?account=1008&market=BTC-USD"));
+        browser.open(url("?account=1008&market=BTC-USD"));
         browser.awaitText(".asks", "62,100.00");
         browser.hover(".asks [role=option]");
         browser.awaitText(".tip", "62,050.00");
@@ -245,7 +246,6 @@ abstract class PageOrderCases extends PageCases {
         browser.awaitText("#panel-history", "0.01 of 0.01");
         browser.choose("#panel-history [name=side]", "sell");
         browser.awaitText("#panel-history", "Nothing in these days.");
-        browser.click("#tab-open");
     }
 
     private static void placed(

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -17,9 +18,10 @@ abstract class PeopleAddressCases extends PeopleExchange {
         final Person hal = signUp("hal@example.com");
         final String book = "/api/v1/people/addresses";
         assertThat(hal.here().put(book, "{\"on\":true}").status()).isEqualTo(200);
+        final Instant before = Instant.now();
         final RestClient.Answer added =
                 hal.here().post(book, "{\"label\":\"<i>cold</i>\",\"asset\":\" dec \",\"address\":\"DEC0a\"}");
-        assertThat(added.text("message")).contains("DEC0a", "in 2 seconds");
+        assertThat(added.text("message")).contains("DEC0a", "in 2 hours");
         assertThat(hal.here()
                         .post(book, "{\"label\":\"x\",\"asset\":\"DEC\",\"address\":\"DEC0a\"}")
                         .code())
@@ -28,7 +30,7 @@ abstract class PeopleAddressCases extends PeopleExchange {
         assertThat(known.path("on").asBoolean()).isTrue();
         assertThat(known.at("/addresses/0/asset").asText()).isEqualTo("DEC");
         assertThat(Instant.parse(known.at("/addresses/0/good_from").asText()))
-                .isAfter(Instant.now().minusSeconds(1));
+                .isAfter(before.plus(Duration.ofHours(2)).minusSeconds(1));
 
         // Off takes as long as a new address.
         final String off = hal.here().put(book, "{\"on\":false}").text("message");
@@ -56,7 +58,7 @@ abstract class PeopleAddressCases extends PeopleExchange {
                             "/api/v1/people/addresses",
                             "{\"label\":\"x\",\"asset\":\"X\",\"address\":\"" + address + "\"}");
         }
-        final String obstacles = "SELECT count(people.withdrawal_obstacle(%s, 'X', '%s', now() + interval '1 hour'))";
+        final String obstacles = "SELECT count(people.withdrawal_obstacle(%s, 'X', '%s', now() + interval '3 hours'))";
 
         for (final String known : List.of(ether, ether + "on42161", bech32, older)) {
             assertThat(number(obstacles.formatted(kim.account(), known)))

@@ -5,18 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.accounts.AccountsContext;
 import io.unidatum.exchange.accounts.AccountsService;
-import io.unidatum.exchange.ledger.LedgerAdapter;
-import io.unidatum.exchange.ledger.LedgerContext;
-import io.unidatum.exchange.node.ExchangeTestCluster;
+import io.unidatum.exchange.accounts.SupportRequests;
 import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.node.TestCommands;
-import io.unidatum.exchange.node.TestSession;
-import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.Hmac;
 import io.unidatum.exchange.runtime.settings.Secret;
 import io.unidatum.exchange.sbe.common.Role;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -26,9 +21,11 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.agrona.CloseHelper;
-import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.AfterEach;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /** An exchange on which people have accounts, with two gateways and a ledger, and what they do there over HTTP. */
 abstract class PeopleExchange {
@@ -37,42 +34,42 @@ abstract class PeopleExchange {
     static final long UNIT = 100_000_000;
 
     static Exchange exchange;
-    static EmbeddedPostgres postgres;
+    static Books books;
+    static DataSource database;
     static AccountsService accounts;
     static EdgeGateway gateway;
     static EdgeGateway other;
 
     private static Ed25519Key accountsKey;
-    private static LedgerAdapter ledger;
     private static Browser browser;
 
     static void launch() throws IOException {
-        postgres = EmbeddedPostgres.builder().start();
-        Flyway.configure().dataSource(postgres.getPostgresDatabase()).load().migrate();
-        exchange = Exchange.launch(1, FreePorts.basePort(1));
-        final Ed25519Key key = Ed25519Key.generate();
-        try (TestSession operator =
-                exchange.cluster().connect(exchange.cluster().operatorKey())) {
-            ExchangeTestCluster.accept(operator, TestCommands.setPrincipal(key.publicKey(), Role.ACCOUNTS, true));
-            ExchangeTestCluster.accept(operator, TestCommands.createAccount(ReservedAccounts.FIRST_PERSON));
-        }
-        final LedgerContext books = new LedgerContext();
-        books.members = exchange.cluster().members();
-        books.statusPort = 0;
-        books.postgres.port = postgres.getPort();
-        books.postgres.database = SharedPostgres.USER;
-        books.postgres.user = SharedPostgres.USER;
-        ledger = LedgerAdapter.launch(books);
-        accountsKey = key;
-        final AccountsContext ctx = context();
-        ctx.mailServer = new Secret(AccountsContext.SHOW);
-        accounts = AccountsService.launch(ctx);
-        gateway = gateway(PORT);
-        other = gateway(0);
+        exchange = Exchange.launch(1);
+        books = new Books(exchange);
+        database = dataSource(books.postgresUrl());
+        accountsKey = Ed25519Key.generate();
+        exchange.operate(TestCommands.setPrincipal(accountsKey.publicKey(), Role.ACCOUNTS, true));
+        startAccounts(AccountsContext.SHOW, database);
+        gateway = gateway(ctx -> ctx.restPort = PORT);
+        other = gateway(ctx -> {});
     }
 
     static void close() {
-        CloseHelper.closeAll(browser, accounts, gateway, other, ledger, exchange, postgres);
+        CloseHelper.closeAll(browser, accounts, gateway, other, books, exchange);
+    }
+
+    @AfterEach
+    void cleanUp() throws SQLException {
+        if (browser != null) {
+            browser.reset();
+        }
+        execute("DELETE FROM people.support_request WHERE ended_at IS NULL");
+    }
+
+    static DataSource dataSource(final String url) {
+        final PGSimpleDataSource source = new PGSimpleDataSource();
+        source.setUrl(url);
+        return source;
     }
 
     /** Starts it for the first who asks, so that only those cases are skipped where there is none. */
@@ -83,41 +80,47 @@ abstract class PeopleExchange {
         return browser;
     }
 
-    private static AccountsContext context() {
+    private static void startAccounts(final String mailServer, final DataSource source) throws IOException {
         final AccountsContext ctx = new AccountsContext();
         ctx.members = exchange.cluster().members();
         ctx.key = accountsKey;
-        ctx.database = postgres.getPostgresDatabase();
-        ctx.port = 0;
+        ctx.database = source;
+        ctx.port = PORT + 1;
         ctx.signUpOpen = true;
         ctx.passwordMemoryKb = 64;
-        ctx.addressWait = Duration.ofSeconds(2);
+        ctx.addressWait = Duration.ofHours(2);
         ctx.publicUrl = URI.create("http://localhost:" + PORT);
-        return ctx;
-    }
-
-    private static EdgeGateway gateway(final int port) {
-        final EdgeGateway launched = exchange.gateway(ctx -> {
-            ctx.restPort = port;
-            ctx.testAccounts = false;
-            ctx.neighbours.postgresUrl = postgres.getJdbcUrl(SharedPostgres.USER, SharedPostgres.USER);
-            ctx.neighbours.postgresUser = SharedPostgres.USER;
-            ctx.neighbours.accounts = List.of("127.0.0.1:" + accounts.port());
-        });
-        OrdersOverRestTest.awaitReady(new RestClient(launched.restPort()));
-        return launched;
-    }
-
-    static void restart(final String mailServer, final DataSource database) throws IOException {
-        final int port = accounts.port();
-        accounts.close();
-        final AccountsContext ctx = context();
-        ctx.database = database;
-        ctx.port = port;
         ctx.mailServer = new Secret(mailServer);
         ctx.mailSender = "exchange@example.com";
         accounts = AccountsService.launch(ctx);
-        await().until(() -> new RestClient(port).get("/health").text("status"), status -> status.equals("UP"));
+        await().until(() -> new RestClient(ctx.port).get("/health").text("status"), "UP"::equals);
+    }
+
+    static EdgeGateway gateway(final Consumer<GatewayContext> settings) {
+        return exchange.gateway(ctx -> {
+            books.configure(ctx);
+            ctx.testAccounts = false;
+            ctx.neighbours.accounts = List.of("127.0.0.1:" + accounts.port());
+            settings.accept(ctx);
+        });
+    }
+
+    static void restart(final String mailServer, final DataSource source) throws IOException {
+        accounts.close();
+        startAccounts(mailServer, source);
+    }
+
+    /** Lets two hours pass for the support requests that are in their waiting period. */
+    static void skipWaitingPeriod() throws SQLException {
+        execute("UPDATE people.support_request SET effective_at = effective_at - interval '2 hours'"
+                + " WHERE ended_at IS NULL AND effective_at > now() + interval '1 hour'");
+    }
+
+    static void awaitSupportRequestsEnded() {
+        await().until(() -> {
+            skipWaitingPeriod();
+            return new SupportRequests(database).list("").isEmpty();
+        });
     }
 
     /** Somebody who is logged in, and what his browser would send. */
@@ -176,7 +179,7 @@ abstract class PeopleExchange {
     }
 
     static void execute(final String statement) throws SQLException {
-        try (Connection connection = postgres.getPostgresDatabase().getConnection()) {
+        try (Connection connection = database.getConnection()) {
             connection.createStatement().execute(statement);
         }
     }
@@ -188,7 +191,7 @@ abstract class PeopleExchange {
     }
 
     static long number(final String query) throws SQLException {
-        try (Connection connection = postgres.getPostgresDatabase().getConnection();
+        try (Connection connection = database.getConnection();
                 ResultSet row = connection.createStatement().executeQuery(query)) {
             return row.next() ? row.getLong(1) : 0;
         }

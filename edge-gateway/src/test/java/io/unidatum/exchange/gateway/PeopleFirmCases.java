@@ -74,7 +74,7 @@ abstract class PeopleFirmCases extends PeopleExchange {
 
     @Test
     void shouldCloseAFirmOnlyIfAllItsAccountsAreEmpty() throws SQLException {
-        final SupportRequests support = new SupportRequests(postgres.getPostgresDatabase());
+        final SupportRequests support = new SupportRequests(database);
         final Person rich = signUp("xia@example.com");
         final String funded = rich.subAccount("savings");
         exchange.operate(TestCommands.deposit(Long.parseLong(funded), ExchangeTestCluster.USD, 5));
@@ -85,7 +85,7 @@ abstract class PeopleFirmCases extends PeopleExchange {
         rich.here().post("/api/v1/people/close", "{}");
         poor.here().post("/api/v1/people/close", "{}");
 
-        await().until(() -> support.list("").isEmpty());
+        awaitSupportRequestsEnded();
         assertThat(support.list(rich.account()).get(0).result()).contains(funded + " still has money");
         assertThat(support.find("yan@example.com")).isEmpty();
         await().until(() -> bot.ask().code().equals("INVALID_API_KEY"));

@@ -4,11 +4,14 @@ import static io.unidatum.exchange.node.ExchangeTestCluster.USD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.sbe.common.BooleanType;
+import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Tool;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /** Sub-accounts, fees and market-maker protection on the trading page. */
+@Needs({Tool.CHROMIUM, Tool.CHROMEDRIVER})
 abstract class PeopleFirmPageCases extends PeopleExchange {
     private static final String MARKUP = "<b>Desk</b>";
     private static final int ETH = 4;

@@ -4,15 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.TestCommands;
-import io.unidatum.exchange.protocol.ReservedAccounts;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Tool;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.openqa.selenium.Keys;
 
-/** Signing up and logging in on the trading page. The first case signs up the first person. */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+/** Signing up and logging in on the trading page. */
+@Needs({Tool.CHROMIUM, Tool.CHROMEDRIVER})
 abstract class PeoplePageCases extends PeopleExchange {
     private static final String LOG_OUT_ELSEWHERE = """
             fetch('/api/v1/people/session', { method: 'DELETE',
@@ -35,10 +34,18 @@ abstract class PeoplePageCases extends PeopleExchange {
     private static final String TYPED =
             "return [...document.querySelectorAll('log-in input')].map((field) => field.value).join('')";
 
+    @AfterEach
+    void shouldHaveNothingToComplainOf() {
+        // The page learns from refusals, such as that a session has ended.
+        assertThat(browser().errors()).allMatch(error -> error.contains("Failed to load resource"));
+    }
+
     @Test
-    @Order(1)
     void shouldLetSomebodyTradeWhoJustSignedUp() {
-        exchange.operate(TestCommands.deposit(ReservedAccounts.FIRST_PERSON, ExchangeTestCluster.USD, 1_000 * UNIT));
+        // As in development, the next person's account exists already and holds play money.
+        final long next = Long.parseLong(signUp("amy@example.com").account()) + 1;
+        exchange.operate(
+                TestCommands.createAccount(next), TestCommands.deposit(next, ExchangeTestCluster.USD, 1_000 * UNIT));
         final Browser browser = browser();
         browser.size(1440, 900).open("http://localhost:" + PORT + "/");
         browser.awaitText("log-in", "Password");
@@ -87,9 +94,8 @@ abstract class PeoplePageCases extends PeopleExchange {
     }
 
     @Test
-    @Order(2)
     void shouldLogInWithAPasskeyAndNeedItBesideThePassword() {
-        final Person ivy = signUp("ivy@example.com");
+        signUp("ivy@example.com");
         final Browser browser = browser();
         browser.size(1440, 900).open("http://localhost:" + PORT + "/");
         browser.addAuthenticator();
@@ -128,16 +134,13 @@ abstract class PeoplePageCases extends PeopleExchange {
         browser.click("#second-factor");
         browser.awaitText(".profile", "Scan this");
         assertThat(browser.findings()).isEmpty();
-        // The page learns from refusals, such as that a session has ended.
-        assertThat(browser.errors()).allMatch(error -> error.contains("Failed to load resource"));
     }
 
     @Test
-    @Order(3)
     void shouldStayLoggedInWhileOtherGatewaysHaveNotHeardOfTheSession() {
         signUp("sam@example.com").receive(ExchangeTestCluster.USD, 321 * UNIT);
         final Browser browser = browser();
-        browser.run(LOG_OUT_ELSEWHERE);
+        browser.size(1440, 900).open("http://localhost:" + PORT + "/");
         browser.awaitText("log-in", "Password");
         browser.run(LATE_GATEWAYS);
         browser.type("#log-in-email", "sam@example.com");

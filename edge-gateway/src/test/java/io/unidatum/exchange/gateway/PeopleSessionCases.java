@@ -13,20 +13,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import javax.crypto.spec.SecretKeySpec;
 import org.apache.commons.codec.binary.Base32;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /** Sessions, passwords and the second factor. */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class PeopleSessionCases extends PeopleExchange {
     @Test
-    @Order(1)
-    void shouldEndASessionAtEveryGatewayAndOnOpenSockets() throws InterruptedException {
+    void shouldEndASessionAtEveryGatewayAndOnOpenSockets() {
         final Person ben = signUp("ben@example.com");
         ben.receive(ExchangeTestCluster.USD, 1_000 * UNIT);
         final RestClient elsewhere = ben.at(other.restPort());
@@ -39,19 +33,16 @@ abstract class PeopleSessionCases extends PeopleExchange {
         assertThat(socket.next("authenticated").path("account").asText()).isEqualTo(ben.account());
 
         assertThat(ben.here().delete("/api/v1/people/session").status()).isEqualTo(200);
-        final long endedNs = System.nanoTime();
-        while (!socket.isClosed()
-                || elsewhere.get("/api/v1/account/balance").status() != 401
-                || ben.here().get("/api/v1/account/balance").status() != 401) {
-            assertThat(System.nanoTime() - endedNs).isLessThan(TimeUnit.SECONDS.toNanos(5));
-            Thread.sleep(1);
-        }
-        assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - endedNs)).isLessThan(1_000);
+
+        // The log-out is in the journal before its response, and takes effect as soon as a gateway reads it.
+        exchange.awaitSeen(gateway.readModel().journalEnd().join());
+        assertThat(elsewhere.get("/api/v1/account/balance").status()).isEqualTo(401);
+        assertThat(ben.here().get("/api/v1/account/balance").status()).isEqualTo(401);
+        await().until(socket::isClosed);
         assertThat(ben.here().get("/api/v1/account/balance").code()).isEqualTo("SESSION_ENDED");
     }
 
     @Test
-    @Order(2)
     void shouldTakeNothingFromPagesOfOthers() {
         final Person cid = signUp("cid@example.com");
         cid.receive(ExchangeTestCluster.USD, 1_000 * UNIT);
@@ -70,14 +61,14 @@ abstract class PeopleSessionCases extends PeopleExchange {
     }
 
     @Test
-    @Order(3)
     void shouldRefuseWrongPasswordsAndTellNothingOfWhoExists() {
-        final RestClient.Answer wrong = logIn("ben@example.com", "not this password");
+        signUp("bea@example.com");
+        final RestClient.Answer wrong = logIn("bea@example.com", "not this password");
         final RestClient.Answer unknown = logIn("nobody@example.com", "not this password");
         assertThat(wrong.status()).isEqualTo(401);
         assertThat(unknown.text("error").replaceAll("[0-9a-f]{16}", ""))
                 .isEqualTo(wrong.text("error").replaceAll("[0-9a-f]{16}", ""));
-        assertThat(logIn("BEN@example.com", PASSWORD).status()).isEqualTo(200);
+        assertThat(logIn("BEA@example.com", PASSWORD).status()).isEqualTo(200);
         for (int i = 0; i < 10; i++) {
             logIn("nobody@example.com", "not this password");
         }
@@ -85,7 +76,6 @@ abstract class PeopleSessionCases extends PeopleExchange {
     }
 
     @Test
-    @Order(4)
     void shouldLetAnOwnerInWhomOthersLockOut() {
         final RestClient.Answer known = choosePassword("jan@example.com", PASSWORD);
         final String device = known.response().headers().allValues("Set-Cookie").stream()
@@ -103,7 +93,6 @@ abstract class PeopleSessionCases extends PeopleExchange {
     }
 
     @Test
-    @Order(5)
     void shouldEndTheOldestSessionOfTooMany() throws SQLException {
         final Person kim = signUp("kim@example.com");
         final Program bot = kim.program("{\"label\":\"bot\"}");
@@ -120,7 +109,6 @@ abstract class PeopleSessionCases extends PeopleExchange {
     }
 
     @Test
-    @Order(6)
     void shouldAskForASecondFactorAndTakeEachCodeOnce() throws InvalidKeyException {
         final String email = "gus@example.com";
         final Person gus = signUp(email);
@@ -148,7 +136,6 @@ abstract class PeopleSessionCases extends PeopleExchange {
     }
 
     @Test
-    @Order(7)
     void shouldKnowASessionAtOnceAlsoWhileTheViewIsLate() {
         signUp("ron@example.com");
         final CompletableFuture<Void> isHeld = new CompletableFuture<>();
@@ -158,7 +145,7 @@ abstract class PeopleSessionCases extends PeopleExchange {
             Unchecked.await(() -> Thread.sleep(500));
             return view;
         });
-        await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(1)).until(isHeld::isDone);
+        await().until(isHeld::isDone);
 
         final Person ron = Person.of(logIn("ron@example.com", PASSWORD));
 

@@ -11,38 +11,33 @@ import io.unidatum.exchange.node.ExchangeTestCluster;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.security.InvalidKeyException;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
-/** What support and operators do, also after a restore. The last case stops PostgreSQL. */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+/** What support and operators do, also after a restore. */
 abstract class PeopleSupportCases extends PeopleExchange {
     @Test
-    @Order(1)
     void shouldTellMonitoringHowTheServiceIs() {
         assertThat(new RestClient(accounts.port()).get("/metrics").response().body())
                 .contains("process_uptime_seconds{component=\"accounts\"");
     }
 
     @Test
-    @Order(2)
-    void shouldDoWhatSupportIsAskedFor() throws SQLException {
-        final DataSource database = postgres.getPostgresDatabase();
+    void shouldDoWhatSupportIsAskedFor() throws SQLException, InvalidKeyException {
         final SupportRequests support = new SupportRequests(database);
-        assertThat(new SupportRequests(postgres.getTemplateDatabase()).list("")).isEmpty();
+        final DataSource withoutPeople = dataSource(SharedPostgres.get().url("postgres"));
+        assertThat(new SupportRequests(withoutPeople).list("")).isEmpty();
         final Person max = signUp("max@example.com");
         final Person ned = signUp("ned@example.com");
         final Person oda = signUp("oda@example.com");
-        final SupportRequests.Customer found = support.find("GUS@example.com").get(0);
+        final RestClient guy = signUp("guy@example.com").here();
+        final String secret = guy.post("/api/v1/people/second-factor", "").text("secret");
+        guy.put("/api/v1/people/second-factor", "{\"code\":\"" + PeopleSessionCases.code(secret) + "\"}");
+        final SupportRequests.Customer found = support.find("GUY@example.com").get(0);
         assertThat(found.app()).isTrue();
         assertThat(support.find(max.account())).extracting("email").containsExactly("max@example.com");
 
@@ -52,7 +47,7 @@ abstract class PeopleSupportCases extends PeopleExchange {
         support.ask(Long.parseLong(max.account()), Kind.CLOSE, null, "", "ann", "ben");
         oda.receive(ExchangeTestCluster.DEC, 5);
         assertThat(oda.here().post("/api/v1/people/close", "{}").text("message"))
-                .contains("in 2 seconds");
+                .contains("in 2 hours");
         final String mailbox = "{\"email\":\"ned@elsewhere.example\"}";
         final String early = ned.here().post("/api/v1/people/email", mailbox).text("message");
         assertThat(stop(early).status()).isEqualTo(200);
@@ -61,10 +56,11 @@ abstract class PeopleSupportCases extends PeopleExchange {
                 .text("message");
         assertThat(late).contains("until the new address is confirmed");
 
-        await().until(() -> logIn("gus@example.com", "another password").status() == 200);
+        assertThat(logIn("guy@example.com", PASSWORD).code()).isEqualTo("CODE_NEEDED");
+        awaitSupportRequestsEnded();
+        assertThat(logIn("guy@example.com", PASSWORD).status()).isEqualTo(200);
         await().until(() -> support.find("max@example.com").isEmpty());
         await().until(() -> max.here().get("/api/v1/account/info").status() == 401);
-        await().until(() -> support.list("").isEmpty());
         assertThat(support.list(oda.account()).get(1).result()).contains("still has money");
         assertThat(support.list(oda.account()).get(0).result()).contains("a link was sent");
         assertThat(stop(late).status()).isEqualTo(200);
@@ -83,7 +79,6 @@ abstract class PeopleSupportCases extends PeopleExchange {
     }
 
     @Test
-    @Order(3)
     void shouldMailFromTheDatabaseAndEraseAgainWhomARestoreBroughtBack() throws IOException, SQLException {
         final Person pia = signUp("pia@example.com");
         // As the ledger has it from the journal, if pia's account was closed after the backup.
@@ -94,32 +89,31 @@ abstract class PeopleSupportCases extends PeopleExchange {
         execute("UPDATE people.person SET email = 'zoe@bücher.example', email_key = 'zoe@bücher.example'"
                 + " WHERE email_key = 'zoe@example.com'");
         execute("DELETE FROM people.flyway_schema_history WHERE version::int >= 6");
-        final SupportRequests support = new SupportRequests(postgres.getPostgresDatabase());
-        final long account = support.find("ned@example.com").get(0).account();
+        final SupportRequests support = new SupportRequests(database);
+        signUp("gil@example.com");
+        final long account = Long.parseLong(signUp("noa@example.com").account());
         try (MailServer server = new MailServer()) {
             // A message of pia's that is being sent, which may take minutes.
             execute("INSERT INTO people.message (recipient, subject, body, next_try, expires_at)"
                     + " VALUES ('pia@example.com', '', '', 'infinity', 'infinity')");
-            try (Connection sender = postgres.getPostgresDatabase().getConnection()) {
+            try (Connection sender = database.getConnection()) {
                 sender.setAutoCommit(false);
                 sender.createStatement().execute("SELECT FROM people.message FOR UPDATE");
-                restart(server.url(), unsteady(postgres.getPostgresDatabase()));
+                restart(server.url(), unsteady(database));
                 await().until(() -> support.find("pia@example.com").isEmpty());
             }
             // Its owner stopped it after the backup.
             execute("INSERT INTO people.support_request (person_id, account, kind, asked_by, approved_by, effective_at,"
                     + " told_in) SELECT person_id, account, 'second-factor', 'owner', 'owner', now(), 'another' FROM"
-                    + " people.person WHERE email = 'gus@example.com'");
-            assertThat(server.receive()).contains("To: gus@example.com", "will be removed");
+                    + " people.person WHERE email = 'gil@example.com'");
+            assertThat(server.receive()).contains("To: gil@example.com", "will be removed");
             assertThat(logIn("zoe@Bücher.example", PASSWORD).status()).isEqualTo(200);
-            support.ask(account, Kind.EMAIL, "ned@elsewhere.example", "", "ann", "ben");
-            // Two threads send them.
-            final List<String> messages = new ArrayList<>(List.of(server.receive(), server.receive()));
-            messages.sort(Comparator.comparing(message -> message.contains("To: ned@elsewhere.example")));
-            assertThat(messages.get(0)).contains("To: ned@example.com", "replaced by ned@elsewhere.example");
-            final String link = messages.get(1);
-            assertThat(link).contains("To: ned@elsewhere.example");
-            assertThat(logIn("ned@example.com", PASSWORD).status()).isEqualTo(200);
+            support.ask(account, Kind.EMAIL, "noa@elsewhere.example", "", "ann", "ben");
+            assertThat(server.receive()).contains("To: noa@example.com", "replaced by noa@elsewhere.example");
+            skipWaitingPeriod();
+            final String link = server.receive();
+            assertThat(link).contains("To: noa@elsewhere.example");
+            assertThat(logIn("noa@example.com", PASSWORD).status()).isEqualTo(200);
             final String body = "{\"token\":\"" + link.replaceAll("(?s).*#choose-password=([\\w-]+).*", "$1")
                     + "\",\"password\":\"" + PASSWORD + "\"}";
             await().until(() -> support.list("").isEmpty());
@@ -130,9 +124,10 @@ abstract class PeopleSupportCases extends PeopleExchange {
             execute("UPDATE people.support_request SET told_in = people.this_database()");
             assertThat(new RestClient(PORT).put("/api/v1/people/password", body).text("account"))
                     .isEqualTo(Long.toString(account));
-            assertThat(support.find("ned@")).extracting("email").containsExactly("ned@elsewhere.example");
+            assertThat(support.find("noa@")).extracting("email").containsExactly("noa@elsewhere.example");
+        } finally {
+            restart(AccountsContext.SHOW, database);
         }
-        restart(AccountsContext.SHOW, postgres.getPostgresDatabase());
     }
 
     /** At first, looking for mail fails in a way that nobody has thought of: once for each thread. */
@@ -166,12 +161,19 @@ abstract class PeopleSupportCases extends PeopleExchange {
     }
 
     @Test
-    @Order(4)
     void shouldLetWhoIsLoggedInTradeWithoutPostgres() throws IOException {
         final Person dan = signUp("dan@example.com");
-        postgres.close();
-        assertThat(dan.here().get("/api/v1/account/info").status()).isEqualTo(200);
-        assertThat(logIn("dan@example.com", PASSWORD).code()).isEqualTo("PEOPLE_UNAVAILABLE");
-        assertThat(dan.here().delete("/api/v1/people/session").status()).isEqualTo(200);
+        try (CutLine line = CutLine.toDatabase(books.postgresUrl());
+                EdgeGateway cutOff = gateway(ctx -> ctx.neighbours.postgresUrl = line.reroute(books.postgresUrl()))) {
+            restart(AccountsContext.SHOW, dataSource(line.reroute(books.postgresUrl())));
+            line.cut();
+
+            final RestClient session = dan.at(cutOff.restPort());
+            assertThat(session.get("/api/v1/account/info").status()).isEqualTo(200);
+            assertThat(logIn("dan@example.com", PASSWORD).code()).isEqualTo("PEOPLE_UNAVAILABLE");
+            assertThat(session.delete("/api/v1/people/session").status()).isEqualTo(200);
+        } finally {
+            restart(AccountsContext.SHOW, database);
+        }
     }
 }

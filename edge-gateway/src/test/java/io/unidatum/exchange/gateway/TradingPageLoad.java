@@ -19,10 +19,9 @@ class TradingPageLoad {
     @Test
     void shouldStayLiveWhileThousandsOfOrdersChange() {
         try (Browser browser = Browser.launch();
-                Exchange exchange = Exchange.launch(1, FreePorts.basePort(1));
+                Exchange exchange = Exchange.launch(1);
                 EdgeGateway gateway = exchange.gateway(ctx -> ctx.restPort = FreePorts.basePort(1))) {
             final RestClient maker = new RestClient(gateway.restPort()).as(1001);
-            OrdersOverRestTest.awaitReady(maker);
             new RestClient(gateway.restPort()).as(1002).order("sell", "1", "100");
             maker.order("buy", "1", "100");
             final List<String> ids = new ArrayList<>();

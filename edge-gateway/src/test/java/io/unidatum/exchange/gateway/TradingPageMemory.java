@@ -26,10 +26,9 @@ class TradingPageMemory {
         final long endNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(Long.getLong("page.minutes"));
         final int port = FreePorts.basePort(1);
         try (Browser browser = Browser.launch();
-                Exchange exchange = Exchange.launch(1, FreePorts.basePort(1));
+                Exchange exchange = Exchange.launch(1);
                 EdgeGateway gateway = exchange.gateway(ctx -> ctx.restPort = port)) {
             final RestClient rest = new RestClient(gateway.restPort());
-            OrdersOverRestTest.awaitReady(rest);
             final LivelyMarket market = new LivelyMarket(rest, "ETH/USD", 2_481.5, PAUSE_MS);
             browser.size(1440, 860).open("http://localhost:" + port + "/?account=1011&market=ETH-USD");
             browser.awaitText(".state", "Live");

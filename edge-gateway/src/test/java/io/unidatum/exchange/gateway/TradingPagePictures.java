@@ -29,10 +29,9 @@ class TradingPagePictures {
         final Path folder = Path.of(System.getProperty("pictures"));
         final int port = FreePorts.basePort(1);
         try (Browser browser = Browser.launch();
-                Exchange exchange = Exchange.launch(1, FreePorts.basePort(1));
+                Exchange exchange = Exchange.launch(1);
                 EdgeGateway gateway = exchange.gateway(ctx -> ctx.restPort = port)) {
             final RestClient rest = new RestClient(gateway.restPort());
-            OrdersOverRestTest.awaitReady(rest);
             final LivelyMarket market = new LivelyMarket(rest, "ETH/USD", 2_481.5);
             market.run(900);
             final RestClient trader = rest.as(1001);

@@ -1,49 +1,40 @@
 package io.unidatum.exchange.gateway;
 
-import io.unidatum.exchange.node.FreePorts;
-import org.agrona.CloseHelper;
+import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.TestClassOrder;
 
 /**
- * People trade in a real browser, over a real cluster of three. The topics are nested, so that they share both even
- * where test classes run in several JVMs.
+ * People trade in a real browser. The page lists all markets and opens the first, so it has an exchange of its own.
+ * The nested topics share it in any order: each case starts with empty books and a reset browser, and only
+ * {@link PageOrderCases} makes trades in DEC/USD and ETH/USD.
  */
-@TestClassOrder(ClassOrderer.OrderAnnotation.class)
+@Needs({Tool.CHROMIUM, Tool.CHROMEDRIVER})
 class TradingPageTest {
     @BeforeAll
     static void start() {
-        PageCases.browser = Browser.launch();
-        PageCases.exchange = Exchange.launch(3, FreePorts.basePort(1));
-        PageCases.startGateway(true);
+        PageCases.launch(1);
     }
 
     @AfterAll
     static void stop() {
-        CloseHelper.closeAll(PageCases.browser, PageCases.gateway, PageCases.exchange);
+        PageCases.close();
     }
 
     @Nested
-    @Order(1)
     class Orders extends PageOrderCases {}
 
     @Nested
-    @Order(2)
     class Accessibility extends PageAccessibilityCases {}
 
     @Nested
-    @Order(3)
     class Modules extends PageModuleCases {}
 
     @Nested
-    @Order(4)
     class Chart extends PageChartCases {}
 
     @Nested
-    @Order(5)
     class Operation extends PageOperationCases {}
 }

@@ -10,7 +10,6 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -56,7 +55,7 @@ final class WebhookReceiver implements AutoCloseable {
 
     /** Waits for so many messages, and returns a field of each that has come. */
     List<String> awaitFields(final int count, final String pointer) {
-        await().atMost(Duration.ofSeconds(60)).until(() -> messages.size() >= count);
+        await().until(() -> messages.size() >= count);
         final List<String> fields = new ArrayList<>();
         messages.forEach(message -> fields.add(message.json.at(pointer).asText()));
         return fields;

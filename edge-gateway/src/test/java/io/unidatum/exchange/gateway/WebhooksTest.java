@@ -8,12 +8,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.standardwebhooks.exceptions.WebhookVerificationException;
 import io.unidatum.exchange.gateway.RestClient.Answer;
-import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.webhooks.SenderContext;
 import io.unidatum.exchange.webhooks.WebhookSender;
 import java.io.IOException;
@@ -36,22 +36,24 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** From the cluster through PostgreSQL, a gateway and two senders to a customer's server. */
 class WebhooksTest {
+    @RegisterExtension
+    static final Sandbox SANDBOX = new Sandbox(56);
+
     private static final String PATH = "/api/v1/account/webhooks";
     private static final String SECRET = "0123456789abcdef".repeat(2);
     private static final String ADDRESS = "DEC4dc74d361ff245706ca27106e0e28e8ef3da2dbd";
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final int DEC56 = 561;
     private static final long ONE = 100_000_000L;
 
-    private static Exchange exchange;
-    private static Books books;
     private static EdgeGateway gateway;
     private static RestClient rest;
     private static List<WebhookSender> senders;
-    private static long nextAccount = ExchangeTestCluster.FIRST_ACCOUNT;
+    private static long nextAccount = SANDBOX.firstAccount();
 
     private final long account = nextAccount++;
     private final RestClient customer = rest.as(account);
@@ -59,26 +61,25 @@ class WebhooksTest {
 
     @BeforeAll
     static void start() throws IOException {
-        exchange = Exchange.launch(1, FreePorts.basePort(1));
-        books = new Books(exchange);
         gateway = gateway(true);
-        rest = new RestClient(gateway.restPort());
-        OrdersOverRestTest.awaitReady(rest);
+        rest = SANDBOX.rest(gateway);
         startSenders();
     }
 
     @AfterAll
     static void stop() {
         CloseHelper.quietCloseAll(senders);
-        CloseHelper.quietCloseAll(gateway, books, exchange);
     }
 
     @BeforeEach
     void listen() throws IOException {
         receiver = new WebhookReceiver();
         // What the account was given at its start is no news.
-        books.awaitWritten(
-                customer.get("/api/v1/account/balance").json().path("sequence").asLong());
+        SANDBOX.books()
+                .awaitWritten(customer.get("/api/v1/account/balance")
+                        .json()
+                        .path("sequence")
+                        .asLong());
     }
 
     /** No webhook outlives its receiver, whose port may become another program's. */
@@ -92,16 +93,17 @@ class WebhooksTest {
     void shouldTellOfFillsDepositsAndWithdrawalsInOrderAndAsRestDoes() throws Exception {
         final JsonNode webhook = register("");
         final RestClient other = rest.as(nextAccount++);
-        exchange.operate(TestCommands.withdrawalRules(ExchangeTestCluster.DEC, 0, 1));
+        SANDBOX.exchange().operate(TestCommands.withdrawalRules(DEC56, 0, 1));
         customer.post("/api/v1/orders", """
-                {"symbol":"DEC/USD","side":"sell","type":"limit","quantity":1,"price":10,"client_order_id":"mine"}""");
+                {"symbol":"DEC56/USD","side":"sell","type":"limit","quantity":1,"price":10,
+                "client_order_id":"mine"}""");
         other.order("buy", "1", "10");
         deposit(7);
         final long paid = withdraw();
         other.order("sell", "2", "10");
         customer.order("buy", "2", "10");
-        exchange.operate(end(paid, WithdrawalState.COMPLETED));
-        exchange.operate(end(withdraw(), WithdrawalState.FAILED));
+        SANDBOX.exchange().operate(end(paid, WithdrawalState.COMPLETED));
+        SANDBOX.exchange().operate(end(withdraw(), WithdrawalState.FAILED));
 
         assertThat(receiver.awaitFields(7, "/type"))
                 .containsExactly("fill", "deposit", "withdrawal", "fill", "withdrawal", "withdrawal", "withdrawal");
@@ -171,6 +173,7 @@ class WebhooksTest {
     }
 
     @Test
+    @Slow
     void shouldLoseNothingAndKeepTheOrderWhenASenderIsKilledInADelivery(@TempDir final Path folder) throws Exception {
         CloseHelper.closeAll(senders);
         receiver.status = nth -> nth == 3 ? WebhookReceiver.HOLD : 204;
@@ -272,11 +275,9 @@ class WebhooksTest {
 
     @Test
     void shouldEndWithItsApiKeyAndGoOnWithAnother() {
-        final long reading = exchange.createApiKey(account, false, true);
-        final long next = exchange.createApiKey(account, true, true);
-        final long key = exchange.createApiKey(account, true, true);
-        await().atMost(SOON)
-                .until(() -> rest.signed(key, "GET", PATH, null, null).status() == 200);
+        final long reading = SANDBOX.exchange().createApiKey(account, false, true);
+        final long next = SANDBOX.exchange().createApiKey(account, true, true);
+        final long key = SANDBOX.exchange().createApiKey(account, true, true);
         assertThat(rest.signed(reading, "POST", PATH, body(receiver, ""), null).code())
                 .isEqualTo("NOT_PERMITTED");
         final JsonNode webhook =
@@ -284,9 +285,8 @@ class WebhooksTest {
         assertThat(rest.signed(key, "POST", PATH, body(receiver, ""), "once").text("secret"))
                 .isEqualTo(webhook.path("secret").asText());
 
-        exchange.setApiKey(account, key, 1, true, false);
-        await().atMost(SOON)
-                .until(() -> rest.signed(key, "GET", PATH, null, null).status() == 401);
+        SANDBOX.exchange().setApiKey(account, key, 1, true, false);
+        await().until(() -> rest.signed(key, "GET", PATH, null, null).status() == 401);
         deposit(1);
 
         assertThat(awaitState(state -> state.path("status").asText().equals("disabled"))
@@ -322,36 +322,31 @@ class WebhooksTest {
 
     @Test
     void shouldRefuseLocalhostInProduction() throws IOException {
-        final long key = exchange.createApiKey(account, true, true);
+        final long key = SANDBOX.exchange().createApiKey(account, true, true);
         final int statusPort = FreePorts.basePort(1);
         try (EdgeGateway production = gateway(false);
                 WebhookSender sender = sender(production.restPort(), statusPort)) {
-            final RestClient client = new RestClient(production.restPort());
-            await().atMost(SOON)
-                    .until(() -> client.signed(key, "GET", PATH, null, null).status() == 200);
+            final RestClient client = SANDBOX.rest(production);
             assertThat(client.signed(key, "POST", PATH, body(receiver, ""), null)
                             .code())
                     .isEqualTo("INVALID_WEBHOOK_URL");
-            await().atMost(SOON).until(() -> sender.health().toString().contains("for development only"));
+            await().until(() -> sender.health().toString().contains("for development only"));
             assertThat(new RestClient(statusPort).get("/metrics").response().body())
                     .containsPattern("exchange_webhooks_up\\{.*} 0");
         }
     }
 
     private static EdgeGateway gateway(final boolean isDevelopment) {
-        return exchange.gateway(ctx -> {
+        return SANDBOX.gateway(ctx -> {
             ctx.testAccounts = isDevelopment;
-            ctx.neighbours.postgresUrl = books.postgresUrl();
-            ctx.neighbours.postgresUser = SharedPostgres.USER;
-            ctx.limits.readWait = Duration.ofSeconds(10);
+            SANDBOX.books().configure(ctx);
             ctx.webhookSecret = SECRET;
         });
     }
 
     private static void startSenders() throws IOException {
         senders = List.of(sender(gateway.restPort(), 0), sender(gateway.restPort(), 0));
-        await().atMost(SOON)
-                .until(() -> senders.stream().allMatch(sender -> sender.health().containsValue("UP")));
+        await().until(() -> senders.stream().allMatch(sender -> sender.health().containsValue("UP")));
     }
 
     private static WebhookSender sender(final int gatewayPort, final int statusPort) throws IOException {
@@ -385,19 +380,19 @@ class WebhooksTest {
     }
 
     private JsonNode awaitState(final Predicate<JsonNode> condition) {
-        return await().atMost(SOON).until(() -> customer.get(PATH).json().at("/webhooks/0"), condition);
+        return await().until(() -> customer.get(PATH).json().at("/webhooks/0"), condition);
     }
 
     private void deposit(final int... amounts) {
         for (final int amount : amounts) {
-            exchange.operate(TestCommands.deposit(account, ExchangeTestCluster.DEC, amount * ONE));
+            SANDBOX.exchange().operate(TestCommands.deposit(account, DEC56, amount * ONE));
         }
     }
 
     private long transfer(final long from, final long to, final int amount) {
         final Answer answer = customer.post(
                 "/api/v1/account/transfers",
-                "{\"from_account\":\"%d\",\"to_account\":\"%d\",\"asset\":\"DEC\",\"amount\":%d}"
+                "{\"from_account\":\"%d\",\"to_account\":\"%d\",\"asset\":\"DEC56\",\"amount\":%d}"
                         .formatted(from, to, amount));
         assertThat(answer.code()).isEmpty();
         return answer.json().path("transfer_id").asLong();
@@ -405,7 +400,7 @@ class WebhooksTest {
 
     private long withdraw() {
         final Answer answer = customer.post(
-                "/api/v1/account/withdrawals", "{\"asset\":\"DEC\",\"amount\":1,\"address\":\"" + ADDRESS + "\"}");
+                "/api/v1/account/withdrawals", "{\"asset\":\"DEC56\",\"amount\":1,\"address\":\"" + ADDRESS + "\"}");
         assertThat(answer.code()).isEmpty();
         return answer.json().path("withdrawal_id").asLong();
     }
@@ -436,7 +431,7 @@ class WebhooksTest {
 
     /** Stands in for time passing, and returns the number of the last lease. */
     private static long update(final String columns, final JsonNode webhook) throws SQLException {
-        try (Connection connection = DriverManager.getConnection(books.postgresUrl())) {
+        try (Connection connection = DriverManager.getConnection(SANDBOX.books().postgresUrl())) {
             return Sql.number(
                     connection,
                     "UPDATE webhooks.endpoint SET " + columns + " WHERE webhook_id = ? RETURNING lease",
