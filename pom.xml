@@ -147,6 +147,8 @@
     <test.compiler>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.compiler>
     <!-- As the launcher has them, for the same reasons. -->
     <test.driver>-Daeron.driver.async.executor.enabled=false -Daeron.counters.buffer.length=1m -Dio.netty.jfr.enabled=false</test.driver>
+    <!-- Otherwise Nagle's algorithm delays each response of the JDK's HTTP server, which most mocks use. -->
+    <test.http>-Dsun.net.httpserver.nodelay=true</test.http>
     <test.forks>1</test.forks>
     <!-- Surefire's default is the order of the file system, which differs between clones. -->
     <test.order>reversealphabetical</test.order>
@@ -802,7 +804,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>${aeron.jvm.opens} -Xmx1g -XX:+UseSerialGC ${test.compiler} ${test.driver} -Dtest.fork=${surefire.forkNumber} ${test.jvm.args}</argLine>
+            <argLine>${aeron.jvm.opens} -Xmx1g -XX:+UseSerialGC ${test.compiler} ${test.driver} ${test.http} -Dtest.fork=${surefire.forkNumber} ${test.jvm.args}</argLine>
             <!-- One process for each module, so that its classes share their servers. -->
             <forkCount>${test.forks}</forkCount>
             <!-- Left to itself the launcher takes the newest JDK: the suite tests the one that it runs on. -->
