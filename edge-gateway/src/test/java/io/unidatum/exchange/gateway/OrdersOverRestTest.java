@@ -32,10 +32,6 @@ class OrdersOverRestTest {
         rest = SANDBOX.rest();
     }
 
-    static void awaitReady(final RestClient client) {
-        client.awaitReady();
-    }
-
     @AfterEach
     void cancelAll() {
         for (int account = 16001; account <= 16004; account++) {
