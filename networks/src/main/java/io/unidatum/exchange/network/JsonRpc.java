@@ -8,20 +8,16 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.ByteArrayOutputStream;
+import io.unidatum.exchange.runtime.http.BoundedHttpClient;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** Calls a node's methods over HTTP, for a bounded time and with a bounded answer. Thread safe. */
 public final class JsonRpc {
@@ -42,7 +38,7 @@ public final class JsonRpc {
                     .build())
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
-    private final HttpClient http;
+    private final BoundedHttpClient http;
     private final URI url;
     private final Duration timeout;
     private final String credentials;
@@ -60,11 +56,7 @@ public final class JsonRpc {
         this.url = url;
         this.timeout = timeout;
         credentials = url.getUserInfo();
-        http = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .followRedirects(HttpClient.Redirect.NEVER)
-                .connectTimeout(timeout)
-                .build();
+        http = new BoundedHttpClient(timeout, MAX_ANSWER);
     }
 
     /** The node's place without what could be a secret: providers have keys in the path. */
@@ -83,10 +75,10 @@ public final class JsonRpc {
         final ObjectNode request =
                 MAPPER.createObjectNode().put("jsonrpc", "2.0").put("id", 1);
         request.put("method", method).set("params", MAPPER.valueToTree(parameters));
-        final ByteArrayOutputStream body = new ByteArrayOutputStream();
-        final int status = send(request, body);
+        final HttpResponse<byte[]> response = send(request);
+        final int status = response.statusCode();
         T result = null;
-        try (JsonParser parser = MAPPER.createParser(body.toByteArray())) {
+        try (JsonParser parser = MAPPER.createParser(response.body())) {
             parser.nextToken();
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
                 final String field = parser.currentName();
@@ -128,7 +120,7 @@ public final class JsonRpc {
         }
     }
 
-    private int send(final ObjectNode request, final ByteArrayOutputStream body) throws NodeException {
+    private HttpResponse<byte[]> send(final ObjectNode request) throws NodeException {
         final HttpRequest.Builder post = HttpRequest.newBuilder(url)
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(request.toString()));
@@ -137,27 +129,12 @@ public final class JsonRpc {
                     "Authorization",
                     "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8)));
         }
-        final CompletableFuture<HttpResponse<Void>> response =
-                http.sendAsync(post.build(), HttpResponse.BodyHandlers.ofByteArrayConsumer(part -> {
-                    if (body.size() + part.map(bytes -> bytes.length).orElse(0) > MAX_ANSWER) {
-                        throw new IllegalStateException("its answer is longer than " + MAX_ANSWER + " bytes");
-                    }
-                    part.ifPresent(body::writeBytes);
-                }));
         try {
-            return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS).statusCode();
-        } catch (final TimeoutException ex) {
+            return http.sendForBytes(post.build());
+        } catch (final HttpTimeoutException ex) {
             throw new NodeException("the node at " + place() + " has not answered for " + timeout.toSeconds() + " s");
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
-            throw new NodeException("interrupted");
-        } catch (final ExecutionException ex) {
-            throw new NodeException(
-                    "the node at " + place() + " does not answer: " + shortened(String.valueOf(ex.getCause())),
-                    ex.getCause());
-        } finally {
-            // Ends the exchange if it goes on, and with it what it would still write.
-            response.cancel(true);
+        } catch (final IOException ex) {
+            throw new NodeException("the node at " + place() + " does not answer: " + shortened(ex.toString()), ex);
         }
     }
 
