@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.ledger.LedgerAdapter;
 import io.unidatum.exchange.ledger.LedgerContext;
+import io.unidatum.exchange.ledger.TestPostgres;
 import java.time.Duration;
 import org.agrona.CloseHelper;
 
@@ -17,8 +18,8 @@ final class Books implements AutoCloseable {
     private static final int TAKE_OVER_MS = 200;
 
     private final Exchange exchange;
-    private final SharedPostgres postgres = SharedPostgres.get();
-    private final String database = postgres.createDatabase();
+    private final TestPostgres postgres = TestPostgres.shared();
+    private final String database = postgres.createLastingDatabase();
     private LedgerAdapter ledger;
 
     Books(final Exchange exchange) {
@@ -33,7 +34,7 @@ final class Books implements AutoCloseable {
         ctx.takeOverMs = TAKE_OVER_MS;
         ctx.postgres.port = postgres.port();
         ctx.postgres.database = database;
-        ctx.postgres.user = SharedPostgres.USER;
+        ctx.postgres.user = TestPostgres.USER;
         ledger = LedgerAdapter.launch(ctx);
     }
 
@@ -45,7 +46,7 @@ final class Books implements AutoCloseable {
     /** Lets a gateway use this database. */
     void configure(final GatewayContext ctx) {
         ctx.neighbours.postgresUrl = postgresUrl();
-        ctx.neighbours.postgresUser = SharedPostgres.USER;
+        ctx.neighbours.postgresUser = TestPostgres.USER;
         ctx.limits.readWait = READ_WAIT;
     }
 

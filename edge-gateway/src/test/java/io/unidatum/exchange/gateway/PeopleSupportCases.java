@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.unidatum.exchange.accounts.AccountsContext;
 import io.unidatum.exchange.accounts.SupportRequests;
 import io.unidatum.exchange.accounts.SupportRequests.Kind;
+import io.unidatum.exchange.ledger.TestPostgres;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -29,7 +30,7 @@ abstract class PeopleSupportCases extends PeopleExchange {
     @Test
     void shouldDoWhatSupportIsAskedFor() throws SQLException, InvalidKeyException {
         final SupportRequests support = new SupportRequests(database);
-        final DataSource withoutPeople = dataSource(SharedPostgres.get().url("postgres"));
+        final DataSource withoutPeople = dataSource(TestPostgres.shared().url("postgres"));
         assertThat(new SupportRequests(withoutPeople).list("")).isEmpty();
         final Person max = signUp("max@example.com");
         final Person ned = signUp("ned@example.com");

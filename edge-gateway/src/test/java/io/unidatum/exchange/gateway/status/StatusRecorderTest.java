@@ -7,10 +7,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.micrometer.core.instrument.Timer;
 import io.unidatum.exchange.gateway.ApiDescription;
-import io.unidatum.exchange.gateway.SharedPostgres;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.health.HealthMonitor;
 import io.unidatum.exchange.gateway.history.GatewayPostgres;
+import io.unidatum.exchange.ledger.TestPostgres;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
@@ -32,8 +32,8 @@ class StatusRecorderTest {
     private static final Instant START =
             Instant.now().truncatedTo(ChronoUnit.DAYS).minus(Duration.ofDays(1).plusMinutes(5));
 
-    private final String url = SharedPostgres.get().url(SharedPostgres.get().createDatabase());
-    private final StatusRecords records = recordsOf(SharedPostgres.USER);
+    private final String url = TestPostgres.shared().url(TestPostgres.shared().createDatabase());
+    private final StatusRecords records = recordsOf(TestPostgres.USER);
     private final Metrics metrics = new Metrics("gateway");
     private final Timer commands = metrics.latency("exchange_gateway_command_seconds", "Commands");
     private final StatusRecorder one = new StatusRecorder(records, metrics);

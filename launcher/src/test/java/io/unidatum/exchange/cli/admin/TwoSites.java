@@ -4,6 +4,7 @@ import static io.unidatum.exchange.node.ExchangeTestCluster.await;
 
 import io.unidatum.exchange.ledger.LedgerAdapter;
 import io.unidatum.exchange.ledger.LedgerContext;
+import io.unidatum.exchange.ledger.PostgresBinaries;
 import io.unidatum.exchange.node.ExchangeNode;
 import io.unidatum.exchange.node.ExchangeNodeContext;
 import io.unidatum.exchange.node.ExchangeTestCluster;
@@ -186,10 +187,8 @@ final class TwoSites implements AutoCloseable {
     }
 
     private EmbeddedPostgres startPostgres() throws IOException {
-        return EmbeddedPostgres.builder()
-                .setDataDirectory(folder.resolve("postgres"))
-                .setCleanDataDirectory(false)
-                .start();
+        return PostgresBinaries.start(
+                builder -> builder.setDataDirectory(folder.resolve("postgres")).setCleanDataDirectory(false));
     }
 
     private <T extends AutoCloseable> T keep(final T part) {

@@ -5,11 +5,11 @@ import io.unidatum.exchange.cli.monitor.MonitoredProcess;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.gateway.GatewayContext;
-import io.unidatum.exchange.gateway.SharedPostgres;
 import io.unidatum.exchange.gateway.settings.TlsFiles;
 import io.unidatum.exchange.gateway.web.Brand;
 import io.unidatum.exchange.ledger.LedgerAdapter;
 import io.unidatum.exchange.ledger.LedgerContext;
+import io.unidatum.exchange.ledger.TestPostgres;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.node.TestCommands;
@@ -33,8 +33,8 @@ import org.flywaydb.core.Flyway;
 final class DeskExchange implements AutoCloseable {
     static final long ONE = 100_000_000L;
 
-    private final String database = SharedPostgres.get().createDatabase();
-    private final String url = SharedPostgres.get().url(database);
+    private final String database = TestPostgres.shared().createLastingDatabase();
+    private final String url = TestPostgres.shared().url(database);
     private final ExchangeTestCluster cluster = ExchangeTestCluster.launch(1);
     private final HttpServer prometheus = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
     private final LedgerAdapter ledger;
@@ -43,7 +43,7 @@ final class DeskExchange implements AutoCloseable {
 
     DeskExchange(final Path folder, final int accounts) throws IOException {
         Flyway.configure()
-                .dataSource(url, SharedPostgres.USER, "")
+                .dataSource(url, TestPostgres.USER, "")
                 .schemas("people")
                 .locations("classpath:db/people")
                 .load()
@@ -55,9 +55,9 @@ final class DeskExchange implements AutoCloseable {
         final LedgerContext ctx = new LedgerContext();
         ctx.members = cluster.members();
         ctx.statusPort = 0;
-        ctx.postgres.port = SharedPostgres.get().port();
+        ctx.postgres.port = TestPostgres.shared().port();
         ctx.postgres.database = database;
-        ctx.postgres.user = SharedPostgres.USER;
+        ctx.postgres.user = TestPostgres.USER;
         ledger = LedgerAdapter.launch(ctx);
         prometheus.createContext("/api/v1/alerts", request -> {
             request.sendResponseHeaders(200, 0);
@@ -76,7 +76,7 @@ final class DeskExchange implements AutoCloseable {
                 "POSTGRES_DB",
                 database,
                 "POSTGRES_USER",
-                SharedPostgres.USER,
+                TestPostgres.USER,
                 "POSTGRES_PASSWORD",
                 "postgres",
                 "API_MASTER_SECRET",
@@ -138,18 +138,18 @@ final class DeskExchange implements AutoCloseable {
         ctx.apiMasterSecret = new byte[32];
         ctx.neighbours.feeds = List.of("127.0.0.1:" + FreePorts.basePort(1));
         ctx.neighbours.postgresUrl = url;
-        ctx.neighbours.postgresUser = SharedPostgres.USER;
+        ctx.neighbours.postgresUser = TestPostgres.USER;
         return EdgeGateway.launch(ctx);
     }
 
     void execute(final String statement) throws SQLException {
-        try (Connection connection = DriverManager.getConnection(url, SharedPostgres.USER, "")) {
+        try (Connection connection = DriverManager.getConnection(url, TestPostgres.USER, "")) {
             Sql.execute(connection, statement);
         }
     }
 
     long number(final String query) throws SQLException {
-        try (Connection connection = DriverManager.getConnection(url, SharedPostgres.USER, "")) {
+        try (Connection connection = DriverManager.getConnection(url, TestPostgres.USER, "")) {
             return Sql.number(connection, query);
         }
     }
