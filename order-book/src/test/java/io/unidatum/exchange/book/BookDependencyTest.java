@@ -8,7 +8,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
 /** A stranger needs nothing but the JDK and Agrona. */
-@AnalyzeClasses(packages = "io.unidatum.exchange", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.unidatum.exchange.book", importOptions = ImportOption.DoNotIncludeTests.class)
 class BookDependencyTest {
     @ArchTest
     static final ArchRule BOOK_STANDS_ALONE = classes()
