@@ -1,5 +1,6 @@
 package io.unidatum.exchange.node.election;
 
+import io.unidatum.exchange.runtime.Daemons;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -166,7 +167,8 @@ final class PeerLink {
             final boolean isHasty = isSuspected && nowNs - suspectedNs < SUSPICION_NS;
             nextAttemptNs = nowNs + (isHasty ? HASTY_RETRY_NS : CALM_RETRY_NS);
             if (!isHasty && lookup.isDone()) {
-                lookup = CompletableFuture.supplyAsync(resolver);
+                // A slow name server must not block the common pool, on which the JDK completes all HTTP calls.
+                lookup = CompletableFuture.supplyAsync(resolver, task -> Daemons.start("peer-lookup", task));
             }
         }
         close();
