@@ -13,11 +13,9 @@ public enum Tool {
     CHROMEDRIVER,
     CHROMIUM,
     COMPOSE_SCHEMA,
-    CURL,
     HAPROXY,
     JQ,
     NODE,
-    OPENSSL,
     PROMTOOL,
     PYTHON,
     RESTIC;
