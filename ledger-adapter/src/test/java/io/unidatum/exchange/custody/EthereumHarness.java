@@ -7,8 +7,6 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.util.List;
-import org.agrona.CloseHelper;
-import org.junit.jupiter.api.AfterEach;
 
 /** With a real Ethereum node. */
 abstract class EthereumHarness extends NetworkHarness {
@@ -23,7 +21,7 @@ abstract class EthereumHarness extends NetworkHarness {
 
     @Override
     void prepare() throws Exception {
-        anvil = Anvil.launch();
+        anvil = Anvil.shared();
         settings = TestNetwork.settings(List.of(anvil.url()), usual());
     }
 
@@ -39,10 +37,5 @@ abstract class EthereumHarness extends NetworkHarness {
                 EthereumDevnet.TOKEN,
                 BigInteger.ZERO,
                 "000af2a1" + "0".repeat(24) + address.substring(2) + "%064x".formatted(1));
-    }
-
-    @AfterEach
-    void stopNode() {
-        CloseHelper.close(anvil);
     }
 }
