@@ -47,8 +47,9 @@ style:
 	@nice -n 19 $(MVN) -q --fail-at-end spotless:check@format-check checkstyle:check@style-check >target/style.txt 2>&1 \
 	    || { cat target/style.txt; exit 1; }
 
+# Not at a low priority: SdksTest may have to wait for its build of the SDKs.
 lint:
-	@nice -n 19 .ci/lint >target/lint.txt 2>&1 || { cat target/lint.txt; exit 1; }
+	@.ci/lint >target/lint.txt 2>&1 || { cat target/lint.txt; exit 1; }
 
 shell:
 	@$(MVN) -q -N shellcheck:check@shell-check
@@ -58,9 +59,9 @@ model:
 	    nice -n 19 aeron-patch/src/test/spin/check >target/model.txt 2>&1 || { cat target/model.txt; exit 1; }; \
 	fi
 
-# Tests often wait for other processes, so it takes three lanes at a time to fill two cores.
+# Two lanes at a time fill two cores, together with the checks above.
 tests:
-	@MAKEFLAGS= $(MAKE) --no-print-directory -f .ci/tests.mk -j3 -k TIER=$(TIER) TEST_ORDER=$(TEST_ORDER) modules
+	@MAKEFLAGS= $(MAKE) --no-print-directory -f .ci/tests.mk -j2 -k TIER=$(TIER) TEST_ORDER=$(TEST_ORDER) modules
 
 # The longest lanes start first, so that all end at about the same time.
 modules: others edge-gateway system-tests ledger-adapter tests/cluster

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway;
 
+import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
 import java.io.InputStream;
@@ -79,6 +80,8 @@ public final class Browser implements AutoCloseable {
         options.setCapability("goog:loggingPrefs", logs);
         final ChromeDriverService service = new ChromeDriverService.Builder()
                 .usingDriverExecutable(Tool.CHROMEDRIVER.path().toFile())
+                // Selenium would choose among the ports that other tests have released only for a restart.
+                .usingPort(FreePorts.basePort(1))
                 .build();
         final ChromeDriver driver = new ChromeDriver(service, options);
         driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", PageScripts.COUNT_FETCHES));
