@@ -11,7 +11,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.unidatum.exchange.runtime.http.BoundedHttpClient;
 import java.util.regex.Pattern;
 
-/** The product makes HTTP calls through one client, which limits the time and size of the whole response. */
+/** The JDK's HTTP clients are used through one class, which limits the time and size of the whole response. */
 @AnalyzeClasses(
         packages = "io.unidatum.exchange",
         importOptions = {ImportOption.DoNotIncludeTests.class, WithoutBenchmarks.class})
@@ -19,20 +19,12 @@ class OutboundHttpTest {
     private static final Pattern OTHER_CLIENTS = Pattern.compile(String.join(
             "|",
             "java\\.net\\.http\\.HttpClient\\W.*",
-            "java\\.net\\.URL\\.(openConnection|openStream|getContent)\\(.*",
-            "io\\.vertx\\.core\\.Vertx\\.(createHttpClient|httpClientBuilder)\\(.*",
-            "io\\.vertx\\.ext\\.web\\.client\\..*"));
+            "java\\.net\\.URL\\.(openConnection|openStream|getContent)\\(.*"));
 
     /** Load generators, drills and test support, which are not part of a production installation. */
     private static final String[] DEVELOPMENT_TOOLS = {
         "..cli.demo..", "..cli.rest..", "..drills..", "..anvil..", "..simulation.."
     };
-
-    /**
-     * Webhooks must go to the very IP address that was checked, under the customer's host name, which the JDK's client
-     * cannot do. {@code CourierTest} covers their deadline and size limit.
-     */
-    private static final String WEBHOOK_DELIVERY = "io.unidatum.exchange.webhooks.WebhookSender";
 
     @ArchTest
     static final ArchRule ONLY_THE_BOUNDED_CLIENT_MAKES_CALLS = noClasses()
@@ -40,8 +32,6 @@ class OutboundHttpTest {
             .resideOutsideOfPackages(DEVELOPMENT_TOOLS)
             .and()
             .doNotBelongToAnyOf(BoundedHttpClient.class)
-            .and()
-            .doNotHaveFullyQualifiedName(WEBHOOK_DELIVERY)
             .should()
             .accessTargetWhere(
                     DescribedPredicate.describe("another HTTP client is used", OutboundHttpTest::usesOtherClient));

@@ -1,39 +1,33 @@
 package io.unidatum.exchange.webhooks;
 
-import io.unidatum.exchange.runtime.http.BoundedHttpClient;
-import io.unidatum.exchange.runtime.http.Requests;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.DecodeException;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.PemTrustOptions;
 import java.io.IOException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLContext;
 
 /** The sender's side of {@code /webhook-sender}. Blocks for a bounded time. Thread safe. */
 final class GatewayClient {
     private static final long TIMEOUT_MS = 10_000;
     private static final int CONNECTIONS = 16;
-    private static final int MAX_RESPONSE_BYTES = 64 * 1024 * 1024;
     private static final int REPORT_ATTEMPTS = 3;
     private static final long RETRY_MS = 500;
 
     private final SenderContext ctx;
-    private final BoundedHttpClient http;
+    private final HttpClient http;
 
     GatewayClient(final SenderContext ctx, final Vertx vertx) {
         this.ctx = ctx;
-        final BoundedHttpClient.Context limits =
-                new BoundedHttpClient.Context(Duration.ofMillis(TIMEOUT_MS), MAX_RESPONSE_BYTES);
-        limits.maxConnections = CONNECTIONS;
+        final HttpClientOptions options = new HttpClientOptions().setForceSni(true);
         if (ctx.gatewayCaFile != null) {
-            limits.sslContext = trusting(ctx.gatewayCaFile, vertx);
+            options.setTrustOptions(new PemTrustOptions().addCertPath(ctx.gatewayCaFile.toString()));
         }
-        http = new BoundedHttpClient(limits);
+        http = vertx.createHttpClient(options, new PoolOptions().setHttp1MaxSize(CONNECTIONS));
     }
 
     /** Leases at most so many endpoints that have messages waiting. */
@@ -57,35 +51,28 @@ final class GatewayClient {
     }
 
     private JsonObject post(final String action, final JsonObject body) throws IOException {
-        final HttpRequest request = Requests.to(
+        final RequestOptions options = new RequestOptions()
+                .setMethod(HttpMethod.POST)
+                .setAbsoluteURI(
                         ctx.gatewayUrl.resolve("/webhook-sender/" + action).toString())
-                .header("Authorization", "Bearer " + ctx.secret)
-                .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(body.encode()))
-                .build();
+                .putHeader("Authorization", "Bearer " + ctx.secret)
+                .putHeader("Content-Type", "application/json")
+                .setTimeout(TIMEOUT_MS);
         final JsonObject answer;
         try {
-            final HttpResponse<String> response = http.send(request);
-            answer = response.body().startsWith("{")
-                    ? new JsonObject(response.body())
-                    : JsonObject.of("error", JsonObject.of("message", "HTTP " + response.statusCode()));
-        } catch (final IOException | DecodeException ex) {
+            answer = http.request(options)
+                    .compose(request -> request.send(body.toBuffer()).compose(response -> response.body()
+                            .map(text -> text.toString().startsWith("{")
+                                    ? text.toJsonObject()
+                                    : JsonObject.of(
+                                            "error", JsonObject.of("message", "HTTP " + response.statusCode())))))
+                    .await(TIMEOUT_MS, TimeUnit.MILLISECONDS);
+        } catch (final Exception ex) {
             throw new IOException(ctx.gatewayUrl + " does not answer (" + ex + "): see WEBHOOKS_GATEWAY_URL", ex);
         }
         if (answer.getValue("error") instanceof JsonObject error) {
             throw new IOException(ctx.gatewayUrl + " answers: " + error.getString("message"));
         }
         return answer;
-    }
-
-    private static SSLContext trusting(final Path certificates, final Vertx vertx) {
-        try {
-            final PemTrustOptions trust = new PemTrustOptions().addCertPath(certificates.toString());
-            final SSLContext tls = SSLContext.getInstance("TLS");
-            tls.init(null, trust.getTrustManagerFactory(vertx).getTrustManagers(), null);
-            return tls;
-        } catch (final Exception ex) {
-            throw new IllegalArgumentException("cannot read the certificates in " + certificates + ": " + ex, ex);
-        }
     }
 }

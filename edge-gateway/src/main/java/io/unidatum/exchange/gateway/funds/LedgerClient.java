@@ -5,14 +5,18 @@ import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.Json;
-import io.unidatum.exchange.runtime.http.BoundedHttpClient;
-import io.unidatum.exchange.runtime.http.Requests;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.RequestOptions;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,12 +37,12 @@ public final class LedgerClient {
     private static final int RETRY_AFTER_SECONDS = 2;
     private static final int CONNECTIONS = 8;
     private static final int WAITING = 256;
-    private static final int MAX_RESPONSE_BYTES = 16 * 1024 * 1024;
     private static final long POLL_MS = 50;
 
     private final Vertx vertx;
-    private final BoundedHttpClient client;
+    private final HttpClient client;
     private final List<String> baseUrls;
+    private final long timeoutMs;
     private volatile int preferred;
 
     /**
@@ -52,11 +56,10 @@ public final class LedgerClient {
         this.baseUrls = statusUrls.stream()
                 .map(url -> url.endsWith(HEALTH) ? url.substring(0, url.length() - HEALTH.length()) : url)
                 .toList();
-        final BoundedHttpClient.Context limits = new BoundedHttpClient.Context(timeout, MAX_RESPONSE_BYTES);
-        limits.connectTimeout = Duration.ofMillis(CONNECT_TIMEOUT_MS);
-        limits.maxConnections = CONNECTIONS;
-        limits.maxWaiting = WAITING;
-        client = new BoundedHttpClient(limits);
+        this.timeoutMs = timeout.toMillis();
+        this.client = vertx.createHttpClient(
+                new HttpClientOptions().setConnectTimeout(CONNECT_TIMEOUT_MS),
+                new PoolOptions().setHttp1MaxSize(CONNECTIONS).setMaxWaitQueueSize(WAITING));
     }
 
     /**
@@ -89,15 +92,19 @@ public final class LedgerClient {
     }
 
     private CompletableFuture<ObjectNode> ask(final int copy, final String path) {
-        try {
-            return client.sendAsync(Requests.to(baseUrls.get(copy) + path).build())
-                    .thenApply(response -> read(response.statusCode(), response.body()))
-                    .exceptionally(failure -> {
-                        throw translated(path, failure);
-                    });
-        } catch (final IOException ex) {
-            return CompletableFuture.failedFuture(translated(path, ex));
-        }
+        return client.request(new RequestOptions()
+                        .setMethod(HttpMethod.GET)
+                        .setAbsoluteURI(baseUrls.get(copy) + path)
+                        .setIdleTimeout(timeoutMs))
+                // The body is asked for on the event loop, before it can arrive: later it might be lost.
+                .compose(request -> request.send()
+                        .compose(response -> response.body().map(body -> read(response.statusCode(), body))))
+                .toCompletionStage()
+                .toCompletableFuture()
+                .orTimeout(timeoutMs, TimeUnit.MILLISECONDS)
+                .exceptionally(failure -> {
+                    throw translated(path, failure);
+                });
     }
 
     /**
@@ -138,10 +145,10 @@ public final class LedgerClient {
         });
     }
 
-    private static ObjectNode read(final int status, final String body) {
+    private static ObjectNode read(final int status, final Buffer body) {
         final ObjectNode json;
         try {
-            json = Json.parseTrusted(body.getBytes(StandardCharsets.UTF_8));
+            json = Json.parseTrusted(body.getBytes());
         } catch (final IOException ex) {
             throw unavailable("the ledger adapter's answer cannot be read");
         }

@@ -32,7 +32,7 @@ public final class HealthPolling implements AutoCloseable {
             final HealthMonitor.Sources sources,
             final boolean developmentMode,
             final String version) {
-        final HttpQuestions http = new HttpQuestions();
+        final HttpQuestions http = new HttpQuestions(vertx);
         final List<Probe> nodes = members.stream()
                 .map(member -> new Probe(
                         "node-" + member.memberId(), http.ownProcess("http://" + member.status() + "/health")))

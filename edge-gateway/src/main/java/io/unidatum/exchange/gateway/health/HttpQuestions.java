@@ -2,38 +2,46 @@ package io.unidatum.exchange.gateway.health;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Json;
-import io.unidatum.exchange.runtime.http.BoundedHttpClient;
-import io.unidatum.exchange.runtime.http.Requests;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.RequestOptions;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** Asks components over HTTP. Thread safe. */
 final class HttpQuestions {
-    /** Longer than a {@link Probe} waits, which therefore decides how silence counts. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
-
-    private static final int MAX_RESPONSE_BYTES = 4 * 1024 * 1024;
+    private static final int CONNECT_TIMEOUT_MS = 1_000;
+    private static final int IDLE_TIMEOUT_MS = 1_500;
 
     /** Where the exchange's processes say what is wrong, the most telling first. */
     private static final List<String> PROBLEMS =
             List.of("error", "problem", "message", "postgresProblem", "journalProblem");
 
-    private final BoundedHttpClient client = new BoundedHttpClient(TIMEOUT, MAX_RESPONSE_BYTES);
+    private final HttpClient client;
+
+    HttpQuestions(final Vertx vertx) {
+        client = vertx.createHttpClient(new HttpClientOptions().setConnectTimeout(CONNECT_TIMEOUT_MS));
+    }
 
     /** Asks one of the exchange's own processes, which answers in JSON with a status, whatever the HTTP status. */
     Supplier<CompletionStage<ProbeResult>> ownProcess(final String url) {
-        return () -> {
-            try {
-                return client.sendAsync(Requests.to(url).build()).thenApply(response -> result(response.body()));
-            } catch (final IOException ex) {
-                return CompletableFuture.failedFuture(ex);
-            }
-        };
+        return () -> get(url).compose(body -> {
+                    try {
+                        final ObjectNode facts = Json.parseTrusted(body);
+                        final String status = facts.path("status").asText("DOWN");
+                        return Future.succeededFuture(
+                                new ProbeResult(status, facts, "UP".equals(status) ? "" : problem(facts)));
+                    } catch (final IOException ex) {
+                        return Future.succeededFuture(ProbeResult.down("its answer is not JSON"));
+                    }
+                })
+                .toCompletionStage();
     }
 
     private static String problem(final ObjectNode facts) {
@@ -46,13 +54,13 @@ final class HttpQuestions {
         return "";
     }
 
-    private static ProbeResult result(final String body) {
-        try {
-            final ObjectNode facts = Json.parseTrusted(body.getBytes(StandardCharsets.UTF_8));
-            final String status = facts.path("status").asText("DOWN");
-            return new ProbeResult(status, facts, "UP".equals(status) ? "" : problem(facts));
-        } catch (final IOException ex) {
-            return ProbeResult.down("its answer is not JSON");
-        }
+    private Future<byte[]> get(final String url) {
+        return client.request(new RequestOptions()
+                        .setMethod(HttpMethod.GET)
+                        .setAbsoluteURI(url)
+                        .setIdleTimeout(IDLE_TIMEOUT_MS))
+                // The body is asked for on the event loop, before it can arrive: later it might be lost.
+                .compose(request ->
+                        request.send().compose(response -> response.body().map(Buffer::getBytes)));
     }
 }

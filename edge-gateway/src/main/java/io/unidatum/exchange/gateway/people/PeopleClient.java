@@ -3,18 +3,17 @@ package io.unidatum.exchange.gateway.people;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
-import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.Json;
-import io.unidatum.exchange.runtime.http.BoundedHttpClient;
-import io.unidatum.exchange.runtime.http.Requests;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.RequestOptions;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -28,12 +27,10 @@ public final class PeopleClient {
     private static final int CONNECT_TIMEOUT_MS = 1_000;
     private static final int CONNECTIONS = 8;
     private static final int WAITING = 64;
-    private static final int MAX_RESPONSE_BYTES = 16 * 1024 * 1024;
     /** A password takes its time, and the cluster may have an election. */
     private static final long TIMEOUT_MS = 12_000;
 
-    private final Vertx vertx;
-    private final BoundedHttpClient client;
+    private final HttpClient client;
     private final List<String> addresses;
     private final BooleanSupplier isHistoryLost;
     private volatile int preferred;
@@ -42,13 +39,9 @@ public final class PeopleClient {
     public PeopleClient(final Vertx vertx, final List<String> addresses, final BooleanSupplier isHistoryLost) {
         this.isHistoryLost = isHistoryLost;
         this.addresses = List.copyOf(addresses);
-        this.vertx = vertx;
-        final BoundedHttpClient.Context limits =
-                new BoundedHttpClient.Context(Duration.ofMillis(TIMEOUT_MS), MAX_RESPONSE_BYTES);
-        limits.connectTimeout = Duration.ofMillis(CONNECT_TIMEOUT_MS);
-        limits.maxConnections = CONNECTIONS;
-        limits.maxWaiting = WAITING;
-        client = new BoundedHttpClient(limits);
+        client = vertx.createHttpClient(
+                new HttpClientOptions().setConnectTimeout(CONNECT_TIMEOUT_MS),
+                new PoolOptions().setHttp1MaxSize(CONNECTIONS).setMaxWaitQueueSize(WAITING));
     }
 
     /** Whether this exchange serves people at all; if not, only its operator opens accounts. */
@@ -66,35 +59,27 @@ public final class PeopleClient {
             // New users would get the account numbers and deposit addresses of lost ones.
             return Future.failedFuture(ApiError.historyLost());
         }
-        return send(Json.text(question), preferred, addresses.size())
-                .map(response -> read(response.body()))
+        return connect(preferred, addresses.size())
+                .compose(request -> request.send(Buffer.buffer(Json.text(question)))
+                        .compose(response -> response.body().map(PeopleClient::read)))
                 .timeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
                 .recover(failure -> Future.failedFuture(translated(failure)));
     }
 
     /** What was sent is not sent again: it may have been carried out. */
-    private Future<HttpResponse<String>> send(final String body, final int copy, final int left) {
-        return post(addresses.get(copy), body)
-                .onSuccess(response -> preferred = copy)
-                .recover(failure -> left > 1 && Failures.cause(failure) instanceof ConnectException
-                        ? send(body, (copy + 1) % addresses.size(), left - 1)
-                        : Future.failedFuture(failure));
+    private Future<HttpClientRequest> connect(final int copy, final int left) {
+        final Future<HttpClientRequest> request = client.request(new RequestOptions()
+                .setMethod(HttpMethod.POST)
+                .setAbsoluteURI("http://" + addresses.get(copy) + PATH)
+                .setIdleTimeout(TIMEOUT_MS));
+        return request.onSuccess(connected -> preferred = copy)
+                .recover(failure ->
+                        left > 1 ? connect((copy + 1) % addresses.size(), left - 1) : Future.failedFuture(failure));
     }
 
-    private Future<HttpResponse<String>> post(final String address, final String body) {
+    private static ObjectNode read(final Buffer body) {
         try {
-            final HttpRequest request = Requests.to("http://" + address + PATH)
-                    .POST(HttpRequest.BodyPublishers.ofString(body))
-                    .build();
-            return Future.fromCompletionStage(client.sendAsync(request), vertx.getOrCreateContext());
-        } catch (final IOException ex) {
-            return Future.failedFuture(ex);
-        }
-    }
-
-    private static ObjectNode read(final String body) {
-        try {
-            return Json.parseTrusted(body.getBytes(StandardCharsets.UTF_8));
+            return Json.parseTrusted(body.getBytes());
         } catch (final IOException ex) {
             throw unavailable();
         }
