@@ -108,7 +108,7 @@ public final class LogInvitation extends WatchedSendEndpoint {
             start = Start.of(setup, context.nanoClock().nanoTime());
             return setup;
         }
-        return isInviting && first.isNear(setup) ? first.frame() : setup;
+        return isInviting && isYounger(first, ELECTION_NS) && first.isNear(setup) ? first.frame() : setup;
     }
 
     private void invite(final InetSocketAddress follower, final int times) {

@@ -38,7 +38,7 @@ import javax.net.ssl.SSLContext;
  *   <li>{@link InterruptedIOException}: the caller was interrupted, and its interrupt status is still set.
  * </ul>
  *
- * <p>Thread safe.
+ * <p>Thread safe. The JDK completes calls on the common fork-join pool, so other code must not block that pool.
  */
 public final class BoundedHttpClient {
     private final Context context;
