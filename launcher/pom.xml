@@ -13,6 +13,8 @@
 
   <properties>
     <made.resources>io/unidatum/exchange/cli/console/alerts.yml,io/unidatum/exchange/cli/console/runbook.md</made.resources>
+    <!-- The git program also understands linked work trees. -->
+    <git.native>true</git.native>
   </properties>
 
   <!-- All that a production host gets. What development and tests need belongs into tools/cli. -->
@@ -160,7 +162,7 @@
         </executions>
         <configuration>
           <abbrevLength>8</abbrevLength>
-          <useNativeGit>true</useNativeGit>
+          <useNativeGit>${git.native}</useNativeGit>
           <includeOnlyProperties>
             <includeOnlyProperty>^git.commit.id.abbrev$</includeOnlyProperty>
           </includeOnlyProperties>
@@ -238,4 +240,19 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- An ordinary clone is read with JGit, so that the build needs only a JDK. -->
+    <profile>
+      <id>ordinary-clone</id>
+      <activation>
+        <file>
+          <exists>${basedir}/../.git/HEAD</exists>
+        </file>
+      </activation>
+      <properties>
+        <git.native>false</git.native>
+      </properties>
+    </profile>
+  </profiles>
 </project>
