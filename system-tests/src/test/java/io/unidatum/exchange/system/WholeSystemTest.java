@@ -222,6 +222,7 @@ class WholeSystemTest {
 
     @Test
     @Order(4)
+    @Needs(Tool.ANVIL) // Without a network, the ledger has no network metrics.
     void shouldMeasureWhatAlarmsAndDashboardAskFor() {
         await().atMost(SOON).untilAsserted(() -> assertThat(ObservedMetrics.missingIn(exchange.metrics()))
                 .isEmpty());
