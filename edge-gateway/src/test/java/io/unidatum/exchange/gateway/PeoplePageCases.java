@@ -6,6 +6,9 @@ import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.testing.Needs;
 import io.unidatum.exchange.testing.Tool;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
@@ -41,11 +44,7 @@ abstract class PeoplePageCases extends PeopleExchange {
     }
 
     @Test
-    void shouldLetSomebodyTradeWhoJustSignedUp() {
-        // As in development, the next person's account exists already and holds play money.
-        final long next = Long.parseLong(signUp("amy@example.com").account()) + 1;
-        exchange.operate(
-                TestCommands.createAccount(next), TestCommands.deposit(next, ExchangeTestCluster.USD, 1_000 * UNIT));
+    void shouldLetSomebodyTradeWhoJustSignedUp() throws SQLException {
         final Browser browser = browser();
         browser.size(1440, 900).open("http://localhost:" + PORT + "/");
         browser.awaitText("log-in", "Password");
@@ -63,6 +62,8 @@ abstract class PeoplePageCases extends PeopleExchange {
 
         browser.awaitText("account-menu", "Ann.Example@example.com");
         assertThat(browser.run(TYPED)).isEqualTo("");
+        exchange.operate(TestCommands.deposit(newestAccount(), ExchangeTestCluster.USD, 1_000 * UNIT));
+        browser.awaitText(".sums", "1,000");
         browser.type("#ticket-price", "90");
         browser.type("#ticket-quantity", "1");
         browser.awaitText(".sums", "Holds");
@@ -149,5 +150,13 @@ abstract class PeoplePageCases extends PeopleExchange {
 
         browser.awaitText(".sums", "321");
         assertThat(browser.run("return refusals.join()")).isEqualTo("REST,stream");
+    }
+
+    private static long newestAccount() throws SQLException {
+        try (Connection connection = database.getConnection();
+                ResultSet row = connection.createStatement().executeQuery("SELECT max(account) FROM people.person")) {
+            row.next();
+            return row.getLong(1);
+        }
     }
 }

@@ -1,9 +1,14 @@
 package io.unidatum.exchange.gateway;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.node.TestCommands;
+import io.unidatum.exchange.protocol.ReservedAccounts;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
 
 /**
  * People open accounts, log in and trade: in a browser and over HTTP, with a real cluster and PostgreSQL. The topics
@@ -18,6 +23,15 @@ class PeopleTest {
     @AfterAll
     static void stop() {
         PeopleExchange.close();
+    }
+
+    /** JUnit runs this before the nested classes, which would use up the accounts that may hold play money. */
+    @Test
+    void shouldGiveTheFirstPersonAPreparedAccount() {
+        PeopleExchange.exchange.operate(TestCommands.createAccount(ReservedAccounts.FIRST_PERSON));
+
+        assertThat(PeopleExchange.signUp("amy@example.com").account())
+                .isEqualTo(Long.toString(ReservedAccounts.FIRST_PERSON));
     }
 
     @Nested
