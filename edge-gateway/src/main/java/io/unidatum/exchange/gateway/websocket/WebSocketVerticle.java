@@ -14,6 +14,7 @@ import io.unidatum.exchange.gateway.market.Channel;
 import io.unidatum.exchange.gateway.people.ClientAddress;
 import io.unidatum.exchange.gateway.settings.GatewayLimits;
 import io.unidatum.exchange.gateway.settings.HttpSettings;
+import io.unidatum.exchange.gateway.socket.CloseFrameGuard;
 import io.unidatum.exchange.gateway.web.OwnOrigin;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -131,6 +132,7 @@ public final class WebSocketVerticle extends VerticleBase {
                     ClientAddress.of(request, core.authenticator().isBehindProxy());
             request.toWebSocket().onSuccess(socket -> {
                 onUpgraded.run();
+                CloseFrameGuard.install(request.connection());
                 socket.pause();
                 loop.runOnContext(done -> {
                     onConnected(socket, address);

@@ -2,8 +2,10 @@ package io.unidatum.exchange.gateway.websocket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.gateway.socket.CloseFrameGuard;
 import io.unidatum.exchange.gateway.spotapi.stream.ClientSocket;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.ServerWebSocket;
 import java.io.DataInputStream;
@@ -36,6 +38,7 @@ class ClosedSocketTest {
 
     private final Vertx vertx = Vertx.vertx();
     private final AtomicInteger plainEnds = new AtomicInteger();
+    private volatile HttpConnection accepted;
 
     @AfterEach
     void close() {
@@ -64,6 +67,18 @@ class ClosedSocketTest {
                 .isEmpty();
     }
 
+    @Test
+    void shouldDiscardAWriteThatLostTheRaceWithTheCloseFrame() throws IOException {
+        final Consumer<ServerWebSocket> lateWriter = socket -> {
+            socket.close();
+            socket.writeTextMessage("{}");
+        };
+        final Consumer<ServerWebSocket> guard = socket -> CloseFrameGuard.install(accepted);
+
+        assertThat(afterTheEnd(lateWriter)).as("without the guard").isNotEmpty();
+        assertThat(afterTheEnd(guard.andThen(lateWriter))).isEmpty();
+    }
+
     /** The gateway's ports count their connections by this. */
     @Test
     void shouldNotTellOfTheEndOfAConnectionThatHasBecomeAWebSocket() throws IOException {
@@ -75,7 +90,10 @@ class ClosedSocketTest {
     /** Connects to a server that does this with each socket, and returns all bytes after the closing frame. */
     private byte[] afterTheEnd(final Consumer<ServerWebSocket> server) throws IOException {
         final HttpServer http = vertx.createHttpServer()
-                .connectionHandler(connection -> connection.closeHandler(done -> plainEnds.incrementAndGet()))
+                .connectionHandler(connection -> {
+                    accepted = connection;
+                    connection.closeHandler(done -> plainEnds.incrementAndGet());
+                })
                 .webSocketHandler(server::accept)
                 .listen(0, "127.0.0.1")
                 .await();
