@@ -15,6 +15,7 @@ abstract class PageChartCases extends PageCases {
         tradeBitcoin(1009, 59_000, 61_000, 60_000);
         browser.open(url("?account=1009&market=BTC-USD"));
         browser.awaitText(".mark.entry", "60,000.00");
+        browser.awaitText("market-table", "60,000.00");
         browser.click(".u-over", 100, 80);
         browser.press("0,5");
         browser.awaitText(".offer .submit", "Buy 0.5 BTC at 59,");

@@ -13,6 +13,20 @@ abstract class PageModuleCases extends PageCases {
         browser.open(url(""));
     }
 
+    /** A snapshot of the account raises a fill event without a fill, and can arrive before the list of markets. */
+    @Test
+    void shouldRecordNoFillForASnapshotBeforeAMarketIsKnown() {
+        assertThat(browser.use("holdings.js", """
+                const idle = { on() {} };
+                const listeners = {};
+                const account = { on: (event, listener) => (listeners[event] = listener) };
+                const holdings = new module.Holdings(idle, {}, idle, account);
+                listeners.fill(null);
+                clearTimeout(holdings.timer);
+                return holdings.fills.length;
+                """)).isEqualTo(0L);
+    }
+
     /** Typed; understood in a language with a decimal point; in one with a decimal comma. A guess is refused. */
     @Test
     void shouldReadNumbersAsPeopleOfAllLanguagesTypeThem() {

@@ -61,6 +61,7 @@ abstract class PageOperationCases extends PageCases {
             final long key = exchange.createApiKey(1007, true, true);
             browser.open(url(production.restPort(), "?account=1007&market=DEC-USD"));
             browser.awaitText("sign-in", "API key");
+            browser.awaitText(".state", "Live");
             assertThat(browser.text("account-menu")).doesNotContain("Second trader", "Test account");
             browser.type("#key-id", Long.toString(key));
             browser.type(

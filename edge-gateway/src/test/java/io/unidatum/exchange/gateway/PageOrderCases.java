@@ -194,6 +194,7 @@ abstract class PageOrderCases extends PageCases {
         tradeBitcoin(1005, 60_000);
         browser.open(url("?account=1005&market=BTC-USD"));
         browser.awaitText("status-line .price", "60,000.00");
+        browser.awaitText("market-table", "60,000.00");
         browser.type("#ticket-price", "61000");
         browser.type("#ticket-quantity", "0.01");
         browser.click("[name=exits]");

@@ -158,6 +158,7 @@ abstract class PeopleFirmPageCases extends PeopleExchange {
                 + "', password: '" + PASSWORD + "' }) }).then(({ ok }) => ok)");
         browser.open("http://localhost:" + PORT + "/?market=" + market);
         browser.awaitText("account-menu", email);
+        browser.awaitText(".state", "Live");
     }
 
     private void menu(final String item) {

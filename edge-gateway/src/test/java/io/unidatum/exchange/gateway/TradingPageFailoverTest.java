@@ -31,6 +31,7 @@ class TradingPageFailoverTest extends PageCases {
         browser.open(url("?account=1005&market=DEC-USD"));
         browser.awaitText(".asks", "119.00");
         browser.awaitText("status-line .price", "100.00");
+        browser.awaitText("market-table", "100.00");
         exchange.cluster().stop(exchange.cluster().awaitLeader());
 
         browser.click(".asks [role=option]:last-child");

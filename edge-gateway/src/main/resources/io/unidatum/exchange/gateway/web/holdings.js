@@ -24,7 +24,7 @@ export class Holdings extends Source {
       this.askAll();
     });
     account.on('fill', (fill) => {
-      if (fill?.symbol === market.symbol) {
+      if (fill && fill.symbol === market.symbol) {
         this.takeFills([fill]);
       }
       this.timer ??= setTimeout(() => (fill ? this.askPositions() : this.askAll()), PAUSE_MS);

@@ -158,6 +158,7 @@ export class Session extends Source {
   }
 
   async signOut() {
+    const { loggedInAt } = this;
     if (this.person) {
       // Another tab may have moved the session to another account.
       const { account = this.person } = await people('GET', '/session');
@@ -168,7 +169,8 @@ export class Session extends Source {
     address.searchParams.delete('account');
     history.replaceState(null, '', address);
     // The stream may have told of the end already: drawing the log-in form again would lose what is typed in it.
-    if (this.isOpen) {
+    // The user may even have logged in again since.
+    if (this.isOpen && this.loggedInAt === loggedInAt) {
       this.person = this.key = this.account = null;
       this.tell('change');
     }
