@@ -1,8 +1,6 @@
 package io.unidatum.exchange.custody;
 
-import io.unidatum.exchange.network.Arrival;
 import io.unidatum.exchange.network.Block;
-import io.unidatum.exchange.network.Change;
 import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.Network;
 import io.unidatum.exchange.network.NodeException;
@@ -30,8 +28,8 @@ final class BlockScanner {
     /** How many blocks can be replaced before an operator has to look: more than Ethereum takes to call one final. */
     private static final int MAX_REPLACED = 1_000;
 
-    /** Long enough for an alert. */
-    private static final long UNTRACED_MS = TimeUnit.MINUTES.toMillis(15);
+    /** A step ends after this time, so that health is updated while blocks are slow to read. */
+    private static final long MAX_STEP_NS = TimeUnit.SECONDS.toNanos(10);
 
     private static final String DISAGREE = "disagree";
     private static final String BEHIND = "behind";
@@ -46,6 +44,7 @@ final class BlockScanner {
     private final NetworkSession session;
     private final String name;
     private final Network first;
+    private final BlockRecords records;
     private final TreeMap<Long, String> hashes = new TreeMap<>();
     private long nextHeight;
     private boolean upToDate;
@@ -54,13 +53,17 @@ final class BlockScanner {
     BlockScanner(final NetworkSession session) throws SQLException, NodeException {
         this.session = session;
         name = session.name();
+        records = new BlockRecords(session);
         first = session.nodes().first();
         final String chain = session.nodes().chain();
         if (session.list(SCAN, row -> row.getLong(2)).isEmpty()) {
             begin(chain);
         }
         final String known = session.list(SCAN, row -> row.getString(1)).get(0);
-        if (!chain.equals(known)) {
+        // Nodes that have pruned the first block name only the chain's id, which cannot be compared with a hash.
+        final String id = session.settings().id();
+        final boolean isComparable = !known.equals(id) && (!chain.equals(id) || known.contains(":"));
+        if (isComparable && !chain.equals(known)) {
             throw new IllegalStateException("this is another chain than before: its first block is " + chain + ", not "
                     + known + ". Give a new chain a name of its own in NETWORKS_FILE");
         }
@@ -88,8 +91,21 @@ final class BlockScanner {
     /** Reads some blocks, and returns how many. */
     int doWork(final Head head) throws SQLException, NodeException {
         int read = 0;
-        while (read < MAX_BLOCKS && nextHeight <= head.height() && readNext()) {
-            read++;
+        boolean mayGoOn = true;
+        final long beganNs = System.nanoTime();
+        while (mayGoOn && read < MAX_BLOCKS && nextHeight <= head.height()) {
+            final List<List<Block>> run =
+                    session.nodes().run(nextHeight, (int) Math.min(MAX_BLOCKS, head.height() - nextHeight + 1));
+            if (run.isEmpty()) {
+                session.waits(DISAGREE, "the nodes disagree about block " + nextHeight + ": one of them lacks it");
+                break;
+            }
+            int accepted = 0;
+            while (accepted < run.size() && accept(run.get(accepted))) {
+                accepted++;
+            }
+            read += accepted;
+            mayGoOn = accepted == run.size() && System.nanoTime() - beganNs < MAX_STEP_NS;
         }
         upToDate = nextHeight > head.height() && isSame(head);
         if (head.height() - nextHeight > MAX_BLOCKS) {
@@ -116,12 +132,7 @@ final class BlockScanner {
         });
     }
 
-    private boolean readNext() throws SQLException, NodeException {
-        final List<Block> versions = session.nodes().blocks(nextHeight, false);
-        if (versions.isEmpty()) {
-            session.waits(DISAGREE, "the nodes disagree about block " + nextHeight + ": one of them lacks it");
-            return false;
-        }
+    private boolean accept(final List<Block> versions) throws SQLException, NodeException {
         final String parent = hashes.get(nextHeight - 1);
         if (parent != null && !parent.equals(versions.get(0).parent())) {
             goBack();
@@ -133,14 +144,6 @@ final class BlockScanner {
             return false;
         }
         session.troubles().over(DISAGREE);
-        for (final String id : versions.get(0).untraced()) {
-            session.troubles()
-                    .waits(
-                            id,
-                            id + " in block " + nextHeight
-                                    + " is too much to trace: ether that contracts paid in it is not credited",
-                            UNTRACED_MS);
-        }
         hashes.put(nextHeight++, versions.get(0).hash());
         hashes.headMap(nextHeight - MAX_REPLACED).clear();
         return true;
@@ -176,6 +179,7 @@ final class BlockScanner {
             Sql.change(connection, "DELETE FROM network_flows WHERE network = ? AND block_height >= ?", name, from);
             advance(connection, from);
             CoinRecords.goBack(connection, name, from);
+            DoubtRecords.goBack(connection, name, from);
             return DepositRecords.goBack(connection, name, from);
         });
         LOGGER.warn(
@@ -188,34 +192,14 @@ final class BlockScanner {
         hashes.tailMap(from, true).clear();
     }
 
-    /** Returns false, and records nothing, if the nodes differ in what concerns the exchange. */
+    /** Returns false, and records nothing, if the nodes differ about the block as a whole. */
     private boolean record(final Connection connection, final List<Block> versions) throws SQLException {
-        final Block block = versions.get(0);
-        final Map<String, Long> accounts = session.addresses()
-                .accounts(
-                        connection,
-                        versions.stream()
-                                .flatMap(version -> version.changes().stream())
-                                .map(Change::address)
-                                .distinct()
-                                .toList());
-        if (versions.stream()
-                .anyMatch(other -> !other.hash().equals(block.hash())
-                        || !ours(other, accounts).equals(ours(block, accounts)))) {
+        final Optional<AgreedBlock> agreed = records.compare(connection, versions);
+        if (agreed.isEmpty()) {
             return false;
         }
-        final FlowRecords flows = new FlowRecords(session);
-        flows.add(block.changes(), accounts);
-        for (final Arrival arrival : block.arrivals()) {
-            final Long account = accounts.get(arrival.address());
-            if (account != null) {
-                flows.deposit(
-                        arrival, DepositRecords.record(connection, session.settings(), nextHeight, account, arrival));
-            }
-        }
-        CoinRecords.record(connection, session, block, accounts, flows);
-        flows.record(connection, nextHeight);
-        Sql.change(connection, BLOCK, name, nextHeight, block.hash());
+        records.record(connection, agreed.get());
+        Sql.change(connection, BLOCK, name, nextHeight, versions.get(0).hash());
         Sql.change(
                 connection,
                 "DELETE FROM network_blocks WHERE network = ? AND height <= ?",
@@ -223,14 +207,6 @@ final class BlockScanner {
                 nextHeight - MAX_REPLACED);
         advance(connection, nextHeight + 1);
         return true;
-    }
-
-    /** Nodes of different makers may tell the rest in different ways. */
-    private List<Change> ours(final Block block, final Map<String, Long> accounts) {
-        final List<String> wallets = session.own().all();
-        return block.changes().stream()
-                .filter(change -> accounts.containsKey(change.address()) || wallets.contains(change.address()))
-                .toList();
     }
 
     private void advance(final Connection connection, final long to) throws SQLException {

@@ -1,7 +1,9 @@
 package io.unidatum.exchange.custody;
 
 import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.network.Arrival;
 import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.address.Addresses;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.SQLException;
@@ -31,6 +33,11 @@ record NetworkSession(
 
     void alarm(final String about, final String message) {
         troubles.alarm(about, message, context.troubleMs);
+    }
+
+    /** Whether every node reports a deposit in the block at this height. */
+    boolean confirms(final long height, final Arrival deposit) throws SQLException, NodeException {
+        return new DepositReports(this).areUnanimous(height, deposit);
     }
 
     /** Runs a statement whose first value is the network's name. */

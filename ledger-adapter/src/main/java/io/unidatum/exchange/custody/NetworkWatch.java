@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +32,9 @@ final class NetworkWatch implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(NetworkWatch.class);
     private static final String STALE = "stale";
     private static final String VAULT = "vault";
+
+    /** Hosted nodes charge for each request, so only one poll in this many happens while no money moves. */
+    private static final int POLLS_AT_REST = 4;
 
     private final NetworkSettings settings;
     private final CustodyContext context;
@@ -46,12 +50,14 @@ final class NetworkWatch implements Agent {
     private Term term;
     private NetworkSession session;
     private BlockScanner scanner;
+    private DoubtRetries retries;
     private WaitingDeposits waiting;
     private NetworkCredits credits;
     private Payouts payouts;
     private long nextMs = Long.MIN_VALUE;
     private long nextPayoutMs = Long.MIN_VALUE;
     private long nextAuditMs = Long.MIN_VALUE;
+    private long busyUntilMs = Long.MIN_VALUE;
     private long audited;
     private boolean hasNews;
     private volatile Map<String, Object> health = Map.of("status", "DOWN", "message", "PostgreSQL is not there yet");
@@ -126,6 +132,7 @@ final class NetworkWatch implements Agent {
 
     @Override
     public void onClose() {
+        CloseHelper.close(retries);
         executor.shutdownNow();
     }
 
@@ -142,6 +149,8 @@ final class NetworkWatch implements Agent {
         term = now;
         session = new NetworkSession(settings, nodes, addresses, new Database(dataSource, now), troubles, context);
         scanner = new BlockScanner(session);
+        CloseHelper.close(retries);
+        retries = new DoubtRetries(session);
         waiting = new WaitingDeposits(session);
         credits = new NetworkCredits(session, commands());
         payouts = vault == null ? null : new Payouts(session, vault, commands());
@@ -153,11 +162,13 @@ final class NetworkWatch implements Agent {
 
     private int work(final long nowMs) throws SQLException, NodeException {
         final Head head = nodes.head();
-        int work = scanner.doWork(head);
-        hasNews |= work > 0;
+        final int blocks = scanner.doWork(head) + retries.doWork(nowMs);
+        hasNews |= blocks > 0;
+        int work = 0;
         if (isCurrent(head) && scanner.isUpToDate()) {
             if (settings.deposits()) {
-                work += credits.doWork(head, hasNews, nowMs) + waiting.doWork(head, nowMs);
+                work += credits.doWork(head, hasNews, nowMs);
+                waiting.doWork(head, nowMs);
                 hasNews = false;
             }
             work += pay(head, nowMs);
@@ -174,7 +185,12 @@ final class NetworkWatch implements Agent {
             facts.putAll(payouts.facts());
         }
         health = facts;
-        return work;
+        if (work > 0) {
+            busyUntilMs = nowMs + context.retryMs;
+        } else if (nowMs >= busyUntilMs && (blocks == 0 || scanner.isUpToDate())) {
+            nextMs = nowMs + POLLS_AT_REST * context.pollMs;
+        }
+        return blocks + work;
     }
 
     /** A node that stands still may be cut off on a chain of its own. */

@@ -1,49 +1,106 @@
 package io.unidatum.exchange.custody;
 
+import io.unidatum.exchange.network.Arrival;
 import io.unidatum.exchange.network.Block;
 import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.Network;
+import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.network.Overlapped;
+import io.unidatum.exchange.network.ethereum.EthereumBalances;
 import io.unidatum.exchange.network.file.NetworkFile;
-import java.util.ArrayList;
+import java.math.BigInteger;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** The nodes of a network, of which none is believed alone. Not thread safe. */
 final class Nodes {
+    /** Deposits that are remembered between being read and being credited. */
+    private static final int MAX_AGREED = 10_000;
+
+    private final NetworkSettings settings;
     private final List<Network> all;
+    private final List<EthereumBalances> balances;
+    private final Map<Long, List<Optional<String>>> hashes = new HashMap<>();
+
+    /** The hash of the block in which all nodes have reported a deposit, the oldest first. */
+    private final Map<Arrival, String> agreed = new LinkedHashMap<>();
+
     private final Map<List<Object>, List<Block>> read = new HashMap<>();
 
     Nodes(final NetworkSettings settings) {
+        this.settings = settings;
         all = NetworkFile.open(settings);
+        balances = settings.nodes().stream().map(EthereumBalances::new).toList();
     }
 
     Network first() {
         return all.get(0);
     }
 
-    /** Makes sure that all are on the right chain, and returns the hash of its first block. */
+    /** Makes sure that all are on the right chain, and returns what {@link Network#chain} does. */
     String chain() throws NodeException {
-        final String first = first().chain();
-        for (final Network node : all.subList(1, all.size())) {
-            if (!node.chain().equals(first)) {
-                throw new NodeException("the nodes have different chains");
-            }
+        final List<String> firstHashes = Overlapped.each(all, Network::chain).stream()
+                .filter(chain -> !chain.equals(settings.id()))
+                .distinct()
+                .toList();
+        if (firstHashes.size() > 1) {
+            throw new NodeException("the nodes have different chains");
         }
-        return first;
+        return firstHashes.isEmpty() ? settings.id() : firstHashes.get(0);
     }
 
     /** How far all of them are. Begins a step: blocks are read anew from now on. */
     Head head() throws NodeException {
         read.clear();
-        Head head = first().head();
-        for (final Network node : all.subList(1, all.size())) {
-            head = head.and(node.head());
+        hashes.clear();
+        return Overlapped.each(all, Network::head).stream().reduce(Head::and).orElseThrow();
+    }
+
+    /** The balance of an address after a recent block, from each node of a network like Ethereum. */
+    List<BigInteger> balances(final String address, final NetworkAsset asset, final long height) throws NodeException {
+        return Overlapped.each(balances, node -> node.at(address, asset, height));
+    }
+
+    /** Consecutive blocks that all nodes have, each in every node's version. May be called from any thread. */
+    List<List<Block>> run(final long from, final int maximum) throws NodeException {
+        final List<List<Block>> byNode = Overlapped.each(all, node -> node.blocks(from, maximum));
+        return IntStream.range(0, byNode.stream().mapToInt(List::size).min().orElseThrow())
+                .mapToObj(index ->
+                        byNode.stream().map(blocks -> blocks.get(index)).toList())
+                .toList();
+    }
+
+    /** Remembers a deposit that all nodes have reported: once it is confirmed, they may have pruned its trace. */
+    void onAgreed(final Arrival deposit, final String blockHash) {
+        agreed.put(deposit, blockHash);
+        if (agreed.size() > MAX_AGREED) {
+            agreed.remove(agreed.keySet().iterator().next());
         }
-        return head;
+    }
+
+    /** Whether all nodes have reported a deposit to this process, in the block that they still have at this height. */
+    boolean haveAgreed(final Arrival deposit, final long height) throws NodeException {
+        if (!agreed.containsKey(deposit)) {
+            return false;
+        }
+        if (!hashes.containsKey(height)) {
+            hashes.put(height, Overlapped.each(all, node -> node.hash(height)));
+        }
+        return hashes.get(height).stream().allMatch(Optional.of(agreed.get(deposit))::equals);
+    }
+
+    /** Whether {@link Network#hasUnspent} holds for every node. */
+    boolean haveUnspent(final Arrival deposit, final long height, final Set<String> coins) throws NodeException {
+        return !Overlapped.each(all, node -> node.hasUnspent(deposit, height, coins))
+                .contains(false);
     }
 
     /**
@@ -54,12 +111,12 @@ final class Nodes {
     List<Block> blocks(final long height, final boolean isPlain) throws NodeException {
         final List<Object> key = List.of(height, isPlain);
         if (!read.containsKey(key)) {
-            final List<Block> blocks = new ArrayList<>();
-            for (final Network node : all) {
-                (isPlain ? node.plainBlock(height) : node.block(height)).ifPresent(blocks::add);
-            }
             // Callers go block by block, and blocks are large.
             read.keySet().removeIf(other -> !other.get(0).equals(height));
+            final List<Block> blocks =
+                    Overlapped.each(all, node -> isPlain ? node.plainBlock(height) : node.block(height)).stream()
+                            .flatMap(Optional::stream)
+                            .toList();
             read.put(key, blocks.size() == all.size() ? blocks : List.of());
         }
         return read.get(key);

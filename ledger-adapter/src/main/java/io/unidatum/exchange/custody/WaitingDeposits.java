@@ -9,14 +9,29 @@ import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.agrona.collections.LongHashSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Shows customers payments that are in no block yet, and takes them away when others replace them. Not thread safe. */
 final class WaitingDeposits {
+    private static final Logger LOGGER = LoggerFactory.getLogger(WaitingDeposits.class);
+
     /** In one step. A node can have a hundred thousand, and blocks must not wait for them. */
-    private static final int MAX_READ = 200;
+    private static final int MAX_READ = 32;
+
+    /** A deposit that falls outside these limits is shown once it is in a block. */
+    private static final int MAX_UNREAD = 2_000;
+
+    private static final int MAX_KNOWN = 500_000;
+
+    /** Nodes only offer the whole list of ids, which takes megabytes. */
+    private static final int ROUNDS_PER_LOOK = 3;
 
     private static final String GONE = """
             UPDATE network_deposits SET state = 'gone'
@@ -24,50 +39,70 @@ final class WaitingDeposits {
 
     private final NetworkSession session;
     private final Deque<String> unread = new ArrayDeque<>();
-    private Set<String> known = Set.of();
-    private long nextMs;
+
+    /** The first 8 bytes of the ids that were in the pool. */
+    private LongHashSet known = new LongHashSet();
+
+    private long nextMs = Long.MIN_VALUE;
 
     WaitingDeposits(final NetworkSession session) {
         this.session = session;
     }
 
     /** One step, once the chain was read to its end. */
-    int doWork(final Head head, final long nowMs) throws SQLException, NodeException {
-        if (nowMs >= nextMs) {
-            nextMs = nowMs + session.context().retryMs;
-            look(head);
-        }
-        final List<Arrival> arrivals = new ArrayList<>();
-        int read = 0;
-        while (read < MAX_READ && !unread.isEmpty()) {
-            read++;
-            try {
-                arrivals.addAll(session.nodes().first().arrivals(unread.pop()));
-            } catch (final NodeException ex) {
-                // It has left the node since, or the node is away: its block will tell.
-                break;
+    void doWork(final Head head, final long nowMs) throws SQLException {
+        try {
+            if (nowMs >= nextMs) {
+                nextMs = nowMs + ROUNDS_PER_LOOK * session.context().roundMs;
+                look(head);
             }
+            readSome();
+        } catch (final NodeException ex) {
+            // Some providers do not serve the pool. Nothing is credited from it, so nothing else needs to wait.
+            LOGGER.warn("event=pool_unavailable network={} message=\"{}\"", session.name(), ex.getMessage());
         }
+    }
+
+    private void readSome() throws SQLException, NodeException {
+        final int budget = session.settings().requestsPerSecond();
+        final int count = budget == 0 ? MAX_READ : Math.min(MAX_READ, budget / 2);
+        final List<String> ids = new ArrayList<>();
+        while (ids.size() < count && !unread.isEmpty()) {
+            ids.add(unread.pop());
+        }
+        final List<Arrival> arrivals = session.nodes().first().arrivals(ids);
         if (!arrivals.isEmpty()) {
             session.database().transact(connection -> record(connection, arrivals));
         }
-        return read;
     }
 
     private void look(final Head head) throws SQLException, NodeException {
         final Network node = session.nodes().first();
-        final Set<String> now = node.waiting();
-        unread.removeIf(id -> !now.contains(id));
-        now.stream().filter(id -> !known.contains(id)).forEach(unread::push);
-        known = now;
-        for (final String id : session.list(
+        final Set<String> missing = new HashSet<>(session.list(
                 "SELECT transaction_id FROM network_deposits WHERE network = ? AND state = 'waiting'",
-                row -> row.getString(1))) {
-            // It may be in a block that has just come.
-            if (!now.contains(id) && node.head().height() == head.height()) {
+                row -> row.getString(1)));
+        final LongHashSet now = new LongHashSet();
+        node.waiting(id -> {
+            missing.remove(id);
+            if (now.size() < MAX_KNOWN && now.add(prefix(id)) && !known.contains(prefix(id))) {
+                unread.push(id);
+                if (unread.size() > MAX_UNREAD) {
+                    unread.removeLast();
+                }
+            }
+        });
+        unread.removeIf(id -> !now.contains(prefix(id)));
+        known = now;
+        // They may be in a block that has just come.
+        if (!missing.isEmpty() && node.head().height() == head.height()) {
+            for (final String id : missing) {
                 session.change(GONE, id);
             }
         }
+    }
+
+    private static long prefix(final String id) {
+        return HexFormat.fromHexDigitsToLong(id, 0, 2 * Long.BYTES);
     }
 
     private Void record(final Connection connection, final List<Arrival> arrivals) throws SQLException {

@@ -12,7 +12,7 @@ import java.util.Map;
  *     spent ones were worth.
  * @param coins that were made; none on networks without coins.
  * @param spent ids of the transactions that have spent coins, by coin.
- * @param untraced transactions that were too much for the node to trace: what contracts paid in them is missing.
+ * @param doubts transactions that the node could not report in full.
  */
 public record Block(
         long height,
@@ -22,7 +22,7 @@ public record Block(
         List<Change> changes,
         List<Coin> coins,
         Map<String, String> spent,
-        List<String> untraced) {
+        List<Doubt> doubts) {
     public boolean has(final String transaction) {
         return changes.stream().anyMatch(change -> change.transaction().equals(transaction));
     }

@@ -1,47 +1,43 @@
 package io.unidatum.exchange.network;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.unidatum.exchange.runtime.http.BoundedHttpClient;
+import io.unidatum.exchange.network.NodeException.Kind;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Base64;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
-/** Calls a node's methods over HTTP, for a bounded time and with a bounded answer. Thread safe. */
+/**
+ * Calls a node's methods, alone or in batches. Batches shrink to what the node accepts, and calls that hit a rate limit
+ * are repeated after a pause. Thread safe.
+ */
 public final class JsonRpc {
-    private static final int MAX_ANSWER = 64 * 1024 * 1024;
-    private static final int MAX_QUOTED = 200;
-    private static final int OK = 200;
+    static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final ResultReader<JsonNode> TREE = RpcTransport::tree;
+    private static final int MAX_BATCH = 32;
 
-    /** Contracts call each other up to 1,024 deep, and each call is an array in an object. */
-    private static final int MAX_DEPTH = 4_096;
+    /** For results that are read as a tree, and for batches, whose results are in memory together. */
+    private static final long MAX_KEPT_BYTES = 8L << 20;
 
-    private static final ObjectMapper MAPPER = new ObjectMapper(JsonFactory.builder()
-                    .streamReadConstraints(StreamReadConstraints.builder()
-                            .maxNestingDepth(MAX_DEPTH)
-                            .maxStringLength(JsonRpc.MAX_ANSWER)
-                            .build())
-                    .build())
-            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+    private static final long MAX_STREAMED_BYTES = 1L << 30;
 
-    private final BoundedHttpClient http;
-    private final URI url;
-    private final Duration timeout;
-    private final String credentials;
+    /** Enough for the largest batch to shrink to a single call. */
+    private static final int MAX_RATE_LIMITS = 6;
+
+    private static final int MAX_TIMEOUTS = 2;
+
+    /** How long batches stay small: the cause may have been a single large block. */
+    private static final long SHRUNK_NS = TimeUnit.MINUTES.toNanos(1);
+
+    private final RpcTransport transport;
+    private final RequestBudget budget;
+    private int shrunkSize = MAX_BATCH;
+    private long shrunkAtNs;
 
     /**
      * Constructs access to a node; connects when needed.
@@ -52,57 +48,97 @@ public final class JsonRpc {
         this(url, TIMEOUT);
     }
 
-    JsonRpc(final URI url, final Duration timeout) {
-        this.url = url;
-        this.timeout = timeout;
-        credentials = url.getUserInfo();
-        http = new BoundedHttpClient(timeout, MAX_ANSWER);
+    /** Also applies the network's request budget, which all instances with this URL share. */
+    public JsonRpc(final URI url, final NetworkSettings network) {
+        this(url);
+        budget.limit(network.requestsPerSecond());
+    }
+
+    /** Constructs it with another deadline for each response. */
+    public JsonRpc(final URI url, final Duration timeout) {
+        budget = RequestBudget.of(url);
+        transport = new RpcTransport(url, timeout, budget);
     }
 
     /** The node's place without what could be a secret: providers have keys in the path. */
     public String place() {
-        return url.getPort() < 0 ? url.getHost() : url.getHost() + ":" + url.getPort();
+        return transport.place();
     }
 
     /** Calls a method with whatever Jackson writes; the result is JSON's null if the node has none. */
     public JsonNode call(final String method, final Object... parameters) throws NodeException {
-        return call(MAPPER::readTree, method, parameters);
+        return call(TREE, method, parameters);
     }
 
-    /** The same for a large answer, of whose result the reader takes what it needs. */
+    /** Calls a method and streams its result through a reader, which keeps only what it needs. */
     public <T> T call(final ResultReader<T> reader, final String method, final Object... parameters)
             throws NodeException {
-        final ObjectNode request =
-                MAPPER.createObjectNode().put("jsonrpc", "2.0").put("id", 1);
-        request.put("method", method).set("params", MAPPER.valueToTree(parameters));
-        final HttpResponse<byte[]> response = send(request);
-        final int status = response.statusCode();
-        T result = null;
-        try (JsonParser parser = MAPPER.createParser(response.body())) {
-            parser.nextToken();
-            while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                final String field = parser.currentName();
-                parser.nextToken();
-                if ("result".equals(field)) {
-                    result = reader.read(parser);
-                } else if ("error".equals(field) && parser.currentToken() != JsonToken.VALUE_NULL) {
-                    final JsonNode error = MAPPER.readTree(parser);
-                    throw new NodeException("the node at " + place() + " refuses " + method + ": "
-                            + shortened(error.path("message").asText()));
-                } else {
-                    parser.skipChildren();
-                }
+        return nextBatch(reader, List.of(RpcCall.of(method, parameters)), null)
+                .get(0)
+                .get();
+    }
+
+    /** Makes calls in batches and returns their results in order. Fails if any of them does. */
+    public List<JsonNode> callAll(final List<RpcCall> calls) throws NodeException {
+        final List<JsonNode> results = new ArrayList<>();
+        while (results.size() < calls.size()) {
+            for (final Reply<JsonNode> reply : nextBatch(TREE, calls.subList(results.size(), calls.size()), null)) {
+                results.add(reply.get());
             }
-        } catch (final NodeException ex) {
-            throw ex;
-        } catch (final IOException ex) {
-            throw new NodeException("the node at " + place() + " answers " + method + " with HTTP " + status
-                    + " and something else than JSON: is this its address?");
         }
-        if (status != OK || result == null) {
-            throw new NodeException("the node at " + place() + " answers " + method + " with HTTP " + status);
+        return results;
+    }
+
+    /**
+     * Makes calls of which any may be too much for the node. After two have timed out, the rest fail without being
+     * sent.
+     *
+     * @param probe a cheap call that tells a call without a response from a node that is down.
+     * @throws NodeException if the node is down or keeps limiting the rate.
+     */
+    public <T> List<Reply<T>> tryAll(final ResultReader<T> reader, final List<RpcCall> calls, final RpcCall probe)
+            throws NodeException {
+        final List<Reply<T>> replies = new ArrayList<>();
+        int timeouts = 0;
+        while (replies.size() < calls.size()) {
+            replies.addAll(nextBatch(reader, calls.subList(replies.size(), calls.size()), probe));
+            final Reply<T> last = replies.get(replies.size() - 1);
+            if (!last.succeeded() && last.failure().kind() == Kind.TIMEOUT && ++timeouts == MAX_TIMEOUTS) {
+                replies.addAll(Collections.nCopies(calls.size() - replies.size(), last));
+            }
         }
-        return result;
+        return replies;
+    }
+
+    /**
+     * Makes as many of the leading calls as fit into one batch, and at least one.
+     *
+     * @param probe as for {@link #tryAll}; null to fail if a call has no response.
+     */
+    public <T> List<Reply<T>> nextBatch(final ResultReader<T> reader, final List<RpcCall> calls, final RpcCall probe)
+            throws NodeException {
+        final int wanted = Math.min(calls.size(), batchSize());
+        int size = wanted;
+        int rateLimits = 0;
+        List<Reply<T>> replies = null;
+        while (replies == null) {
+            try {
+                final long maxBytes = size > 1 || reader == TREE ? MAX_KEPT_BYTES : MAX_STREAMED_BYTES;
+                replies = transport.exchange(reader, calls.subList(0, size), maxBytes);
+            } catch (final NodeException ex) {
+                if (ex.kind() != Kind.RATE_LIMITED) {
+                    checkAlive(ex, size, probe);
+                    replies = size == 1 ? List.of(Reply.failed(ex)) : null;
+                } else if (++rateLimits == MAX_RATE_LIMITS) {
+                    shrink(wanted, size);
+                    throw ex;
+                }
+                // Halving would wait for the deadline several times more.
+                size = ex.kind() == Kind.TIMEOUT ? 1 : Math.max(1, size / 2);
+            }
+        }
+        shrink(wanted, size);
+        return replies;
     }
 
     /**
@@ -120,32 +156,31 @@ public final class JsonRpc {
         }
     }
 
-    private HttpResponse<byte[]> send(final ObjectNode request) throws NodeException {
-        final HttpRequest.Builder post = HttpRequest.newBuilder(url)
-                .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(request.toString()));
-        if (credentials != null) {
-            post.header(
-                    "Authorization",
-                    "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8)));
-        }
-        try {
-            return http.sendForBytes(post.build());
-        } catch (final HttpTimeoutException ex) {
-            throw new NodeException("the node at " + place() + " has not answered for " + timeout.toSeconds() + " s");
-        } catch (final IOException ex) {
-            throw new NodeException("the node at " + place() + " does not answer: " + shortened(ex.toString()), ex);
+    /** Some nodes drop the connection when a batch is too long, so that alone does not show that one is down. */
+    private void checkAlive(final NodeException failure, final int size, final RpcCall probe) throws NodeException {
+        if (failure.kind() == Kind.TIMEOUT || failure.kind() == Kind.UNAVAILABLE && size == 1) {
+            if (probe == null) {
+                throw failure;
+            }
+            callAll(List.of(probe));
         }
     }
 
-    private static String shortened(final String text) {
-        return text.length() <= MAX_QUOTED ? text : text.substring(0, MAX_QUOTED) + "...";
+    private synchronized int batchSize() {
+        return Math.min(budget.burst(), System.nanoTime() - shrunkAtNs < SHRUNK_NS ? shrunkSize : MAX_BATCH);
     }
 
-    /** Reads a result. */
+    private synchronized void shrink(final int wanted, final int size) {
+        if (size < wanted) {
+            shrunkSize = size;
+            shrunkAtNs = System.nanoTime();
+        }
+    }
+
+    /** Reads a result. It may be called again for the same call if a batch is repeated. */
     @FunctionalInterface
     public interface ResultReader<T> {
-        /** Reads from the value at which the parser stands to its end; never returns null. */
+        /** Reads the parser's current value, which may be JSON's null, to its end. Never returns null. */
         T read(JsonParser parser) throws IOException;
     }
 }

@@ -13,6 +13,8 @@ import java.util.stream.Stream;
  * @param contract of a token; null for the network's own coin.
  * @param decimals that its smallest unit has on the network.
  * @param minimum smallest deposit; what is less waits until there is more.
+ * @param minimumOutput on Bitcoin, the smallest output that counts towards a deposit; null for the default.
+ * @param sweepMinimum smallest balance of a deposit address that is swept; null for the default.
  * @param confirmations null for the network's.
  * @param hourlyLimit most that is paid out in an hour; null for any amount.
  * @param hotMaximum what the wallets that pay withdrawals keep; null for everything.
@@ -24,6 +26,8 @@ public record NetworkAsset(
         String contract,
         Integer decimals,
         BigDecimal minimum,
+        BigDecimal minimumOutput,
+        BigDecimal sweepMinimum,
         Confirmations confirmations,
         BigDecimal hourlyLimit,
         BigDecimal hotMaximum,
@@ -33,6 +37,9 @@ public record NetworkAsset(
 
     private static final int COIN_DECIMALS = 18;
     private static final int MAX_DECIMALS = 36;
+
+    /** 1,000 sat pay for spending an output, which takes 68 vB, at up to 14 sat/vB. */
+    private static final BigDecimal MINIMUM_OUTPUT = new BigDecimal("0.00001");
 
     /**
      * Validates.
@@ -58,6 +65,12 @@ public record NetworkAsset(
                     asset + " needs minimum, the smallest deposit that is worth being credited alone");
         }
         amount(minimum);
+        if (minimumOutput != null && (minimumOutput.signum() < 0 || minimumOutput.compareTo(minimum) > 0)) {
+            throw new IllegalArgumentException(asset + ": minimum_output must be between 0 and minimum");
+        }
+        if (sweepMinimum != null && sweepMinimum.signum() < 0) {
+            throw new IllegalArgumentException(asset + ": sweep_minimum must be 0 or more");
+        }
         if (Stream.of(hourlyLimit, hotMaximum).anyMatch(limit -> limit != null && limit.signum() < 0)) {
             throw new IllegalArgumentException(asset + ": hourly_limit and hot_maximum must be 0 or more");
         }
@@ -66,12 +79,28 @@ public record NetworkAsset(
     /** The same with the decimals that Bitcoin has. */
     NetworkAsset ofBitcoin() {
         return new NetworkAsset(
-                asset, assetId, null, SCALE, minimum, confirmations, hourlyLimit, hotMaximum, elsewhere);
+                asset,
+                assetId,
+                null,
+                SCALE,
+                minimum,
+                minimumOutput,
+                sweepMinimum,
+                confirmations,
+                hourlyLimit,
+                hotMaximum,
+                elsewhere);
     }
 
     /** Whether the exchange also holds some where no network shows it. */
     public boolean isElsewhere() {
         return Boolean.TRUE.equals(elsewhere);
+    }
+
+    /** The smallest Bitcoin output that counts towards a deposit, in satoshis. */
+    public long minimumOutputUnits() {
+        final BigDecimal usual = minimum.movePointLeft(2).max(MINIMUM_OUTPUT).min(minimum);
+        return units(minimumOutput == null ? usual : minimumOutput).longValueExact();
     }
 
     /** The smallest deposit in units of 10<sup>-8</sup>. */

@@ -38,6 +38,7 @@ import java.util.stream.Stream;
  * @param deposits false to credit nothing for now.
  * @param withdrawals false to sign nothing new for now.
  * @param replaceAfterS after how many seconds a payment that is in no block offers more.
+ * @param requestsPerSecond maximum number of calls to each node in a second; 0 for no limit.
  */
 public record NetworkSettings(
         String name,
@@ -60,6 +61,7 @@ public record NetworkSettings(
         Boolean deposits,
         Boolean withdrawals,
         Integer replaceAfterS,
+        int requestsPerSecond,
         List<NetworkAsset> assets) {
     public static final String BITCOIN = "bitcoin";
 
@@ -74,6 +76,7 @@ public record NetworkSettings(
     private static final BigDecimal FEES_IN_RESERVE = BigDecimal.valueOf(4);
     private static final int REPLACE_AFTER_S = 60;
     private static final int BITCOIN_REPLACE_AFTER_S = 3_600;
+    private static final int MAX_REQUESTS_PER_SECOND = 10_000;
 
     /**
      * Validates.
@@ -126,6 +129,9 @@ public record NetworkSettings(
         staleAfterS = staleAfterS != null ? staleAfterS : isBitcoin ? BITCOIN_STALE_AFTER_S : STALE_AFTER_S;
         replaceAfterS = replaceAfterS != null ? replaceAfterS : isBitcoin ? BITCOIN_REPLACE_AFTER_S : REPLACE_AFTER_S;
         check(replaceAfterS >= 0, name + ": replace_after_s must be 0 or more");
+        check(
+                requestsPerSecond >= 0 && requestsPerSecond <= MAX_REQUESTS_PER_SECOND,
+                name + ": requests_per_second must be 1 to " + MAX_REQUESTS_PER_SECOND + ", or 0 for no limit");
         for (final NetworkAsset asset : assets) {
             final Confirmations own = asset.confirmations() == null ? confirmations : asset.confirmations();
             check(!isBitcoin || !own.askForFinal(), name + ": Bitcoin calls no block final: give a number of blocks");
@@ -173,7 +179,8 @@ public record NetworkSettings(
         return assets.stream()
                 .filter(each -> each.contract() == null)
                 .findFirst()
-                .orElseGet(() -> new NetworkAsset("COIN", 0, null, null, BigDecimal.ONE, null, null, null, null));
+                .orElseGet(() ->
+                        new NetworkAsset("COIN", 0, null, null, BigDecimal.ONE, null, null, null, null, null, null));
     }
 
     /** The assets, and the coin if it is not among them. */

@@ -1,5 +1,7 @@
 package io.unidatum.exchange.network.bitcoin;
 
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.network.Arrival;
 import io.unidatum.exchange.network.Block;
@@ -10,18 +12,23 @@ import io.unidatum.exchange.network.JsonRpc;
 import io.unidatum.exchange.network.Network;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.network.NodeException.Kind;
+import io.unidatum.exchange.network.Reply;
+import io.unidatum.exchange.network.RpcCall;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * Bitcoin, by a node such as Bitcoin Core or btcd. Blocks are read as they are, so that no node's JSON matters, nor
@@ -37,10 +44,15 @@ public final class Bitcoin implements Network {
             "txn-already",
             "txn-same-nonwitness-data-in-mempool");
 
+    private static final RpcCall PROBE = RpcCall.of("getblockcount");
+    private static final Pattern ID = Pattern.compile("[0-9a-f]{64}");
+
     private final NetworkSettings settings;
     private final BitcoinChain chain;
     private final String asset;
     private final JsonRpc node;
+    private final long minimumOutput;
+    private volatile Head lastHead;
 
     /**
      * Constructs a view of the network; nothing is asked yet.
@@ -52,7 +64,8 @@ public final class Bitcoin implements Network {
         this.settings = settings;
         chain = BitcoinChain.of(settings.chain());
         asset = settings.coin().asset();
-        node = new JsonRpc(url);
+        node = new JsonRpc(url, settings);
+        minimumOutput = settings.coin().minimumOutputUnits();
     }
 
     @Override
@@ -72,16 +85,18 @@ public final class Bitcoin implements Network {
     public Head head() throws NodeException {
         final JsonNode info = node.call("getblockchaininfo");
         final String newest = info.path("bestblockhash").asText();
-        return new Head(
-                info.path("blocks").asLong(),
-                newest,
-                -1,
-                node.call("getblockheader", newest, true).path("time").asLong());
+        Head head = lastHead;
+        if (head == null || !head.hash().equals(newest)) {
+            final long timeS = number(node.call("getblockheader", newest, true).path("time"));
+            head = new Head(number(info.path("blocks")), newest, -1, timeS);
+            lastHead = head;
+        }
+        return head;
     }
 
     @Override
     public Optional<String> hash(final long height) throws NodeException {
-        return height > node.call("getblockcount").asLong()
+        return height > number(node.call("getblockcount"))
                 ? Optional.empty()
                 : Optional.of(node.call("getblockhash", height).asText());
     }
@@ -92,32 +107,65 @@ public final class Bitcoin implements Network {
         if (hash.isEmpty()) {
             return Optional.empty();
         }
-        final BitcoinReader.ReadBlock block = read(BitcoinReader::block, node.call("getblock", hash.get(), 0));
+        final byte[] bytes = node.call(HexBytes::read, "getblock", hash.get(), 0);
+        final List<Change> changes = new ArrayList<>();
         final List<Arrival> arrivals = new ArrayList<>();
         final List<Coin> coins = new ArrayList<>();
         final Map<String, String> spent = new HashMap<>();
-        for (final BitcoinReader.Transaction transaction : block.transactions()) {
+        final Consumer<BitcoinReader.Transaction> collector = transaction -> {
             transaction.spends().forEach(each -> spent.put(each.transaction() + ":" + each.output(), transaction.id()));
             final List<Coin> made = coins(transaction);
             coins.addAll(made);
-            arrivals.addAll(arrivals(made));
-        }
-        final List<Change> changes = arrivals.stream()
-                .map(each -> new Change(each.transaction(), each.address(), asset, each.units(), false))
+            made.forEach(coin -> changes.add(
+                    new Change(transaction.id(), coin.address(), asset, BigInteger.valueOf(coin.units()), false)));
+            arrivals.addAll(deposits(made));
+        };
+        final String parent = read(block -> BitcoinReader.block(block, collector), bytes);
+        return Optional.of(new Block(height, hash.get(), parent, arrivals, changes, coins, spent, List.of()));
+    }
+
+    @Override
+    public void waiting(final Consumer<String> ids) throws NodeException {
+        node.call(parser -> readPool(parser, ids), "getrawmempool");
+    }
+
+    @Override
+    public List<Arrival> arrivals(final List<String> waiting) throws NodeException {
+        final List<RpcCall> calls = waiting.stream()
+                .map(id -> RpcCall.of("getrawtransaction", id, 0))
                 .toList();
-        return Optional.of(new Block(height, hash.get(), block.parent(), arrivals, changes, coins, spent, List.of()));
+        return node
+                .tryAll(
+                        parser -> deposits(coins(read(BitcoinReader::transaction, HexBytes.read(parser)))),
+                        calls,
+                        PROBE)
+                .stream()
+                .filter(Reply::succeeded)
+                .flatMap(reply -> reply.result().stream())
+                .toList();
     }
 
     @Override
-    public Set<String> waiting() throws NodeException {
-        final Set<String> ids = new HashSet<>();
-        node.call("getrawmempool").forEach(id -> ids.add(id.asText()));
-        return ids;
-    }
-
-    @Override
-    public List<Arrival> arrivals(final String waiting) throws NodeException {
-        return arrivals(coins(read(BitcoinReader::transaction, node.call("getrawtransaction", waiting, 0))));
+    public boolean hasUnspent(final Arrival arrival, final long height, final Set<String> coins) throws NodeException {
+        final Pattern ofArrival = Pattern.compile(Pattern.quote(arrival.transaction()) + ":\\d{1,9}");
+        final List<RpcCall> calls = coins.stream()
+                .filter(ofArrival.asMatchPredicate())
+                .map(coin -> Integer.valueOf(coin.substring(coin.lastIndexOf(':') + 1)))
+                .distinct()
+                .map(output -> RpcCall.of("gettxout", arrival.transaction(), output, false))
+                .toList();
+        final Optional<String> script =
+                BitcoinAddress.script(arrival.address(), chain).map(HexFormat.of()::formatHex);
+        final long confirmations = head().height() - height + 1;
+        BigInteger sum = BigInteger.ZERO;
+        for (final JsonNode output : node.callAll(calls)) {
+            if (script.equals(Optional.of(output.at("/scriptPubKey/hex").asText()))
+                    && output.path("confirmations").asLong() >= confirmations
+                    && output.path("coinbase").asBoolean() == arrival.mined()) {
+                sum = sum.add(settings.coin().units(output.path("value").decimalValue()));
+            }
+        }
+        return sum.equals(arrival.units());
     }
 
     @Override
@@ -125,11 +173,36 @@ public final class Bitcoin implements Network {
         node.send("sendrawtransaction", transaction, KNOWN);
     }
 
-    private <T> T read(final Function<byte[], T> reader, final JsonNode hex) throws NodeException {
+    private static int readPool(final JsonParser parser, final Consumer<String> ids) throws IOException {
+        int count = 0;
+        if (parser.currentToken() == JsonToken.START_ARRAY) {
+            while (parser.nextToken() == JsonToken.VALUE_STRING
+                    && ID.matcher(parser.getText()).matches()) {
+                ids.accept(parser.getText());
+                count++;
+            }
+        }
+        if (parser.currentToken() != JsonToken.END_ARRAY) {
+            throw new NodeException("the response is not a list of transaction ids", Kind.MALFORMED);
+        }
+        return count;
+    }
+
+    private long number(final JsonNode value) throws NodeException {
+        if (!value.isIntegralNumber()) {
+            throw new NodeException(
+                    "the node at " + node.place() + " answers with something that is no number", Kind.MALFORMED);
+        }
+        return value.asLong();
+    }
+
+    private <T> T read(final Function<byte[], T> reader, final byte[] bytes) throws NodeException {
         try {
-            return reader.apply(HexFormat.of().parseHex(hex.asText()));
+            return reader.apply(bytes);
         } catch (final IllegalArgumentException ex) {
-            throw new NodeException("the node at " + node.place() + " answers with bytes that make no sense", ex);
+            throw new NodeException(
+                    "the node at " + node.place() + " answers with bytes that make no sense: " + ex.getMessage(),
+                    Kind.MALFORMED);
         }
     }
 
@@ -147,9 +220,12 @@ public final class Bitcoin implements Network {
         return coins;
     }
 
-    private List<Arrival> arrivals(final List<Coin> ofOneTransaction) {
+    /** Each output costs a fee to spend, so tiny ones do not count however many there are. */
+    private List<Arrival> deposits(final List<Coin> ofOneTransaction) {
         final Map<String, Long> sums = new LinkedHashMap<>();
-        ofOneTransaction.forEach(coin -> sums.merge(coin.address(), coin.units(), Long::sum));
+        ofOneTransaction.stream()
+                .filter(coin -> coin.units() >= minimumOutput)
+                .forEach(coin -> sums.merge(coin.address(), coin.units(), Long::sum));
         final List<Arrival> arrivals = new ArrayList<>();
         sums.forEach((address, units) -> {
             final Coin first = ofOneTransaction.get(0);

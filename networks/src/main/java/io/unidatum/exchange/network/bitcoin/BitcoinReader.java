@@ -7,6 +7,7 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Reads blocks as they are on the chain: nodes write them alike in bytes, but not in JSON. Not thread safe.
@@ -36,24 +37,25 @@ final class BitcoinReader {
 
     record Transaction(String id, List<Spent> spends, List<Output> outputs) {}
 
-    record ReadBlock(String parent, List<Transaction> transactions) {}
-
     /**
-     * Reads a block.
+     * Reads a block, one transaction at a time.
      *
+     * @return the hash of its parent.
      * @throws IllegalArgumentException if it is none.
      */
-    static ReadBlock block(final byte[] bytes) {
+    static String block(final byte[] bytes, final Consumer<Transaction> transactions) {
         try {
             final BitcoinReader reader = new BitcoinReader(bytes);
             reader.buffer.position(PARENT_AT);
             final String parent = reader.hash();
             reader.buffer.position(HEADER_LENGTH);
-            final List<Transaction> transactions = new ArrayList<>();
             for (long left = reader.count(); left > 0; left--) {
-                transactions.add(reader.transaction());
+                transactions.accept(reader.transaction());
             }
-            return new ReadBlock(parent, transactions);
+            if (reader.buffer.hasRemaining()) {
+                throw new IllegalArgumentException("the block has bytes after its last transaction");
+            }
+            return parent;
         } catch (final BufferUnderflowException | IndexOutOfBoundsException ex) {
             throw new IllegalArgumentException("the block is cut off", ex);
         }

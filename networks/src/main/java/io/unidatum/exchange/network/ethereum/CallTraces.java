@@ -4,110 +4,153 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.unidatum.exchange.network.NodeException;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which calls of a block's transactions carried ether that stayed where it went, from what nodes call a {@code
- * callTracer}. A call counts only if neither it nor any call around it failed: what is inside a failed one never
- * happened, although it shows no error of its own.
+ * Reads the output of a {@code callTracer} from a stream, and keeps only the calls that moved ether. A call counts only
+ * if neither it nor any call around it failed: what is inside a failed call never happened, although it shows no error
+ * of its own.
  */
 final class CallTraces {
-    /** Other calls name a value too, but run in the caller's own account. */
-    private static final Set<String> CARRIERS = Set.of("CALL", "CREATE", "CREATE2", "SELFDESTRUCT");
+    private static final Set<String> CARRIERS = Set.of("call", "create", "create2", "selfdestruct");
+
+    /** These may name a value too, but run in the caller's own account. */
+    private static final Set<String> OTHERS = Set.of("delegatecall", "callcode", "staticcall");
+
+    private static final Set<String> FRAME = Set.of("type", "from", "to", "value", "error");
 
     private CallTraces() {}
 
-    /** A call that moved ether. */
-    record Call(String from, String to, String value) {}
+    /**
+     * The trace of a transaction.
+     *
+     * @param outer the transaction's own call; null if the trace was not understood.
+     * @param inner what contracts paid.
+     */
+    record Trace(Movement outer, boolean succeeded, List<Movement> inner) {
+        static final Trace NOT_UNDERSTOOD = new Trace(null, false, List.of());
+
+        boolean matches(final BlockBody.Transaction transaction) {
+            return outer != null
+                    && outer.from().equals(transaction.from())
+                    && (transaction.to() == null || transaction.to().equals(outer.to()))
+                    && outer.units().equals(transaction.value());
+        }
+    }
 
     /** Reads the traces of a block, by transaction; those that the node could not trace are missing. */
-    static Map<String, List<Call>> ofBlock(final JsonParser parser) throws IOException {
-        if (parser.currentToken() != JsonToken.START_ARRAY) {
-            throw new NodeException("the node has no traces of a block");
-        }
-        final Map<String, List<Call>> traces = new HashMap<>();
-        while (parser.nextToken() == JsonToken.START_OBJECT) {
-            final Frame transaction = frame(parser);
-            if (transaction.error == null && !transaction.calls.isEmpty()) {
-                traces.put(transaction.id, carriers(transaction.calls.get(0)));
-            }
-        }
+    static Map<String, Trace> ofBlock(final JsonParser parser) throws IOException {
+        final Map<String, Trace> traces = new HashMap<>();
+        Fields.list(parser, CallTraces::entry).forEach(entry -> traces.put(entry.getKey(), entry.getValue()));
         return traces;
     }
 
-    static List<Call> ofTransaction(final JsonParser parser) throws IOException {
+    /** Open frames are kept in a list, not on this thread's stack: anybody can make calls a thousand deep. */
+    static Trace ofTransaction(final JsonParser parser) throws IOException {
         if (parser.currentToken() != JsonToken.START_OBJECT) {
-            throw new NodeException("the node has no trace of a transaction");
+            parser.skipChildren();
+            return Trace.NOT_UNDERSTOOD;
         }
-        return carriers(frame(parser));
-    }
-
-    /** Frames are kept in a list of their own, not on this thread's stack: anybody can make calls a thousand deep. */
-    private static Frame frame(final JsonParser parser) throws IOException {
-        final Frame first = new Frame();
-        final Deque<Frame> open = new ArrayDeque<>(List.of(first));
+        final List<Movement> inner = new ArrayList<>();
+        final Frame root = new Frame(0);
+        final Deque<Frame> open = new ArrayDeque<>(List.of(root));
         while (!open.isEmpty()) {
-            final JsonToken token = parser.nextToken();
-            if (token == JsonToken.START_OBJECT) {
-                final Frame frame = new Frame();
-                open.element().calls.add(frame);
-                open.push(frame);
-            } else if (token == JsonToken.END_OBJECT) {
-                open.pop();
-            } else if (token == JsonToken.FIELD_NAME) {
-                open.element().take(parser);
-            }
-        }
-        return first;
-    }
-
-    private static List<Call> carriers(final Frame first) {
-        final List<Call> carriers = new ArrayList<>();
-        final Deque<Frame> rest = new ArrayDeque<>(List.of(first));
-        while (!rest.isEmpty()) {
-            final Frame call = rest.pop();
-            if (call.error == null) {
-                if (call.to != null && call.value != null && CARRIERS.contains(String.valueOf(call.type))) {
-                    carriers.add(new Call(call.from, call.to, call.value));
+            switch (parser.nextToken()) {
+                case START_OBJECT -> open.push(new Frame(inner.size()));
+                case FIELD_NAME -> open.element().readField(parser);
+                case END_OBJECT -> open.pop().end(open.peek(), inner);
+                case END_ARRAY -> {
+                    // The fields of the open frame continue after its calls.
                 }
-                rest.addAll(call.calls);
+                default -> open.element().isUnderstood = false;
             }
         }
-        return carriers;
+        return root.trace(inner);
     }
 
-    /** A call, or what is around a transaction's first one. */
-    private static final class Frame {
-        private final List<Frame> calls = new ArrayList<>(1);
-        private String id;
-        private String type;
-        private String from;
-        private String to;
-        private String value;
-        private String error;
+    private static Optional<Map.Entry<String, Trace>> entry(final JsonParser parser) throws IOException {
+        final List<Trace> result = new ArrayList<>(1);
+        final Fields entry = Fields.read(parser, Set.of("txHash", "error"), (name, fields) -> {
+            if ("result".equals(name) && result.isEmpty()) {
+                result.add(ofTransaction(parser));
+            } else {
+                parser.skipChildren();
+            }
+        });
+        return result.isEmpty() || entry.has("error")
+                ? Optional.empty()
+                : Optional.of(Map.entry(entry.text("txHash"), result.get(0)));
+    }
 
-        void take(final JsonParser parser) throws IOException {
-            final String field = parser.currentName();
-            if ("calls".equals(field) || "result".equals(field)) {
+    /** A call whose end has not been read yet. Its error may come before or after the calls inside it. */
+    private static final class Frame {
+        private final Fields fields = new Fields();
+        private final int firstMovement;
+        private boolean isUnderstood = true;
+
+        Frame(final int firstMovement) {
+            this.firstMovement = firstMovement;
+        }
+
+        void readField(final JsonParser parser) throws IOException {
+            final String name = parser.currentName();
+            final JsonToken value = parser.nextToken();
+            if (value == JsonToken.VALUE_NULL || "calls".equals(name) && value == JsonToken.START_ARRAY) {
                 return;
             }
-            if (parser.nextToken() == JsonToken.VALUE_NULL) {
-                return;
+            if (FRAME.contains(name)) {
+                fields.take(name, parser);
+            } else {
+                isUnderstood &= !"calls".equals(name);
+                parser.skipChildren();
             }
-            switch (field) {
-                case "txHash" -> id = parser.getText();
-                case "type" -> type = parser.getText();
-                case "from" -> from = parser.getText();
-                case "to" -> to = parser.getText();
-                case "value" -> value = parser.getText();
-                case "error" -> error = parser.getText();
-                default -> parser.skipChildren();
+        }
+
+        /** Ends the call; the transaction's own call has no caller. */
+        void end(final Frame caller, final List<Movement> movements) throws NodeException {
+            if (fields.has("error")) {
+                movements.subList(firstMovement, movements.size()).clear();
+            } else if (caller != null) {
+                caller.isUnderstood &= isUnderstood && addMovement(movements);
+                Fields.checkSize(movements);
+            }
+        }
+
+        Trace trace(final List<Movement> inner) {
+            if (!isUnderstood || !CARRIERS.contains(fields.text("type"))) {
+                return Trace.NOT_UNDERSTOOD;
+            }
+            try {
+                final String to = fields.has("to") ? fields.address("to") : null;
+                final Movement outer = new Movement(fields.address("from"), to, fields.numberOrZero("value"));
+                return new Trace(outer, !fields.has("error"), inner);
+            } catch (final NodeException ex) {
+                return Trace.NOT_UNDERSTOOD;
+            }
+        }
+
+        /** Returns false if it is unclear what the call moved. */
+        private boolean addMovement(final List<Movement> movements) {
+            final String type = fields.text("type");
+            if (OTHERS.contains(type) || "0x0".equals(fields.text("value"))) {
+                return true;
+            }
+            try {
+                final BigInteger value = fields.number("value");
+                if (value.signum() > 0) {
+                    movements.add(new Movement(fields.address("from"), fields.address("to"), value));
+                }
+                return CARRIERS.contains(type);
+            } catch (final NodeException ex) {
+                return false;
             }
         }
     }

@@ -2,12 +2,15 @@ package io.unidatum.exchange.network.ethereum;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.network.NodeException.Kind;
 import java.math.BigInteger;
+import java.util.regex.Pattern;
 
 /** Numbers as nodes write them. */
 final class Quantity {
     private static final int HEX = 16;
     private static final int PREFIX = 2;
+    private static final Pattern FORM = Pattern.compile("0[xX][0-9a-fA-F]+");
 
     private Quantity() {}
 
@@ -20,10 +23,17 @@ final class Quantity {
     }
 
     static BigInteger read(final String text) throws NodeException {
-        try {
-            return new BigInteger(text.substring(PREFIX), HEX);
-        } catch (final NumberFormatException | StringIndexOutOfBoundsException ex) {
-            throw new NodeException("the node answers with something that is no number");
+        if (text == null || !FORM.matcher(text).matches()) {
+            throw new NodeException("the node answers with something that is no number", Kind.MALFORMED);
         }
+        return new BigInteger(text.substring(PREFIX), HEX);
+    }
+
+    static long readLong(final String text) throws NodeException {
+        final BigInteger number = read(text);
+        if (number.bitLength() >= Long.SIZE) {
+            throw new NodeException("the node answers with a number that is too large", Kind.MALFORMED);
+        }
+        return number.longValue();
     }
 }

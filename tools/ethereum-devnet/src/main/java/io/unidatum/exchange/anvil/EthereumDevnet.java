@@ -138,6 +138,15 @@ public final class EthereumDevnet implements AutoCloseable {
 
     /** Calls one of the node's methods and returns its result. */
     public JsonNode call(final String method, final Object... parameters) throws IOException {
+        final JsonNode response = response(method, parameters);
+        if (response.has("error")) {
+            throw new IOException(method + ": " + response.at("/error/message").asText());
+        }
+        return response.path("result");
+    }
+
+    /** Calls one of the node's methods and returns its whole response. */
+    ObjectNode response(final String method, final Object... parameters) throws IOException {
         final ObjectNode request =
                 MAPPER.createObjectNode().put("jsonrpc", "2.0").put("id", 1);
         request.put("method", method).set("params", MAPPER.valueToTree(parameters));
@@ -147,13 +156,8 @@ public final class EthereumDevnet implements AutoCloseable {
                 .POST(HttpRequest.BodyPublishers.ofString(request.toString()))
                 .build();
         try {
-            final JsonNode answer = MAPPER.readTree(
+            return (ObjectNode) MAPPER.readTree(
                     HTTP.send(post, HttpResponse.BodyHandlers.ofString()).body());
-            if (answer.has("error")) {
-                throw new IOException(
-                        method + ": " + answer.path("error").path("message").asText());
-            }
-            return answer.path("result");
         } catch (final InterruptedException ex) {
             Thread.currentThread().interrupt();
             throw new IOException(method + " was interrupted", ex);

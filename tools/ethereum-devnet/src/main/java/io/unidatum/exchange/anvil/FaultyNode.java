@@ -2,6 +2,7 @@ package io.unidatum.exchange.anvil;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -10,20 +11,38 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BinaryOperator;
 
-/** Stands before an Ethereum node, and behaves as one of several nodes may. */
+/** A proxy for an Ethereum node that fails, lies, or responds as other node software and providers do. */
 public final class FaultyNode implements AutoCloseable {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final int INVALID_REQUEST = -32_600;
+    private static final int RESPONSE_TOO_LARGE = -32_003;
 
     private final EthereumDevnet node;
     private final HttpServer server;
     private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final Map<String, Long> calls = new ConcurrentHashMap<>();
+    private final AtomicLong requests = new AtomicLong();
+    private final AtomicInteger throttled = new AtomicInteger();
+    private final Map<Long, String> withdrawals = new ConcurrentHashMap<>();
+    private volatile Set<Quirk> quirks = Set.of();
+    private volatile String throttledMethods = "";
+    private volatile int maxBatch = Integer.MAX_VALUE;
+    private volatile int maxResponse = Integer.MAX_VALUE;
     private volatile Fault fault;
     private volatile String lastBlock;
     private volatile BinaryOperator<String> lie = (method, answer) -> answer;
@@ -61,6 +80,45 @@ public final class FaultyNode implements AutoCloseable {
         lie = (method, answer) -> answer;
     }
 
+    /** From now on has these quirks and no others. */
+    public void imitate(final Quirk... next) {
+        quirks = Set.of(next);
+    }
+
+    /** Responds with HTTP 429 to the next requests that have a call of a method that matches. */
+    public void throttle(final String methods, final int count) {
+        throttledMethods = methods;
+        throttled.set(count);
+    }
+
+    /** Rejects longer batches as geth does, with an error for the first call alone. */
+    public void limitBatches(final int maxCalls) {
+        maxBatch = maxCalls;
+    }
+
+    /** Responds with an error to each call with which a response would be longer. */
+    public void limitResponses(final int maxBytes) {
+        maxResponse = maxBytes;
+    }
+
+    /** Lists a validator's withdrawal of 32 in a block, which, as on Gnosis, does not change the coin's balance. */
+    public void addGnosisWithdrawal(final long height, final String address) {
+        withdrawals.put(height, address);
+    }
+
+    /** The number of HTTP requests so far. */
+    public long requests() {
+        return requests.get();
+    }
+
+    /** The number of calls so far of the methods that match, whether alone or in batches. */
+    public long calls(final String methods) {
+        return calls.entrySet().stream()
+                .filter(each -> each.getKey().matches(methods))
+                .mapToLong(Map.Entry::getValue)
+                .sum();
+    }
+
     /** Begins a fault; null ends it. */
     public void fault(final Fault next) throws IOException {
         lastBlock = node.call("eth_blockNumber").asText();
@@ -77,16 +135,72 @@ public final class FaultyNode implements AutoCloseable {
     private void handle(final HttpExchange exchange) throws IOException {
         try (exchange) {
             final JsonNode request = MAPPER.readTree(exchange.getRequestBody());
+            final List<String> methods = request.findValuesAsText("method");
+            methods.forEach(method -> calls.merge(method, 1L, Long::sum));
+            requests.incrementAndGet();
             while (fault == Fault.HANGS) {
                 LockSupport.parkNanos(POLL_NS);
             }
-            if (fault != Fault.VANISHES) {
-                final byte[] answer = lie.apply(request.path("method").asText(), answer(request))
-                        .getBytes(StandardCharsets.UTF_8);
-                // Head and body would otherwise wait for each other's acknowledgement.
-                exchange.getResponseHeaders().set("Connection", "close");
-                exchange.sendResponseHeaders(200, answer.length);
-                exchange.getResponseBody().write(answer);
+            if (fault == Fault.VANISHES) {
+                return;
+            }
+            // Head and body would otherwise wait for each other's acknowledgement.
+            exchange.getResponseHeaders().set("Connection", "close");
+            if (methods.stream().anyMatch(method -> method.matches(throttledMethods))
+                    && throttled.getAndDecrement() > 0) {
+                exchange.sendResponseHeaders(429, -1);
+                return;
+            }
+            final byte[] body = (request.isArray() ? respondToBatch(request) : respond(request, maxResponse))
+                    .getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+        }
+    }
+
+    private String respondToBatch(final JsonNode batch) {
+        if (batch.size() > maxBatch) {
+            return "["
+                    + withId(
+                            batch.get(0),
+                            Imitation.error(INVALID_REQUEST, "batch too large").toString()) + "]";
+        }
+        final List<String> responses = new ArrayList<>();
+        int room = maxResponse;
+        for (final JsonNode call : batch) {
+            final String response = respond(call, room);
+            responses.add(response);
+            room -= response.length();
+        }
+        if (quirks.contains(Quirk.REVERSED_BATCHES)) {
+            Collections.reverse(responses);
+        }
+        return "[" + String.join(",", responses) + "]";
+    }
+
+    private String respond(final JsonNode call, final int room) {
+        final String response = lie.apply(call.path("method").asText(), answer(call));
+        return withId(
+                call,
+                response.length() > room
+                        ? Imitation.error(RESPONSE_TOO_LARGE, "response too large")
+                                .toString()
+                        : response);
+    }
+
+    /** The id is added last, since a lie may replace the whole response. */
+    private static String withId(final JsonNode call, final String response) {
+        return response.startsWith("{\"")
+                ? "{\"jsonrpc\":\"2.0\",\"id\":" + call.path("id") + "," + response.substring(1)
+                : response;
+    }
+
+    private void addWithdrawal(final JsonNode block) {
+        if (block.path("withdrawals") instanceof ArrayNode list) {
+            final String height = block.path("number").asText();
+            final String address = withdrawals.get(Long.decode(height));
+            if (address != null) {
+                list.addObject().put("index", height).put("address", address).put("amount", "0x773594000");
             }
         }
     }
@@ -97,12 +211,15 @@ public final class FaultyNode implements AutoCloseable {
         if (now == Fault.LAGS && parameters.length > 0 && "latest".equals(parameters[0])) {
             parameters[0] = lastBlock;
         }
-        final ObjectNode answer = MAPPER.createObjectNode();
+        final ObjectNode answer;
         try {
-            answer.set("result", node.call(request.path("method").asText(), parameters));
+            answer = new Imitation(node, quirks)
+                    .respond(request.path("method").asText(), parameters)
+                    .retain("result", "error");
         } catch (final IOException ex) {
-            answer.putObject("error").put("message", ex.getMessage());
+            return Imitation.error(Imitation.SERVER_ERROR, ex.getMessage()).toString();
         }
+        addWithdrawal(answer.path("result"));
         return now != Fault.LIES
                 ? answer.toString()
                 : answer.toString()

@@ -36,7 +36,7 @@ class BitcoinReaderTest {
                 bytes[random.nextInt(bytes.length)] = (byte) (random.nextBoolean() ? 0xff : random.nextInt());
             }
             try {
-                BitcoinReader.block(bytes);
+                BitcoinReader.block(bytes, transaction -> {});
             } catch (final IllegalArgumentException ex) {
                 refused++;
             }

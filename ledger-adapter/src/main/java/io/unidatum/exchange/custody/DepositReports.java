@@ -1,0 +1,46 @@
+package io.unidatum.exchange.custody;
+
+import io.unidatum.exchange.network.Arrival;
+import io.unidatum.exchange.network.Block;
+import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.network.NodeException.Kind;
+import java.sql.SQLException;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Asks the nodes about a recorded deposit again, in the ways that are left once they have pruned its block. */
+final class DepositReports {
+    private static final String COINS = """
+            SELECT coin_id FROM network_coins
+            WHERE network = ? AND spent_height IS NULL AND block_height = ? AND address = ?""";
+
+    private final NetworkSession session;
+
+    DepositReports(final NetworkSession session) {
+        this.session = session;
+    }
+
+    boolean areUnanimous(final long height, final Arrival deposit) throws SQLException, NodeException {
+        final Nodes nodes = session.nodes();
+        if (nodes.haveAgreed(deposit, height)) {
+            return true;
+        }
+        final Predicate<Block> hasIt = block -> block.arrivals().contains(deposit);
+        try {
+            // Tracing a transaction that was set aside can take a minute, and is retried in the background.
+            return nodes.confirm(height, true, hasIt)
+                    || session.settings().hasTraces()
+                            && !DoubtRecords.contains(session, height, deposit.transaction())
+                            && nodes.confirm(height, false, hasIt);
+        } catch (final NodeException ex) {
+            if (ex.kind() == Kind.ERROR && nodes.haveUnspent(deposit, height, coins(height, deposit))) {
+                return true;
+            }
+            throw ex;
+        }
+    }
+
+    private Set<String> coins(final long height, final Arrival deposit) throws SQLException {
+        return Set.copyOf(session.list(COINS, row -> row.getString(1), height, deposit.address()));
+    }
+}

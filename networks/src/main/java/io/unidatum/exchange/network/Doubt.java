@@ -1,0 +1,10 @@
+package io.unidatum.exchange.network;
+
+/**
+ * A transaction that a node could not report in full. The block has as much of it as is known.
+ *
+ * @param sender in its canonical form; empty if that is unknown too.
+ * @param hasReceipt whether its outcome, fee and tokens are known, so that only payments by contracts may be missing.
+ * @param reason for the operator.
+ */
+public record Doubt(String transaction, String sender, boolean hasReceipt, String reason) {}

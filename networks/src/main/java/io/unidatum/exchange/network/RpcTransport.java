@@ -1,0 +1,264 @@
+package io.unidatum.exchange.network;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.unidatum.exchange.network.NodeException.Kind;
+import io.unidatum.exchange.runtime.http.BoundedHttpClient;
+import io.unidatum.exchange.runtime.http.ResponseTooLargeException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Sends one JSON-RPC request within the node's budget, and parses the response as it arrives. Thread safe. */
+final class RpcTransport {
+    private static final int OK = 200;
+    private static final int PAYLOAD_TOO_LARGE = 413;
+    private static final int TOO_MANY_REQUESTS = 429;
+    private static final int MAX_QUOTED = 200;
+
+    /** During a longer back-off, calls fail without reaching the node, so that health shows it. */
+    private static final long MAX_PAUSE_NS = TimeUnit.SECONDS.toNanos(5);
+
+    /** Contracts call each other up to 1,024 deep, and each call is an array in an object. */
+    private static final int MAX_DEPTH = 4_096;
+
+    /** The largest Bitcoin block in hex fits. Strings that are skipped may be longer. */
+    private static final int MAX_STRING = 8 << 20;
+
+    private static final ObjectMapper MAPPER = new ObjectMapper(JsonFactory.builder()
+                    .streamReadConstraints(StreamReadConstraints.builder()
+                            .maxNestingDepth(MAX_DEPTH)
+                            .maxStringLength(MAX_STRING)
+                            .build())
+                    .build())
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+
+    /** Each request brings its own deadline and size limit. */
+    private static final BoundedHttpClient HTTP = new BoundedHttpClient(JsonRpc.TIMEOUT, MAX_STRING);
+
+    private final URI url;
+    private final Duration timeout;
+    private final RequestBudget budget;
+
+    /** One response object. It has a result or an error, or neither if it is malformed. */
+    private record Envelope<T>(int id, T result, RpcError error) {}
+
+    RpcTransport(final URI url, final Duration timeout, final RequestBudget budget) {
+        this.url = url;
+        this.timeout = timeout;
+        this.budget = budget;
+    }
+
+    static JsonNode tree(final JsonParser parser) throws IOException {
+        return MAPPER.readTree(parser);
+    }
+
+    String place() {
+        return url.getPort() < 0 ? url.getHost() : url.getHost() + ":" + url.getPort();
+    }
+
+    /**
+     * Sends a call, or several as a batch, and returns their replies in order.
+     *
+     * @throws NodeException if the request as a whole has failed.
+     */
+    <T> List<Reply<T>> exchange(final JsonRpc.ResultReader<T> reader, final List<RpcCall> calls, final long maxBytes)
+            throws NodeException {
+        try {
+            if (budget.remainingPauseNs() > MAX_PAUSE_NS) {
+                throw rateLimited();
+            }
+            TimeUnit.NANOSECONDS.sleep(budget.reserve(calls.size()));
+            final HttpResponse<InputStream> response = HTTP.stream(request(calls), maxBytes);
+            try (InputStream body = response.body()) {
+                return read(
+                        reader,
+                        calls,
+                        response.statusCode(),
+                        response.headers().firstValue("Retry-After").orElse(""),
+                        body);
+            }
+        } catch (final NodeException ex) {
+            throw ex;
+        } catch (final HttpTimeoutException ex) {
+            throw failure("has not answered for " + timeout.toSeconds() + " s", Kind.TIMEOUT);
+        } catch (final ResponseTooLargeException ex) {
+            throw failure("answers with more than " + maxBytes + " bytes", Kind.TOO_LARGE);
+        } catch (final IOException ex) {
+            throw failure("does not answer: " + shortened(ex.toString()), Kind.UNAVAILABLE);
+        } catch (final InterruptedException ex) {
+            Thread.currentThread().interrupt();
+            throw new NodeException("interrupted");
+        }
+    }
+
+    private HttpRequest request(final List<RpcCall> calls) {
+        final ArrayNode batch = MAPPER.createArrayNode();
+        for (final RpcCall call : calls) {
+            batch.addObject()
+                    .put("jsonrpc", "2.0")
+                    .put("id", batch.size())
+                    .put("method", call.method())
+                    .set("params", MAPPER.valueToTree(call.parameters()));
+        }
+        final JsonNode body = calls.size() == 1 ? batch.get(0) : batch;
+        final HttpRequest.Builder post = HttpRequest.newBuilder(url)
+                .timeout(timeout)
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(body.toString()));
+        if (url.getUserInfo() != null) {
+            final byte[] credentials = url.getUserInfo().getBytes(StandardCharsets.UTF_8);
+            post.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(credentials));
+        }
+        return post.build();
+    }
+
+    private <T> List<Reply<T>> read(
+            final JsonRpc.ResultReader<T> reader,
+            final List<RpcCall> calls,
+            final int status,
+            final String retryAfter,
+            final InputStream body)
+            throws IOException {
+        final String answers = "answers " + calls.get(0).method() + " with HTTP " + status;
+        if (status == TOO_MANY_REQUESTS) {
+            throw backOff(retryAfter);
+        }
+        if (status == PAYLOAD_TOO_LARGE) {
+            throw failure(answers, Kind.TOO_LARGE);
+        }
+        final Kind unexpected = status == OK ? Kind.MALFORMED : Kind.UNAVAILABLE;
+        final Map<Integer, Envelope<T>> envelopes;
+        try (JsonParser parser = MAPPER.createParser(body)) {
+            envelopes = envelopes(parser, reader, calls.size());
+        } catch (final NodeException ex) {
+            throw failure(answers + ", but " + ex.getMessage(), ex.kind());
+        } catch (final StreamConstraintsException ex) {
+            throw failure(answers + " and a value that is too large", Kind.TOO_LARGE);
+        } catch (final JsonProcessingException ex) {
+            throw failure(answers + " and something else than JSON: is this its address?", unexpected);
+        }
+        if (envelopes.values().stream()
+                .anyMatch(each -> each.error() != null && each.error().isRateLimit())) {
+            throw backOff(retryAfter);
+        }
+        budget.onServed();
+        final List<Reply<T>> replies = new ArrayList<>();
+        for (final RpcCall call : calls) {
+            final Envelope<T> envelope = envelopes.get(replies.size() + 1);
+            if (envelope == null || envelope.error() == null && (status != OK || envelope.result() == null)) {
+                throw failure(answers + " and no result", unexpected);
+            }
+            replies.add(reply(call, envelope, calls.size() > 1));
+        }
+        return replies;
+    }
+
+    private <T> Reply<T> reply(final RpcCall call, final Envelope<T> envelope, final boolean isInBatch)
+            throws NodeException {
+        final RpcError error = envelope.error();
+        if (error == null) {
+            return new Reply<>(envelope.result(), null);
+        }
+        final NodeException failure = new NodeException(
+                "the node at " + place() + " refuses " + call.method() + ": " + error.message(), error);
+        if (isInBatch && error.isSizeLimit()) {
+            // The limit applies to the whole batch, so the call may succeed in a smaller one.
+            throw failure;
+        }
+        return Reply.failed(failure);
+    }
+
+    /** Reads response objects by id: those of a batch may come in any order. */
+    private static <T> Map<Integer, Envelope<T>> envelopes(
+            final JsonParser parser, final JsonRpc.ResultReader<T> reader, final int expected) throws IOException {
+        final Map<Integer, Envelope<T>> envelopes = new HashMap<>();
+        if (parser.nextToken() == JsonToken.START_OBJECT) {
+            envelopes.put(1, envelope(parser, reader));
+        } else if (parser.currentToken() == JsonToken.START_ARRAY) {
+            while (parser.nextToken() == JsonToken.START_OBJECT && envelopes.size() < expected) {
+                final Envelope<T> envelope = envelope(parser, reader);
+                envelopes.put(envelope.id(), envelope);
+            }
+        }
+        // A connection is used again only if its response was read to the end.
+        parser.nextToken();
+        return envelopes;
+    }
+
+    private static <T> Envelope<T> envelope(final JsonParser parser, final JsonRpc.ResultReader<T> reader)
+            throws IOException {
+        int id = 0;
+        T result = null;
+        RpcError error = null;
+        boolean isNull = false;
+        while (parser.nextToken() == JsonToken.FIELD_NAME) {
+            final String field = parser.currentName();
+            if (parser.nextToken() == JsonToken.VALUE_NULL) {
+                isNull |= "result".equals(field);
+                continue;
+            }
+            switch (field) {
+                case "id" -> id = tree(parser).asInt();
+                case "result" -> result = reader.read(parser);
+                case "error" -> error = error(tree(parser));
+                default -> parser.skipChildren();
+            }
+        }
+        // Bitcoin nodes send a null result before an error, so a null counts as the result only now.
+        if (isNull && error == null) {
+            try (JsonParser nothing = MAPPER.createParser("null")) {
+                nothing.nextToken();
+                result = reader.read(nothing);
+            }
+        }
+        return new Envelope<>(id, result, error);
+    }
+
+    private static RpcError error(final JsonNode error) {
+        final JsonNode data = error.path("data");
+        return new RpcError(
+                error.path("code").asInt(),
+                shortened(
+                        error.isTextual()
+                                ? error.asText()
+                                : error.path("message").asText()),
+                shortened(data.isContainerNode() ? data.toString() : data.asText("")));
+    }
+
+    private NodeException backOff(final String retryAfter) {
+        budget.onRateLimited(retryAfter.matches("\\d{1,9}") ? Long.parseLong(retryAfter) : 0);
+        return rateLimited();
+    }
+
+    private NodeException rateLimited() {
+        return failure("limits the rate of requests: set requests_per_second to what it allows", Kind.RATE_LIMITED);
+    }
+
+    private NodeException failure(final String what, final Kind kind) {
+        return new NodeException("the node at " + place() + " " + what, kind);
+    }
+
+    private static String shortened(final String text) {
+        return text.length() <= MAX_QUOTED ? text : text.substring(0, MAX_QUOTED) + "...";
+    }
+}

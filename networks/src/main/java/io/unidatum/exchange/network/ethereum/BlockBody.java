@@ -1,0 +1,103 @@
+package io.unidatum.exchange.network.ethereum;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.unidatum.exchange.network.NodeException;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What is kept of a response to {@code eth_getBlockByNumber}.
+ *
+ * @param ids of all its transactions, in order.
+ * @param transactions by id; one that the response only names, or that was not understood, is missing.
+ */
+record BlockBody(
+        long height,
+        String hash,
+        String parent,
+        long gasUsed,
+        List<String> ids,
+        Map<String, Transaction> transactions,
+        List<Withdrawal> withdrawals) {
+    private static final Set<String> HEADER = Set.of("number", "hash", "parentHash", "gasUsed");
+    private static final Set<String> TRANSACTION = Set.of("hash", "from", "to", "value");
+    private static final Set<String> WITHDRAWAL = Set.of("index", "address", "amount");
+    private static final BigInteger GWEI = BigInteger.TEN.pow(9);
+
+    /** A transaction, whose recipient is null if it creates a contract. */
+    record Transaction(String id, String from, String to, BigInteger value) {
+        static Transaction read(final JsonParser parser) throws IOException {
+            return of(Fields.read(parser, TRANSACTION));
+        }
+
+        private static Transaction of(final Fields fields) throws NodeException {
+            return new Transaction(
+                    fields.word("hash"),
+                    fields.address("from"),
+                    fields.has("to") ? fields.address("to") : null,
+                    fields.number("value"));
+        }
+    }
+
+    /** A payment out of a validator's stake. */
+    record Withdrawal(BigInteger index, String address, BigInteger units) {}
+
+    static BlockBody read(final JsonParser parser) throws IOException {
+        final List<String> ids = new ArrayList<>();
+        final Map<String, Transaction> transactions = new HashMap<>();
+        final List<Withdrawal> withdrawals = new ArrayList<>();
+        final Set<String> lists = new HashSet<>();
+        final Fields header = Fields.read(parser, HEADER, (name, fields) -> {
+            if ("transactions".equals(name) && lists.add(name)) {
+                ids.addAll(Fields.list(parser, each -> Optional.of(readEntry(each, transactions))));
+            } else if ("withdrawals".equals(name) && lists.add(name)) {
+                withdrawals.addAll(Fields.list(parser, each -> Optional.of(readWithdrawal(each))));
+            } else {
+                parser.skipChildren();
+            }
+        });
+        if (!lists.contains("transactions")) {
+            throw Fields.malformed("the block's transactions");
+        }
+        return new BlockBody(
+                Quantity.readLong(header.text("number")),
+                header.word("hash"),
+                header.word("parentHash"),
+                Quantity.readLong(header.text("gasUsed")),
+                ids,
+                transactions,
+                withdrawals);
+    }
+
+    /** Reads a transaction or its id alone, and returns the id. */
+    private static String readEntry(final JsonParser parser, final Map<String, Transaction> transactions)
+            throws IOException {
+        if (parser.currentToken() == JsonToken.VALUE_STRING && Fields.isWord(Fields.text(parser))) {
+            return Fields.text(parser);
+        }
+        final Fields fields = Fields.read(parser, TRANSACTION);
+        final String id = fields.word("hash");
+        try {
+            transactions.put(id, Transaction.of(fields));
+        } catch (final NodeException ex) {
+            // It is requested again by itself, and becomes a doubt if that fails too.
+        }
+        return id;
+    }
+
+    private static Withdrawal readWithdrawal(final JsonParser parser) throws IOException {
+        final Fields fields = Fields.read(parser, WITHDRAWAL);
+        return new Withdrawal(
+                fields.number("index"),
+                fields.address("address"),
+                fields.number("amount").multiply(GWEI));
+    }
+}

@@ -1,0 +1,125 @@
+package io.unidatum.exchange.network.ethereum;
+
+import io.unidatum.exchange.network.Block;
+import io.unidatum.exchange.network.JsonRpc;
+import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.network.NodeException.Kind;
+import io.unidatum.exchange.network.Overlapped;
+import io.unidatum.exchange.network.Reply;
+import io.unidatum.exchange.network.RpcCall;
+import io.unidatum.exchange.network.ethereum.CallTraces.Trace;
+import io.unidatum.exchange.network.ethereum.Receipts.Receipt;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+
+/**
+ * Reads a run of blocks from one node in two round trips: one batch for the blocks, then one for their receipts and one
+ * for their traces at the same time. Those are requested by hash, since a height means another block after a
+ * reorganisation. Thread safe.
+ */
+final class BlockReader {
+    /** Bounds the memory for a run of several blocks: everything that is kept costs thousands of gas. */
+    private static final long MAX_GAS = 100_000_000;
+
+    /** A run ends early if fallbacks make it slow, so that what has been read is recorded. */
+    private static final long MAX_RUN_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final String BLOCK = "eth_getBlockByNumber";
+
+    private final NetworkSettings settings;
+    private final JsonRpc node;
+    private final List<String> wallets;
+    private final Receipts receipts;
+
+    /** The mean of the last run, which avoids requesting blocks that will not fit into the next. */
+    private volatile long gasPerBlock = 1;
+
+    BlockReader(final NetworkSettings settings, final JsonRpc node, final List<String> wallets) {
+        this.settings = settings;
+        this.node = node;
+        this.wallets = wallets;
+        receipts = new Receipts(settings);
+    }
+
+    List<Block> read(final long from, final int maximum, final boolean isTraced) throws NodeException {
+        final List<BlockBody> bodies = bodies(from, Math.max(1, Math.min(maximum, MAX_GAS / gasPerBlock)));
+        final List<String> hashes = bodies.stream()
+                .filter(body -> !body.ids().isEmpty())
+                .map(BlockBody::hash)
+                .toList();
+        final List<Reply<Optional<List<Receipt>>>> allReceipts;
+        final List<Reply<Map<String, Trace>>> allTraces;
+        try (Overlapped<List<Reply<Map<String, Trace>>>> tracing =
+                new Overlapped<>(() -> traces(isTraced ? hashes : List.of()))) {
+            allReceipts = receipts(hashes);
+            allTraces = tracing.get();
+        }
+        final long beganNs = System.nanoTime();
+        final List<Block> blocks = new ArrayList<>();
+        for (final BlockBody body : bodies) {
+            final BlockBuilder block = new BlockBuilder(settings, wallets);
+            final int index = hashes.indexOf(body.hash());
+            if (index >= 0) {
+                final BlockDetails details = new BlockDetails(node, receipts, body);
+                details.completeTransactions();
+                details.completeReceipts(allReceipts.get(index));
+                if (isTraced) {
+                    details.completeTraces(allTraces.get(index));
+                }
+                details.addTo(block);
+            }
+            blocks.add(block.build(body));
+            if (System.nanoTime() - beganNs > MAX_RUN_NS) {
+                break;
+            }
+        }
+        return blocks;
+    }
+
+    private List<BlockBody> bodies(final long from, final long count) throws NodeException {
+        final JsonRpc.ResultReader<Optional<BlockBody>> reader = Fields.nullable(BlockBody::read);
+        final List<RpcCall> calls = LongStream.range(from, from + count)
+                .mapToObj(height -> RpcCall.of(BLOCK, Quantity.of(height), true))
+                .toList();
+        final List<BlockBody> bodies = new ArrayList<>();
+        long gas = 0;
+        for (final Reply<Optional<BlockBody>> reply : node.nextBatch(reader, calls, BlockDetails.PROBE)) {
+            final long height = from + bodies.size();
+            // A block that is too large with its transactions can still be had with their ids.
+            final BlockBody body = (reply.succeeded()
+                            ? reply.result()
+                            : node.call(reader, BLOCK, Quantity.of(height), false))
+                    .orElse(null);
+            if (body == null || !bodies.isEmpty() && body.gasUsed() > MAX_GAS - gas) {
+                break;
+            }
+            if (body.height() != height) {
+                throw new NodeException(
+                        "the node at " + node.place() + " responds with another block than " + height, Kind.MALFORMED);
+            }
+            bodies.add(body);
+            gas += body.gasUsed();
+            gasPerBlock = Math.max(1, gas / bodies.size());
+        }
+        return bodies;
+    }
+
+    private List<Reply<Optional<List<Receipt>>>> receipts(final List<String> hashes) throws NodeException {
+        final List<RpcCall> calls = hashes.stream()
+                .map(hash -> RpcCall.of("eth_getBlockReceipts", hash))
+                .toList();
+        return node.tryAll(Fields.nullable(receipts::ofBlock), calls, BlockDetails.PROBE);
+    }
+
+    private List<Reply<Map<String, Trace>>> traces(final List<String> hashes) throws NodeException {
+        final List<RpcCall> calls = hashes.stream()
+                .map(hash -> RpcCall.of("debug_traceBlockByHash", hash, BlockDetails.TRACER))
+                .toList();
+        return node.tryAll(CallTraces::ofBlock, calls, BlockDetails.PROBE);
+    }
+}

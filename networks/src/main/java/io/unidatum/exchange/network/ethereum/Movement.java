@@ -1,0 +1,6 @@
+package io.unidatum.exchange.network.ethereum;
+
+import java.math.BigInteger;
+
+/** An amount that moved between two addresses, which are in lower case. */
+record Movement(String from, String to, BigInteger units) {}

@@ -1,0 +1,128 @@
+package io.unidatum.exchange.network.ethereum;
+
+import com.fasterxml.jackson.core.JsonParser;
+import io.unidatum.exchange.network.NetworkAsset;
+import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.network.RpcCall;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads receipts and logs from a stream, and keeps only the transfers of listed tokens. Thread safe. */
+final class Receipts {
+    /** Keccak of {@code Transfer(address,address,uint256)}. */
+    private static final String TRANSFER = "0xddf252ad1be2c89b69c2b068fc378daa952ba7f163c4a11628f55a4df523b3ef";
+
+    private static final int TRANSFER_TOPICS = 3;
+    private static final Set<String> RECEIPT =
+            Set.of("transactionHash", "blockHash", "status", "gasUsed", "effectiveGasPrice", "l1Fee");
+    private static final Set<String> LOG = Set.of("address", "transactionHash");
+
+    /** Assets by contract, in lower case. */
+    private final Map<String, String> tokens = new HashMap<>();
+
+    record Receipt(
+            String transaction,
+            String block,
+            boolean succeeded,
+            BigInteger gasUsed,
+            BigInteger fee,
+            List<TokenTransfer> transfers) {}
+
+    record TokenTransfer(String transaction, String asset, Movement movement) {}
+
+    Receipts(final NetworkSettings settings) {
+        for (final NetworkAsset asset : settings.assets()) {
+            if (asset.contract() != null) {
+                final String contract = EthereumAddress.canonical(asset.contract())
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                asset.asset() + ": " + asset.contract() + " is not a contract's address"));
+                if (tokens.put(contract.toLowerCase(Locale.ROOT), asset.asset()) != null) {
+                    throw new IllegalArgumentException(settings.name() + " has the contract " + contract + " twice");
+                }
+            }
+        }
+    }
+
+    /** The call for the transfers of listed tokens in a block; empty if none is listed. */
+    Optional<RpcCall> filteredLogs(final String block) {
+        final Map<String, Object> filter =
+                Map.of("blockHash", block, "address", tokens.keySet(), "topics", List.of(TRANSFER));
+        return tokens.isEmpty() ? Optional.empty() : Optional.of(RpcCall.of("eth_getLogs", filter));
+    }
+
+    List<Receipt> ofBlock(final JsonParser parser) throws IOException {
+        return Fields.list(parser, Fields.nullable(this::ofTransaction));
+    }
+
+    Receipt ofTransaction(final JsonParser parser) throws IOException {
+        final List<List<TokenTransfer>> logs = new ArrayList<>(1);
+        final Fields receipt = Fields.read(parser, RECEIPT, (name, fields) -> {
+            if ("logs".equals(name) && logs.isEmpty()) {
+                logs.add(transfers(parser));
+            } else {
+                parser.skipChildren();
+            }
+        });
+        if (logs.isEmpty()) {
+            throw Fields.malformed("a receipt's logs");
+        }
+        final BigInteger gasUsed = receipt.number("gasUsed");
+        // Rollups also charge for the data that they publish on Ethereum.
+        final BigInteger fee =
+                gasUsed.multiply(receipt.numberOrZero("effectiveGasPrice")).add(receipt.numberOrZero("l1Fee"));
+        return new Receipt(
+                receipt.word("transactionHash"),
+                receipt.text("blockHash"),
+                receipt.number("status").signum() > 0,
+                gasUsed,
+                fee,
+                logs.get(0));
+    }
+
+    List<TokenTransfer> transfers(final JsonParser parser) throws IOException {
+        return Fields.list(parser, this::transfer);
+    }
+
+    /** Anybody's contract can emit such events, but only under its own address. */
+    private Optional<TokenTransfer> transfer(final JsonParser parser) throws IOException {
+        final List<String> topics = new ArrayList<>();
+        final Fields log = Fields.read(parser, LOG, (name, fields) -> {
+            final boolean mayBeListed = !fields.has("address") || tokens.containsKey(fields.text("address"));
+            if (mayBeListed && "topics".equals(name)) {
+                topics.addAll(Fields.list(parser, each -> Optional.of(Fields.text(each))));
+            } else if (mayBeListed && "data".equals(name)) {
+                fields.take(name, parser);
+            } else {
+                parser.skipChildren();
+            }
+        });
+        final String asset = tokens.get(log.address("address"));
+        if (asset == null) {
+            return Optional.empty();
+        }
+        if (topics.isEmpty() || !topics.stream().allMatch(Fields::isWord)) {
+            throw Fields.malformed("valid topics in an event of " + asset);
+        }
+        if (!TRANSFER.equals(topics.get(0))) {
+            return Optional.empty();
+        }
+        if (topics.size() != TRANSFER_TOPICS) {
+            throw Fields.malformed("sender and recipient in a transfer of " + asset);
+        }
+        final Movement movement = new Movement(address(topics.get(1)), address(topics.get(2)), log.number("data"));
+        return movement.units().signum() == 0
+                ? Optional.empty()
+                : Optional.of(new TokenTransfer(log.word("transactionHash"), asset, movement));
+    }
+
+    private static String address(final String word) {
+        return EthereumAddress.ofWord(word).toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,23 @@
+package io.unidatum.exchange.anvil;
+
+/** A way in which other node software responds, imitated by changing the responses of a development node. */
+public enum Quirk {
+    /** Spells call types in lower case, as ZKsync Era does. */
+    ZKSYNC_SPELLING,
+    /** Ignores the option {@code tracer}, and responds with the default tracer's {@code structLogs}. */
+    STRUCT_LOGS,
+    /** Leaves each block's last transaction out of its traces, as Erigon did with Polygon's system transactions. */
+    ERIGON_MISSING_TRACES,
+    /** Gives up with {@code execution timeout} on every transaction in which a contract makes a call. */
+    TRACE_TIMEOUTS,
+    /** Has pruned the first block, as reth may have. */
+    PRUNED_HISTORY,
+    /** Has balances and traces only for the newest 128 blocks, as geth has without an archive. */
+    PRUNED_STATE,
+    /** Does not have the method {@code eth_getBlockReceipts}. */
+    NO_BLOCK_RECEIPTS,
+    /** Responds to a batch in reverse order, which JSON-RPC allows. */
+    REVERSED_BATCHES,
+    /** Estimates 204,600 gas for ether to an unused account and 12,000 for ether to oneself. */
+    GLAMSTERDAM_ESTIMATES
+}
