@@ -129,11 +129,15 @@ public final class EthereumDevnet implements AutoCloseable {
         if (call("eth_getCode", TOKEN, "latest").asText().length() > 2) {
             return false;
         }
-        try (InputStream code = EthereumDevnet.class.getResourceAsStream("TestToken.hex")) {
-            final String hex = new String(code.readAllBytes(), StandardCharsets.US_ASCII).replaceAll("\\s", "");
-            call("anvil_setCode", TOKEN, "0x" + hex);
-        }
+        install("TestToken", TOKEN);
         return true;
+    }
+
+    void install(final String contractName, final String address) throws IOException {
+        try (InputStream code = EthereumDevnet.class.getResourceAsStream(contractName + ".hex")) {
+            final String hex = new String(code.readAllBytes(), StandardCharsets.US_ASCII).replaceAll("\\s", "");
+            call("anvil_setCode", address, "0x" + hex);
+        }
     }
 
     /** Calls one of the node's methods and returns its result. */
@@ -177,7 +181,18 @@ public final class EthereumDevnet implements AutoCloseable {
     /** Mints some of the test token for an address, and returns the transaction's id. */
     public String mint(final String to, final BigInteger units) throws IOException {
         final String data = "40c10f19" + word(new BigInteger(to.substring(2), HEX)) + word(units);
-        return send(TOKEN, BigInteger.ZERO, data, GAS_OF_A_TRANSFER);
+        return sendToToken(TOKEN, data);
+    }
+
+    String sendToToken(final String contract, final String data) throws IOException {
+        return send(contract, BigInteger.ZERO, data, GAS_OF_A_TRANSFER);
+    }
+
+    String richAccount() throws IOException {
+        if (rich == null) {
+            rich = call("eth_accounts").get(0).asText();
+        }
+        return rich;
     }
 
     /** What an address has of ether, or of the test token. */
@@ -201,10 +216,7 @@ public final class EthereumDevnet implements AutoCloseable {
 
     private String send(final String to, final BigInteger units, final String data, final String gas)
             throws IOException {
-        if (rich == null) {
-            rich = call("eth_accounts").get(0).asText();
-        }
-        final Map<String, Object> transaction = new HashMap<>(Map.of("from", rich));
+        final Map<String, Object> transaction = new HashMap<>(Map.of("from", richAccount()));
         transaction.put("value", "0x" + units.toString(HEX));
         if (to != null) {
             transaction.put("to", to);
@@ -241,7 +253,7 @@ public final class EthereumDevnet implements AutoCloseable {
         }
     }
 
-    private static String word(final BigInteger number) {
+    static String word(final BigInteger number) {
         return "%064x".formatted(number);
     }
 }
