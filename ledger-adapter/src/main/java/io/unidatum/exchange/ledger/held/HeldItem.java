@@ -1,0 +1,53 @@
+package io.unidatum.exchange.ledger.held;
+
+import java.util.Locale;
+
+/**
+ * Something that custody can hold. Its kind and id identify it; the other fields are null where they do not apply.
+ *
+ * @param amount units of 10<sup>-8</sup>.
+ */
+public record HeldItem(Kind kind, String id, String network, Long account, String asset, Long amount) {
+    /** What is held. */
+    public enum Kind {
+        DEPOSIT,
+        WITHDRAWAL,
+        /** The transactions of a block that the nodes could not report alike. */
+        BLOCK,
+        /** All withdrawals of an asset. */
+        PAUSE;
+
+        public String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** What operators have decided. */
+    public enum State {
+        HELD,
+        RELEASED,
+        REJECTED;
+
+        public static State of(final String text) {
+            return valueOf(text.toUpperCase(Locale.ROOT));
+        }
+
+        public String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    public static HeldItem deposit(
+            final String id, final String network, final long account, final String asset, final long amount) {
+        return new HeldItem(Kind.DEPOSIT, id, network, account, asset, amount);
+    }
+
+    public static HeldItem withdrawal(
+            final long id, final String network, final long account, final String asset, final long amount) {
+        return new HeldItem(Kind.WITHDRAWAL, Long.toString(id), network, account, asset, amount);
+    }
+
+    public static HeldItem pause(final long id, final String asset) {
+        return new HeldItem(Kind.PAUSE, Long.toString(id), null, null, asset, null);
+    }
+}

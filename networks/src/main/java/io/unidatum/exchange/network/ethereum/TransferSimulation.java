@@ -1,0 +1,51 @@
+package io.unidatum.exchange.network.ethereum;
+
+import io.unidatum.exchange.network.JsonRpc;
+import io.unidatum.exchange.network.NetworkAsset;
+import io.unidatum.exchange.network.NodeException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+
+/** Has a node run a token transfer without sending it. The sender needs no ether for that. Thread safe. */
+public final class TransferSimulation {
+    /** Some tokens, such as USDT, return nothing. */
+    private static final String NOTHING = "0x";
+
+    private final JsonRpc node;
+
+    public TransferSimulation(final URI url) {
+        node = new JsonRpc(url);
+    }
+
+    /**
+     * Says why a transfer would not succeed after a recent block; empty if it would. Clients word failures in many
+     * ways, so any error counts. Read the sender's balance at that height first, to rule out a node without the state.
+     *
+     * @throws NodeException if the node does not respond, or its response is not understood.
+     */
+    public Optional<String> obstacle(
+            final String sender,
+            final String recipient,
+            final NetworkAsset token,
+            final BigInteger units,
+            final long height)
+            throws NodeException {
+        final String data = "0x" + HexFormat.of().formatHex(EthereumTransfer.data(recipient, token, units));
+        final Map<String, String> call = Map.of("from", sender, "to", token.contract(), "data", data);
+        try {
+            final String result =
+                    node.call("eth_call", call, Quantity.of(height)).asText();
+            return NOTHING.equals(result) || BigInteger.ONE.equals(Quantity.read(result))
+                    ? Optional.empty()
+                    : Optional.of("the token's transfer function returns false");
+        } catch (final NodeException ex) {
+            if (ex.kind() != NodeException.Kind.ERROR) {
+                throw ex;
+            }
+            return Optional.of(ex.getMessage());
+        }
+    }
+}
