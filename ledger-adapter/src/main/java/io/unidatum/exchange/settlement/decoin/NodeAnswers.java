@@ -29,10 +29,21 @@ final class NodeAnswers {
         }
     }
 
+    /** A block of another shape must not count as one without deposits. */
     static NodeBlock block(final JsonNode node) {
+        if (!node.path("index").isIntegralNumber()
+                || !node.path("hash").isTextual()
+                || !node.path("transactions").isArray()) {
+            throw notUnderstood("a block", node);
+        }
         final List<NodeTransaction> transactions = new ArrayList<>();
         final long height = node.path("index").longValue();
         for (final JsonNode entry : node.path("transactions")) {
+            if (!entry.hasNonNull("transaction_id")
+                    || !entry.has("recipient")
+                    || !entry.path("amount").isNumber()) {
+                throw notUnderstood("a transaction in block " + height, entry);
+            }
             final NodeTransaction transaction = transaction(entry);
             // What is in a block is confirmed there, whether the block says so of each or not.
             transactions.add(new NodeTransaction(
@@ -97,6 +108,11 @@ final class NodeAnswers {
     static CompletionException failure(final HttpResponse<String> response, final String what) {
         return new CompletionException(new NodeException(
                 response.statusCode(), response.uri().getPath() + " answered " + response.statusCode() + " " + what));
+    }
+
+    private static CompletionException notUnderstood(final String what, final JsonNode node) {
+        return new CompletionException(
+                new NodeException(OK, what + " has an unknown shape: " + shortened(node.toString())));
     }
 
     static String shortened(final String text) {
