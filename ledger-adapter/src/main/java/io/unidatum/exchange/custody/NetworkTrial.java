@@ -1,22 +1,19 @@
 package io.unidatum.exchange.custody;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.network.Block;
 import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.JsonRpc;
 import io.unidatum.exchange.network.Network;
-import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
-import io.unidatum.exchange.network.ethereum.EthereumPayments;
+import io.unidatum.exchange.network.Overlapped;
 import io.unidatum.exchange.network.file.NetworkFile;
 import io.unidatum.exchange.runtime.Finding;
 import io.unidatum.exchange.runtime.Finding.Verdict;
-import java.math.BigInteger;
 import java.net.URI;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -60,6 +57,26 @@ public final class NetworkTrial {
                     Verdict.BEWARE,
                     settings.name(),
                     "has one node, which could invent deposits: add one of somebody else to nodes");
+        } else {
+            compareNodes();
+        }
+    }
+
+    /** A fork keeps the id of the chain that it came from. */
+    private void compareNodes() {
+        try {
+            final Nodes nodes = new Nodes(settings);
+            nodes.chain();
+            final long height = Math.max(0, nodes.head().height() - BLOCKS);
+            if (Set.copyOf(Overlapped.each(NetworkFile.open(settings), node -> node.hash(height)))
+                            .size()
+                    == 1) {
+                tell(Verdict.OK, settings.name(), "all nodes have the same block " + height);
+            } else {
+                tell(Verdict.FAILED, settings.name(), "the nodes have different chains at block " + height);
+            }
+        } catch (final NodeException ex) {
+            tell(Verdict.FAILED, settings.name(), ex.getMessage());
         }
     }
 
@@ -68,14 +85,8 @@ public final class NetworkTrial {
         final String what = settings.name() + " " + rpc.place();
         try {
             look(what, NetworkFile.open(settings, node));
-            for (final NetworkAsset asset : settings.assets()) {
-                if (asset.contract() != null) {
-                    token(what, rpc, asset);
-                }
-            }
             if (!settings.isBitcoin()) {
-                new EthereumPayments(node).price(1);
-                tell(Verdict.OK, what, "tells what gas costs");
+                new EthereumTrial(settings, node, what, findings).run();
             }
         } catch (final NodeException ex) {
             tell(Verdict.FAILED, what, ex.getMessage());
@@ -105,35 +116,32 @@ public final class NetworkTrial {
         tell(
                 slowestMs > SLOW_MS ? Verdict.BEWARE : Verdict.OK,
                 what,
-                "its newest blocks can be read" + (settings.hasTraces() ? " with their traces" : "") + ": " + arrivals
-                        + " payments, at most " + slowestMs + " ms for a block");
+                "its newest blocks can be read: " + arrivals + " payments, at most " + slowestMs + " ms for a block");
+        lookBack(what, node, Math.max(1, head.height() - OLD_BLOCKS), head);
+        if (settings.firstBlock() != null) {
+            lookBack(what, node, settings.firstBlock(), head);
+        }
+    }
+
+    private void lookBack(final String what, final Network node, final long height, final Head head) {
+        if (height > head.height()) {
+            return;
+        }
         try {
-            node.block(Math.max(0, head.height() - OLD_BLOCKS));
+            final Block block = node.block(height).orElseThrow(() -> new NodeException("it lacks the block"));
+            if (!block.doubts().isEmpty()) {
+                tell(
+                        Verdict.BEWARE,
+                        what,
+                        "cannot trace the older block " + height
+                                + ", so what contracts pay during a long pause of the ledger would be set aside");
+            }
         } catch (final NodeException ex) {
             tell(
                     Verdict.BEWARE,
                     what,
-                    "cannot tell of older blocks, so deposits would wait after a pause: " + ex.getMessage());
-        }
-    }
-
-    /** Wrong decimals would credit a millionth, or a million times as much. */
-    private void token(final String what, final JsonRpc rpc, final NetworkAsset asset) throws NodeException {
-        final JsonNode answer = rpc.call("eth_call", Map.of("to", asset.contract(), "data", "0x313ce567"), "latest");
-        final String digits = answer.asText().replaceFirst("^0x", "");
-        if (digits.isEmpty()) {
-            tell(Verdict.FAILED, what, "there is no contract of " + asset.asset() + " at " + asset.contract());
-            return;
-        }
-        final int decimals = new BigInteger(digits, 16).intValue();
-        if (decimals == asset.decimals()) {
-            tell(Verdict.OK, what, asset.asset() + " has " + decimals + " decimals");
-        } else {
-            tell(
-                    Verdict.FAILED,
-                    what,
-                    asset.asset() + " has " + decimals + " decimals, not " + asset.decimals()
-                            + ": correct NETWORKS_FILE before anybody deposits");
+                    "cannot serve the older block " + height + ", so reading could not resume there: "
+                            + ex.getMessage());
         }
     }
 
