@@ -2,6 +2,7 @@ package io.unidatum.exchange.custody;
 
 import io.unidatum.exchange.network.Arrival;
 import io.unidatum.exchange.network.Block;
+import io.unidatum.exchange.network.Doubt;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.NodeException.Kind;
 import java.sql.SQLException;
@@ -31,13 +32,26 @@ final class DepositReports {
             return nodes.confirm(height, true, hasIt)
                     || session.settings().hasTraces()
                             && !DoubtRecords.contains(session, height, deposit.transaction())
-                            && nodes.confirm(height, false, hasIt);
+                            && isTraced(height, deposit, hasIt);
         } catch (final NodeException ex) {
             if (ex.kind() == Kind.ERROR && nodes.haveUnspent(deposit, height, coins(height, deposit))) {
                 return true;
             }
             throw ex;
         }
+    }
+
+    /** A node that can no longer trace the transaction does not contradict the deposit, and is reported as such. */
+    private boolean isTraced(final long height, final Arrival deposit, final Predicate<Block> hasIt)
+            throws NodeException {
+        for (final Block block : session.nodes().blocks(height, false)) {
+            for (final Doubt doubt : block.doubts()) {
+                if (doubt.transaction().equals(deposit.transaction()) && !hasIt.test(block)) {
+                    throw new NodeException(doubt.reason());
+                }
+            }
+        }
+        return session.nodes().confirm(height, false, hasIt);
     }
 
     private Set<String> coins(final long height, final Arrival deposit) throws SQLException {

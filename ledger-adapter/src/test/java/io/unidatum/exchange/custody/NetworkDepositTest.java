@@ -200,9 +200,13 @@ class NetworkDepositTest extends EthereumHarness {
             anvil.pay(address(ALICE), ETHER);
             runUntil(STATES, "small small seen");
             node.lie("debug_.*", ".+", "{\"error\":{\"message\":\"historical state is not available\"}}");
+            // A process that has read the trace itself would not need it again.
+            restart();
             anvil.mine(2);
             runUntil(STATES, "credited due credited");
             runUntilItSays("historical state is not available");
+            node.beHonest();
+            runUntil(STATES, "credited credited credited");
         }
     }
 
@@ -219,7 +223,7 @@ class NetworkDepositTest extends EthereumHarness {
             anvil.send(null, ETHER, "5f5f5f5f" + "47" + "73" + address(ALICE).substring(2) + "5af1");
             anvil.mine(3);
             runUntil(() -> balance(ALICE, ETH), ONE);
-            runUntilItSays("in block 1 is too much to trace");
+            runUntilItSays("in block 1 is set aside");
         }
     }
 
@@ -261,14 +265,16 @@ class NetworkDepositTest extends EthereumHarness {
 
     @ParameterizedTest
     @CsvSource({"'(\"value\":\"0x\\w+)', $10", "'\"value\":\"0x\\w+', \"value\":\"0x0"})
-    void shouldWaitWhileANodeInventsOrHidesADeposit(final String truth, final String lie) throws Exception {
+    void shouldHoldADepositThatANodeInflatesOrHides(final String truth, final String lie) throws Exception {
         try (FaultyNode liar = new FaultyNode(anvil)) {
-            liar.lie("debug_traceBlockByHash", truth, lie);
+            liar.lie(".*", truth, lie);
             restart("", liar.url(), anvil.url());
             anvil.pay(address(ALICE), ETHER);
             anvil.mine(3);
-            runUntilItSays("the nodes disagree about block 1");
-            assertThat(text(STATES)).isNull();
+            runUntil("SELECT reason FROM network_doubts", "the nodes disagree about what it paid");
+            runUntil(STATES, "due");
+            runFor(5);
+            assertThat(exchange.deposits()).isZero();
             liar.beHonest();
             runUntil(() -> balance(ALICE, ETH), ONE);
         }

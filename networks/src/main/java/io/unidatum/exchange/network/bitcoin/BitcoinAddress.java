@@ -52,7 +52,7 @@ public final class BitcoinAddress {
     }
 
     /** The script that pays to an address; empty if it is mistyped or of another chain. */
-    static Optional<byte[]> script(final String address, final BitcoinChain chain) {
+    public static Optional<byte[]> script(final String address, final BitcoinChain chain) {
         final Bech32.Program program = Bech32.decode(chain.prefix(), address);
         if (program != null) {
             final byte[] bytes = program.bytes();

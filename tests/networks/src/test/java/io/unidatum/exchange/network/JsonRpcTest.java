@@ -3,6 +3,7 @@ package io.unidatum.exchange.network;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -11,12 +12,16 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JsonRpcTest {
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -75,6 +80,45 @@ class JsonRpcTest {
         assertThatThrownBy(() -> new JsonRpc(url, Duration.ofMillis(300)).call("getinfo"))
                 .isInstanceOf(NodeException.class)
                 .hasMessageContaining("has not answered for");
+    }
+
+    @Test
+    void shouldPassOnTheNodesError() {
+        answer(200, "{\"error\":{\"code\":3,\"message\":\"execution reverted: rate limit\",\"data\":\"0x08\"}}");
+        assertThatThrownBy(() -> node().call("eth_call"))
+                .isInstanceOfSatisfying(NodeException.class, failure -> assertThat(failure.rpcError())
+                        .contains(new RpcError(3, "execution reverted: rate limit", "0x08")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {429, 200})
+    void shouldKeepAllCallersAwayForAsLongAsTheNodeDemands(final int status) {
+        final AtomicInteger requests = new AtomicInteger();
+        server.createContext("/limited", exchange -> {
+            requests.incrementAndGet();
+            exchange.getResponseHeaders().set("Retry-After", "600");
+            write(exchange, status, status == 200 ? "{\"error\":{\"code\":429,\"message\":\"slow down\"}}" : "");
+        });
+        final URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/limited/" + status);
+        for (int i = 0; i < 2; i++) {
+            assertThatThrownBy(() -> new JsonRpc(url).call("getinfo")).hasMessageContaining("limits the rate");
+        }
+        assertThat(requests).hasValue(1);
+    }
+
+    @Test
+    void shouldTellACallThatIsTooHeavyFromANodeThatIsDown() throws IOException {
+        server.createContext("/path-key", exchange -> {
+            final boolean isHeavy =
+                    new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8).contains("heavy");
+            write(exchange, isHeavy ? 504 : 200, isHeavy ? "<html>" : "{\"result\":7}");
+        });
+        final List<RpcCall> calls = List.of(RpcCall.of("light"), RpcCall.of("heavy"), RpcCall.of("light"));
+        assertThat(node().tryAll(JsonParser::getIntValue, calls, RpcCall.of("light")))
+                .extracting(Reply::result)
+                .containsExactly(7, null, 7);
+        assertThatThrownBy(() -> node().tryAll(JsonParser::getIntValue, calls, RpcCall.of("heavy")))
+                .hasMessageContaining("HTTP 504");
     }
 
     private void assertRefused(final String why) {

@@ -1,0 +1,128 @@
+package io.unidatum.exchange.custody;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.anvil.FaultyNode;
+import io.unidatum.exchange.anvil.Quirk;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A transaction that the nodes cannot report alike is set aside, and everything else goes on. */
+class DoubtfulTransactionTest extends EthereumHarness {
+    private static final String SET_ASIDE =
+            "SELECT coalesce(string_agg(array_to_string(transaction_ids, ' '), ' '), '') FROM network_doubts";
+    private static final String OF_ALICE = " FROM network_deposits WHERE account_id = " + ALICE;
+
+    private FaultyNode node;
+
+    @Override
+    String usual() {
+        return "\"confirmations\": 3,";
+    }
+
+    @BeforeEach
+    void addNode() throws IOException {
+        node = new FaultyNode(anvil);
+        restart("", node.url(), anvil.url());
+    }
+
+    @AfterEach
+    void removeNode() {
+        CloseHelper.close(node);
+    }
+
+    @Test
+    void shouldHoldADepositThatOneNodeCannotTraceUntilItCan() throws Exception {
+        node.imitate(Quirk.TRACE_TIMEOUTS);
+        final String id = payAliceByContract();
+        assertCreditsBob();
+        assertThat(text(SET_ASIDE)).isEqualTo(id);
+        assertThat(text("SELECT amount" + OF_ALICE)).isEqualTo(Long.toString(ONE));
+        assertThat(balance(ALICE, ETH)).isZero();
+
+        node.imitate();
+        runUntil(() -> balance(ALICE, ETH), ONE);
+        runUntil(SET_ASIDE, "");
+        assertReconciled();
+    }
+
+    @Test
+    void shouldRememberWhatNoNodeCanTraceAndFindItsDepositWithAnotherNode() throws Exception {
+        node.imitate(Quirk.ERIGON_MISSING_TRACES);
+        restart("", node.url());
+        final String id = payAliceByContract();
+        assertCreditsBob();
+        restart();
+        runUntilItSays(id + " in block 1 is set aside");
+        assertThat(watch.health()).containsEntry("status", "DEGRADED");
+
+        restart("", anvil.url());
+        runUntil(() -> balance(ALICE, ETH), ONE);
+        runUntil(() -> watch.health().get("status"), "UP");
+        assertThat(exchange.deposits()).isEqualTo(2);
+        assertReconciled();
+    }
+
+    @Test
+    void shouldRetractADepositThatOneNodeInvented() throws Exception {
+        node.lie("debug_.*", OUTSIDE.toLowerCase(Locale.ROOT), address(ALICE));
+        payByContract(OUTSIDE);
+        assertCreditsBob();
+        node.beHonest();
+        runUntil("SELECT state" + OF_ALICE, "gone");
+        runUntil(() -> watch.health().get("alarm"), false);
+        assertThat(balance(ALICE, ETH)).isZero();
+        assertReconciled();
+    }
+
+    @Test
+    void shouldCorrectAnAmountThatOneNodeUnderstated() throws Exception {
+        node.lie("debug_.*", "(\"calls\":.*?\"value\":\"0x)d", "$11");
+        final String id = payAliceByContract();
+        assertCreditsBob();
+        assertThat(text(SET_ASIDE)).isEqualTo(id);
+        assertThat(balance(ALICE, ETH)).isZero();
+        node.beHonest();
+        runUntil(() -> balance(ALICE, ETH), ONE);
+        assertReconciled();
+    }
+
+    @Test
+    void shouldForgetADoubtWhoseBlockWasReplaced() throws Exception {
+        node.imitate(Quirk.TRACE_TIMEOUTS);
+        anvil.mine(3);
+        runUntil(SET_ASIDE, payAliceByContract());
+        anvil.call("anvil_reorg", 1, List.of());
+        runUntil(SET_ASIDE, "");
+        assertThat(text("SELECT state" + OF_ALICE)).isEqualTo("gone");
+    }
+
+    @Test
+    void shouldCreditAContractsPaymentAfterTheNodeHasPrunedItsTrace() throws Exception {
+        node.imitate(Quirk.PRUNED_HISTORY, Quirk.PRUNED_STATE);
+        restart("", node.url());
+        payAliceByContract();
+        runUntil("SELECT state" + OF_ALICE, "seen");
+        anvil.mine(130);
+        runUntil(() -> balance(ALICE, ETH), ONE);
+    }
+
+    private void assertCreditsBob() throws Exception {
+        anvil.pay(address(BOB), ETHER);
+        anvil.mine(3);
+        runUntil(() -> balance(BOB, ETH), ONE);
+    }
+
+    private String payAliceByContract() throws Exception {
+        return payByContract(address(ALICE));
+    }
+
+    private String payByContract(final String address) throws IOException {
+        return anvil.send(null, ETHER, "5f5f5f5f" + "47" + "73" + address.substring(2) + "5af1");
+    }
+}

@@ -1,0 +1,66 @@
+package io.unidatum.exchange.custody;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.network.ScriptedNode;
+import io.unidatum.exchange.network.SyntheticBitcoin;
+import io.unidatum.exchange.network.TestNetwork;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Small deposits, from an imitated node that prunes its blocks and does not serve its pool. */
+class SmallBitcoinDepositTest extends NetworkHarness {
+    private static final String STATES = "SELECT string_agg(state, ' ' ORDER BY block_height) FROM network_deposits";
+
+    private final SyntheticBitcoin chain = new SyntheticBitcoin();
+    private ScriptedNode node;
+
+    @Override
+    void prepare() throws Exception {
+        node = new ScriptedNode(chain, Duration.ZERO);
+        settings = TestNetwork.bitcoin(node.url(), "\"confirmations\": 1,");
+    }
+
+    @AfterEach
+    void stopNode() {
+        CloseHelper.close(node);
+    }
+
+    @Test
+    void shouldIgnoreOutputsThatCostMoreToSpendThanTheyAreWorth() throws Exception {
+        final List<Long> outputs = new ArrayList<>(Collections.nCopies(1_000, 294L));
+        outputs.addAll(List.of(999L, 1_000L, 100_000L));
+        chain.mine(address(ALICE), outputs, 1);
+        runUntil(STATES, "credited");
+        assertThat(balance(ALICE, BTC)).isEqualTo(101_000);
+        assertThat(text("SELECT count(*) FROM network_coins")).isEqualTo("2");
+        assertReconciled();
+    }
+
+    @Test
+    void shouldCreditADepositThatReachesTheMinimumAfterItsBlockWasPruned() throws Exception {
+        chain.mine(address(ALICE), List.of(20_000L, 40_000L), 1);
+        runUntil(STATES, "small");
+        chain.prune();
+        restart();
+        chain.mine(address(ALICE), List.of(50_000L), 1);
+        runUntil(() -> balance(ALICE, BTC), 110_000L);
+    }
+
+    @Test
+    void shouldNotBelieveTheRecordedAmountOfAPrunedDeposit() throws Exception {
+        chain.mine(address(ALICE), List.of(60_000L), 1);
+        runUntil(STATES, "small");
+        chain.prune();
+        execute("UPDATE network_deposits SET units = 90000, amount = 90000; UPDATE network_coins SET units = 90000");
+        chain.mine(address(ALICE), List.of(50_000L), 1);
+        runUntil(STATES, "due credited");
+        runFor(5);
+        assertThat(balance(ALICE, BTC)).isEqualTo(50_000);
+    }
+}

@@ -1,0 +1,94 @@
+package io.unidatum.exchange.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.network.SyntheticChain.Content;
+import io.unidatum.exchange.network.file.NetworkFile;
+import io.unidatum.exchange.testing.Slow;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Reads the largest blocks in a JVM with a quarter of the heap that the small profile gives the ledger. */
+class LargeBlockTest {
+    private static final String RECIPIENT = "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed";
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void shouldReadABlockOf200MillionGasOfEvents() throws Exception {
+        assertFindsTheDeposits(Content.EVENTS);
+    }
+
+    @Slow
+    @ParameterizedTest
+    @EnumSource(names = {"CALLS", "PAYMENTS", "TRANSACTIONS"})
+    void shouldReadOtherBlocksOf200MillionGas(final Content content) throws Exception {
+        assertFindsTheDeposits(content);
+    }
+
+    /** It has both the most outputs and the most bytes that a block can have. */
+    @Test
+    void shouldReadAFullBitcoinBlock() throws Exception {
+        final String address = TestNetwork.bitcoinAddress(1);
+        final SyntheticBitcoin chain = new SyntheticBitcoin();
+        chain.mine(address, Collections.nCopies(32_250, 1_000L), 3_000_000);
+        assertThat(read(chain, address)).contains("found [32250000 BTC]");
+    }
+
+    private void assertFindsTheDeposits(final Content content) throws Exception {
+        assertThat(read(new SyntheticChain(content, RECIPIENT, () -> 1), RECIPIENT))
+                .contains("found [1000000000000000000 ETH, 1000000 USD]");
+    }
+
+    private String read(final ScriptedNode.Script chain, final String address) throws Exception {
+        final Path output = folder.resolve("output");
+        try (ScriptedNode node = new ScriptedNode(chain, Duration.ZERO)) {
+            final Process reader = new ProcessBuilder(
+                            Path.of(System.getProperty("java.home"), "bin", "java")
+                                    .toString(),
+                            "-Xmx64m",
+                            "-XX:+UseSerialGC",
+                            "-XX:TieredStopAtLevel=1",
+                            "-XX:+ExitOnOutOfMemoryError",
+                            "-cp",
+                            System.getProperty("java.class.path"),
+                            Reader.class.getName(),
+                            node.url().toString(),
+                            address)
+                    .redirectErrorStream(true)
+                    .redirectOutput(output.toFile())
+                    .start();
+            try {
+                assertThat(reader.waitFor(3, TimeUnit.MINUTES)).isTrue();
+            } finally {
+                reader.destroyForcibly();
+            }
+        }
+        return Files.readString(output);
+    }
+
+    /** Prints what block 1 of a node pays to an address. */
+    static final class Reader {
+        public static void main(final String[] arguments) throws NodeException {
+            final URI url = URI.create(arguments[0]);
+            final String address = arguments[1];
+            final NetworkSettings settings =
+                    address.startsWith("0x") ? TestNetwork.settings(List.of(url), "") : TestNetwork.bitcoin(url, "");
+            final List<String> found = NetworkFile.open(settings, url).block(1).orElseThrow().arrivals().stream()
+                    .filter(arrival -> arrival.address().equals(address))
+                    .map(arrival -> arrival.units() + " " + arrival.asset())
+                    .toList();
+            System.out.println("found " + found);
+        }
+    }
+}
