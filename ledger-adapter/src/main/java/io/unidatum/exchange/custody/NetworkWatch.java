@@ -34,7 +34,7 @@ final class NetworkWatch implements Agent {
     private static final String VAULT = "vault";
 
     /** Hosted nodes charge for each request, so only one poll in this many happens while no money moves. */
-    private static final int POLLS_AT_REST = 4;
+    static final int POLLS_AT_REST = 4;
 
     private final NetworkSettings settings;
     private final CustodyContext context;

@@ -3,6 +3,7 @@ package io.unidatum.exchange.benchmarks.catalogue;
 import io.unidatum.exchange.benchmarks.Settings;
 import io.unidatum.exchange.benchmarks.book.BookProgram;
 import io.unidatum.exchange.benchmarks.book.FlowsProgram;
+import io.unidatum.exchange.benchmarks.chains.ChainsProgram;
 import io.unidatum.exchange.benchmarks.cluster.ClusterProgram;
 import io.unidatum.exchange.benchmarks.engine.EngineProgram;
 import io.unidatum.exchange.benchmarks.ledger.LedgerProgram;
@@ -151,6 +152,19 @@ public final class Benchmarks implements TaskCatalogue {
                         """,
                         SettlementProgram.class,
                         "-Xms512m -Xmx768m -XX:+UseG1GC"),
+                forked(
+                        "chains",
+                        "Blocks from two distant Ethereum nodes into PostgreSQL: catching up and keeping up",
+                        """
+                        BACKLOG     blocks to catch up with; default: 1000
+                        BLOCK_RATE  new blocks per second after that; default: 4
+                        DURATION_S  seconds to keep up for; default: 30
+                        DELAY_MS    round trip to each node; default: 100
+                        BUDGET      the network's requests_per_second; default: 0, no limit
+                        FOLDER      PostgreSQL's data, on the disk to measure; default: a temporary folder
+                        """,
+                        ChainsProgram.class,
+                        "-Xmx256m -XX:+UseSerialGC"),
                 forked(
                         "model",
                         "Random histories over all features: the state machine against the plain model, byte by byte",

@@ -1,0 +1,36 @@
+package io.unidatum.exchange.custody;
+
+import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.network.NodeException;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+
+/** Gives benchmarks the ledger's block reader without the cluster that credits need. Not thread safe. */
+public final class ScannedNetwork {
+    private final Nodes nodes;
+    private final BlockScanner scanner;
+    private final CustodyContext context = new CustodyContext();
+
+    /** Begins behind the newest block, with the deposit address of one account. */
+    public ScannedNetwork(final NetworkSettings settings, final DataSource dataSource, final int account)
+            throws SQLException, NodeException {
+        final Troubles troubles = new Troubles(settings.name());
+        final NetworkAddresses addresses = new NetworkAddresses(settings, troubles);
+        final Database database = new Database(dataSource);
+        database.transact(connection -> addresses.handOut(connection, account));
+        nodes = new Nodes(settings);
+        scanner = new BlockScanner(new NetworkSession(settings, nodes, addresses, database, troubles, context));
+    }
+
+    /** Polls the nodes once, records new blocks, and returns the height that has been read. */
+    public long step() throws SQLException, NodeException {
+        scanner.doWork(nodes.head());
+        return scanner.nextHeight() - 1;
+    }
+
+    /** How long after the start of the last step the ledger would begin the next, in ms. */
+    public long intervalMs() {
+        return scanner.isUpToDate() ? NetworkWatch.POLLS_AT_REST * context.pollMs : 0;
+    }
+}
