@@ -32,6 +32,8 @@ final class NetworkWatch implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(NetworkWatch.class);
     private static final String STALE = "stale";
     private static final String VAULT = "vault";
+    private static final String UNCONFIRMED =
+            "SELECT FROM network_deposits WHERE network = ? AND state = 'seen' LIMIT 1";
 
     /** Hosted nodes charge for each request, so only one poll in this many happens while no money moves. */
     static final int POLLS_AT_REST = 4;
@@ -187,10 +189,16 @@ final class NetworkWatch implements Agent {
         health = facts;
         if (work > 0) {
             busyUntilMs = nowMs + context.retryMs;
-        } else if (nowMs >= busyUntilMs && (blocks == 0 || scanner.isUpToDate())) {
+        } else if (nowMs >= busyUntilMs && (blocks == 0 || scanner.isUpToDate()) && mayRest()) {
             nextMs = nowMs + POLLS_AT_REST * context.pollMs;
         }
         return blocks + work;
+    }
+
+    /** A customer who waits for confirmations is served promptly, unless the operator has to save requests. */
+    private boolean mayRest() throws SQLException {
+        return settings.requestsPerSecond() > 0
+                || session.list(UNCONFIRMED, row -> true).isEmpty();
     }
 
     /** A node that stands still may be cut off on a chain of its own. */

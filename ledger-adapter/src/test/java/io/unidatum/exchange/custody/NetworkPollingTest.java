@@ -1,0 +1,42 @@
+package io.unidatum.exchange.custody;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.anvil.FaultyNode;
+import io.unidatum.exchange.ledger.fence.Terms;
+import io.unidatum.exchange.network.TestNetwork;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class NetworkPollingTest extends EthereumHarness {
+    @Override
+    String usual() {
+        return "\"confirmations\": 3,";
+    }
+
+    @Test
+    void shouldRestUnlessADepositAwaitsConfirmations() throws Exception {
+        assertThat(requestsOfASecondStep()).isZero();
+        anvil.pay(address(ALICE), ETHER);
+        assertThat(requestsOfASecondStep()).isOne();
+    }
+
+    private long requestsOfASecondStep() throws IOException {
+        final CustodyContext context = new CustodyContext();
+        context.pollMs = TimeUnit.HOURS.toMillis(1);
+        final CommittedSequence committed = new CommittedSequence();
+        committed.onCommitted(exchange.sequence());
+        try (FaultyNode node = new FaultyNode(anvil)) {
+            watch.onClose();
+            watch = new NetworkWatch(TestNetwork.settings(List.of(node.url()), usual()), context, committed);
+            watch.start(dataSource, Terms.always(), exchange);
+            watch.doWork();
+            assertThat(watch.health()).containsEntry("status", "UP");
+            final long before = node.requests();
+            watch.doWork();
+            return node.requests() - before;
+        }
+    }
+}
