@@ -26,6 +26,7 @@ import picocli.CommandLine.Spec;
             WithdrawalActions.Listing.class,
             WithdrawalActions.EndWithdrawal.class,
             ChecksAction.class,
+            HeldActions.class,
             PeopleActions.class,
             MarketActions.CreateAsset.class,
             MarketActions.CreateInstrument.class,

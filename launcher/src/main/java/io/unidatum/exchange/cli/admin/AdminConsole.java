@@ -4,6 +4,7 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import io.unidatum.exchange.client.ClusterClientStatus;
 import io.unidatum.exchange.client.view.ExchangeView;
+import io.unidatum.exchange.ledger.held.HeldDecisions;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import java.io.PrintWriter;
@@ -31,7 +32,7 @@ public final class AdminConsole implements AutoCloseable {
     private static final String ADMIN = "admin";
 
     /** Setting a new exchange up takes keys and files of the operator's machine; the page has searches of its own. */
-    private static final Set<String> NOT_HERE = Set.of("init", "find", "requests");
+    private static final Set<String> NOT_HERE = Set.of("init", "find", "requests", "list");
 
     private final SettingSource source;
     private final List<ActionForm> forms;
@@ -146,6 +147,11 @@ public final class AdminConsole implements AutoCloseable {
     /** Customers that wait for a decision, and all open withdrawals with the decisions on them. */
     public List<Check> checks() {
         return checks.checks();
+    }
+
+    /** What custody has set aside. */
+    public List<HeldDecisions.Entry> held() {
+        return checks.held();
     }
 
     /** The id, in hex, under which a deposit or a payment with this reference is booked. */

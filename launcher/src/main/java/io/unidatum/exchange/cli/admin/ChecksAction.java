@@ -5,6 +5,8 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.LooksAtRunning;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.client.view.ExchangeView;
+import io.unidatum.exchange.ledger.held.HeldDecisions;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import javax.sql.DataSource;
@@ -85,6 +87,14 @@ final class ChecksAction extends AdminAction implements LooksAtRunning {
     List<Check> checks() {
         try {
             return records().list();
+        } catch (final SQLException ex) {
+            throw postgres.unusable(ex);
+        }
+    }
+
+    List<HeldDecisions.Entry> held() {
+        try (Connection connection = database().getConnection()) {
+            return HeldDecisions.list(connection);
         } catch (final SQLException ex) {
             throw postgres.unusable(ex);
         }

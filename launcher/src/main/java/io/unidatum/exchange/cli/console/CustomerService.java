@@ -115,6 +115,7 @@ final class CustomerService {
         final Map<String, Object> answer =
                 new HashMap<>(records.ask(call.person(), List.of("open-requests"), Map.of()));
         answer.put("checks", console.checks());
+        answer.put("held", console.held());
         return answer;
     }
 

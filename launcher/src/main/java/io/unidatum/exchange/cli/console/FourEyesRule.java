@@ -34,6 +34,9 @@ final class FourEyesRule {
         if (action.equals("people close")) {
             return "it cannot be undone";
         }
+        if (action.startsWith("held ")) {
+            return "it decides on a held item";
+        }
         if (movement == null) {
             return null;
         }

@@ -33,6 +33,8 @@ enum Role {
             Map.entry("announce", SUPPORT),
             Map.entry("retract", SUPPORT),
             Map.entry("checks", TREASURY),
+            Map.entry("held release", TREASURY),
+            Map.entry("held reject", TREASURY),
             Map.entry("create-account", SUPPORT),
             Map.entry("sub-account", SUPPORT),
             Map.entry("set-account", SUPPORT),

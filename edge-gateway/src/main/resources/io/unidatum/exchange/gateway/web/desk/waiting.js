@@ -1,4 +1,4 @@
-// What waits for a decision: requests for a second person, checks, and what support and customers have asked for.
+// What waits for a decision: requests for a second person, held items, checks, and what support and customers have asked for.
 
 import { h, notify } from '../dom.js';
 import { form } from '../forms.js';
@@ -52,11 +52,19 @@ const check = (row) => entry(`${row.what}-${row.which}`, `${row.what === 'custom
 
 const wish = (row) => entry(`wish-${row.id}`, linked(`${KINDS[row.kind]} of account ${row.account}${row.email ? ` to ${row.email}` : ''}`), `${row.asked_by}: ${row.reason}`, ...decisions(row));
 
+function heldItem({ number, kind, subject, reason, detail }) {
+  const values = { ITEM: String(number) };
+  const isPause = kind === 'PAUSE';
+  return entry(`held-${number}`, linked(`Held: ${subject}`), `${capital(reason)}: ${detail}`,
+    offer(isPause ? 'Resume' : 'Release', 'held release', values), !isPause && offer('Reject', 'held reject', values));
+}
+
 const list = (entries) => entries.length > 0 && h('ul', { class: 'entries' }, ...entries);
 
 export const approvals = () => live('approvals', (requests) => list(requests.map(approval)));
 
-export const checks = () => seesCustomers() && live('checks', (answer) => list([...answer.checks.filter(({ state }) => state === 'waiting').map(check),
+export const checks = () => seesCustomers() && live('checks', (answer) => list([...answer.held.map(heldItem),
+  ...answer.checks.filter(({ state }) => state === 'waiting').map(check),
   ...answer['open-requests'].filter((row) => !row.approved_by).map(wish)]));
 
 export const requests = (rows) => table('Requests of support and customers', ['What', 'Account', 'State', 'Requested by', 'Approved by', 'Takes effect', 'Reason', ''], rows.map((row) => [

@@ -98,6 +98,8 @@ const ACTIONS = {
   'people approve': { topic: null, title: 'Approve a request', about: 'Approves what somebody else has asked for.' },
   'people reject': { topic: null, title: 'Reject a request' },
   checks: { topic: null, title: 'Decide on a check', about: '', fields: { WHAT: ['Check of'], WHICH: ['Which'] } },
+  'held release': { topic: null, title: 'Release a held item', fields: { ITEM: ['Item'] } },
+  'held reject': { topic: null, title: 'Reject a held item', fields: { ITEM: ['Item'] } },
 
   deposit: { topic: 'Money', title: 'Book a deposit', about: 'Credits money that has arrived outside the networks, such as at a bank.',
     fields: { AMOUNT: ['Amount', ''], '--id': ['Reference', 'The bank’s reference or the transaction. Each is credited only once.'] } },
