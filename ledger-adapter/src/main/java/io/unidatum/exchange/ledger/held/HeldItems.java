@@ -13,6 +13,14 @@ import org.slf4j.LoggerFactory;
  * {@link HeldDecisions} records.
  */
 public final class HeldItems {
+    /**
+     * An SQL condition for the row {@code h}, which may be missing: the item is not held, or its retry is due. Its
+     * parameter is the first pause in ms, which doubles six times.
+     */
+    public static final String IS_DUE = """
+            (h.state IS DISTINCT FROM 'held'
+              OR h.checked_at + ? * 2 ^ least(h.attempts - 1, 6) * interval '1 ms' <= clock_timestamp())""";
+
     private static final Logger LOGGER = LoggerFactory.getLogger(HeldItems.class);
     private static final String OF_ITEM = " WHERE kind = ? AND item = ?";
 

@@ -4,6 +4,9 @@ import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;
 import io.unidatum.exchange.ledger.cluster.RequestId;
+import io.unidatum.exchange.ledger.held.HeldItem;
+import io.unidatum.exchange.ledger.held.HeldItem.State;
+import io.unidatum.exchange.ledger.held.HeldItems;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.settlement.TransferService;
@@ -21,16 +24,19 @@ import org.slf4j.LoggerFactory;
 /**
  * Has deposits that lie deep enough credited, each by a command with the transaction's id, which the cluster carries
  * out once, for ever. Credited in the records is what the books say, see settlement's windows; until then a deposit is
- * asked for again. What nobody can be credited with is set aside with the reason.
+ * asked for again. What nobody can be credited with is set aside with the reason, and what the address's balance does
+ * not cover is held.
  */
 final class DepositCredits {
     private static final Logger LOGGER = LoggerFactory.getLogger(DepositCredits.class);
     static final String DUE = """
-            SELECT d.tx_id, d.account_id, d.amount, a.asset_id
+            SELECT d.tx_id, d.account_id, d.amount, a.asset_id, d.address, h.state
             FROM chain_deposits d JOIN chain_scan s USING (chain) JOIN assets a ON a.name = 'DEC'
+              LEFT JOIN held_items h ON h.kind = 'deposit' AND h.item = d.tx_id
             WHERE d.state = 'pending' AND d.chain = ? AND s.next_height - d.block_height >= ?
-              AND NOT EXISTS (SELECT FROM deposits l WHERE l.deposit_id = decode(d.tx_id, 'hex'))
-            ORDER BY d.block_height, d.tx_id LIMIT 64""";
+              AND NOT EXISTS (SELECT FROM deposits l WHERE l.deposit_id = decode(d.tx_id, 'hex')) AND %s
+            ORDER BY CASE h.state WHEN 'held' THEN h.checked_at END NULLS FIRST, d.block_height, d.tx_id
+            LIMIT 64""".formatted(HeldItems.IS_DUE);
     /** What will not become otherwise by asking again. */
     private static final Set<RejectReason> FINAL =
             EnumSet.of(RejectReason.UNKNOWN_ACCOUNT, RejectReason.RESERVED_ACCOUNT, RejectReason.BALANCE_OVERFLOW);
@@ -38,6 +44,7 @@ final class DepositCredits {
     private final FundsContext context;
     private final TransferService transfers;
     private final ClusterCommands commands;
+    private final DepositCover cover;
     private final Map<String, String> unclaimed = new LinkedHashMap<>();
     private long nextMs;
 
@@ -45,6 +52,7 @@ final class DepositCredits {
         this.context = context;
         this.transfers = transfers;
         this.commands = commands;
+        cover = new DepositCover(transfers);
     }
 
     int doWork(final long nowMs) throws SQLException {
@@ -52,6 +60,9 @@ final class DepositCredits {
         if (!unclaimed.isEmpty()) {
             transfers.database().transact(this::setAside);
             unclaimed.clear();
+        }
+        if (cover.collect() > 0) {
+            nextMs = nowMs;
         }
         if (nowMs < nextMs || !transfers.isTrusted()) {
             return work;
@@ -61,7 +72,9 @@ final class DepositCredits {
         if (all.isEmpty()) {
             commands.trouble(null);
         }
-        for (final Due due : all) {
+        all.stream().filter(Due::isRejected).forEach(due -> unclaimed.put(due.txId(), "refused by the operator"));
+        cover.request(all.stream().filter(due -> !due.isRejected()).toList());
+        for (final Due due : all.stream().filter(cover::covers).toList()) {
             work += commands.send(
                     due.txId(),
                     AdapterCommands.deposit(
@@ -95,9 +108,16 @@ final class DepositCredits {
         return Sql.list(
                 connection,
                 DUE,
-                row -> new Due(row.getString(1), row.getLong(2), row.getLong(3), row.getInt(4)),
+                row -> new Due(
+                        row.getString(1),
+                        row.getLong(2),
+                        row.getLong(3),
+                        row.getInt(4),
+                        row.getString(5),
+                        row.getString(6) == null ? null : State.of(row.getString(6))),
                 transfers.chain(),
-                context.depositConfirmations);
+                context.depositConfirmations,
+                context.retryMs);
     }
 
     private Void setAside(final Connection connection) throws SQLException {
@@ -109,5 +129,14 @@ final class DepositCredits {
         return null;
     }
 
-    private record Due(String txId, long account, long amount, int assetId) {}
+    /** A deposit with enough confirmations; its hold is null if it has none. */
+    record Due(String txId, long account, long amount, int assetId, String address, State hold) {
+        boolean isRejected() {
+            return hold == State.REJECTED;
+        }
+
+        HeldItem item() {
+            return HeldItem.deposit(txId, "decoin", account, "DEC", amount);
+        }
+    }
 }

@@ -5,6 +5,10 @@ import static io.unidatum.exchange.settlement.funds.FundsHarness.FIRST;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.devnet.DevnetFaults.Fault;
+import io.unidatum.exchange.ledger.held.HeldDecisions;
+import io.unidatum.exchange.ledger.held.HeldItem.State;
+import java.sql.Connection;
+import java.sql.SQLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -184,6 +188,40 @@ class DepositTest {
         harness.runUntil("swept", () -> harness.isAtRest() && harness.balance(address) == 0);
         assertThat(harness.ledger(FIRST)).isEqualTo(113 * DEC);
         harness.assertChainEqualsLedger();
+    }
+
+    @Test
+    void shouldHoldATransferThatTheBalanceDoesNotCoverAndCreditTheOthers() throws Exception {
+        harness.start();
+        final String address = harness.depositAddress(FIRST);
+        harness.pay(address, 10 * DEC);
+        runUntilCredited(1);
+        harness.execute("""
+                INSERT INTO chain_deposits (tx_id, chain, account_id, address, sender, amount, block_height, state)
+                SELECT repeat('a', 64), chain, account_id, address, sender, amount, block_height, 'pending'
+                FROM chain_deposits""");
+        runUntilHeld();
+        harness.pay(address, DEC);
+        runUntilCredited(2);
+
+        decide(State.RELEASED);
+        runUntilHeld();
+        decide(State.REJECTED);
+        harness.runUntil(
+                "rejected", () -> harness.number("SELECT count(*) FROM chain_deposits WHERE state = 'unclaimed'") == 1);
+        assertThat(harness.ledger(FIRST)).isEqualTo(111 * DEC);
+    }
+
+    private void runUntilHeld() {
+        harness.runUntil("held", () -> harness.number("SELECT count(*) FROM held_items_open") == 1);
+    }
+
+    private void decide(final State decision) throws SQLException {
+        try (Connection connection = harness.dataSource().getConnection()) {
+            final long number = HeldDecisions.list(connection).get(0).number();
+            HeldDecisions.decide(connection, number, decision, "ann", "");
+            HeldDecisions.decide(connection, number, decision, "ben", "");
+        }
     }
 
     private void runUntilCredited(final int count) {

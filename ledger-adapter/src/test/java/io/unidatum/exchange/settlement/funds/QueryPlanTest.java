@@ -29,7 +29,7 @@ class QueryPlanTest {
                     prepare(statement, "undecided", "", String.format(WithdrawalChecks.UNDECIDED, "NULL::text", ""));
                     prepare(statement, "refused", "", String.format(WithdrawalChecks.REFUSED, ""));
                     prepare(statement, "unswept", "(bigint)", Sweeps.UNSWEPT);
-                    prepare(statement, "due", "(integer, bigint)", DepositCredits.DUE);
+                    prepare(statement, "due", "(integer, bigint, bigint)", DepositCredits.DUE);
                     prepare(
                             statement,
                             "waiting",
@@ -37,7 +37,7 @@ class QueryPlanTest {
                             MissingBlocks.WAITING);
                     statement.execute("EXECUTE paid (1, 1, 1, 1); EXECUTE unpaid (0); EXECUTE unswept (1);"
                             + " EXECUTE undecided; EXECUTE refused;"
-                            + " EXECUTE due (1, 1); EXECUTE waiting (6, 1, 1, 1, 1, 6)");
+                            + " EXECUTE due (1, 1, 1); EXECUTE waiting (6, 1, 1, 1, 1, 6)");
                 }
                 return null;
             });
@@ -54,7 +54,7 @@ class QueryPlanTest {
                     assertThat(mostRows(statement, "undecided")).isLessThan(100);
                     assertThat(mostRows(statement, "refused")).isLessThan(100);
                     assertThat(mostRows(statement, "unswept (1)")).isLessThan(100);
-                    assertThat(mostRows(statement, "due (1, 1)")).isLessThan(100);
+                    assertThat(mostRows(statement, "due (1, 1, 1)")).isLessThan(100);
                     assertThat(mostRows(statement, "waiting (6, 1, 1, 1, 1, 6)"))
                             .isLessThan(100);
                 }
