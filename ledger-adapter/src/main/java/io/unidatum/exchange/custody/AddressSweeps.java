@@ -33,7 +33,7 @@ final class AddressSweeps {
 
     /** What is not certain yet, or was refused, stays where it is. */
     private static final String STAYS = """
-            SELECT coalesce(sum(units), 0) FROM network_deposits
+            SELECT coalesce(sum(units - missing_units), 0) FROM network_deposits
             WHERE network = ? AND account_id = ? AND asset = ? AND state IN ('seen', 'small', 'due', 'unclaimed')""";
 
     private static final String SWEPT = """

@@ -68,6 +68,9 @@ final class BlockRecords {
         final long account = agreed.accounts().get(deposit.address());
         final boolean isRecorded = DepositRecords.record(
                 connection, session.settings(), agreed.block().height(), account, deposit);
+        if (isRecorded) {
+            DepositSeals.seal(connection, session, deposit, agreed.block().hash());
+        }
         flows.deposit(deposit, isRecorded);
         return isRecorded;
     }

@@ -7,6 +7,8 @@ import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.ledger.cluster.RequestId;
 import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.ledger.held.HeldItem;
+import io.unidatum.exchange.ledger.held.HeldItems;
 import io.unidatum.exchange.network.address.Destination;
 import io.unidatum.exchange.network.keys.Secp256k1;
 import io.unidatum.exchange.protocol.Decimal8;
@@ -35,9 +37,20 @@ final class CustodianBooks {
             FROM withdrawals w JOIN assets a USING (asset_id)
             WHERE w.state = 1 AND a.name <> ALL (?) AND w.withdrawal_id > ?
               AND (SELECT c.state FROM withdrawal_checks c WHERE c.withdrawal_id = w.withdrawal_id) = 'accepted'
+              AND NOT EXISTS (SELECT FROM held_items h
+                WHERE h.kind = 'withdrawal' AND h.item = w.withdrawal_id::text AND h.state <> 'released')
             ORDER BY w.withdrawal_id LIMIT\s""" + PAGE;
+
+    /** {@link WithdrawalChecks} then gives the money back. */
+    private static final String REFUSE_REJECTED = """
+            UPDATE withdrawal_checks c
+            SET state = 'refused', reason = h.reason, decided_by = h.approved_by, decided_at = now()
+            FROM withdrawals w JOIN held_items h ON h.kind = 'withdrawal' AND h.item = w.withdrawal_id::text
+            WHERE w.state = 1 AND h.network IS NULL AND h.state = 'rejected'
+              AND c.withdrawal_id = w.withdrawal_id AND c.state <> 'refused'""";
+
     private static final String ONE = """
-            SELECT w.account_id, a.name, w.state FROM withdrawals w JOIN assets a USING (asset_id)
+            SELECT w.account_id, a.name, w.state, w.amount FROM withdrawals w JOIN assets a USING (asset_id)
             WHERE w.withdrawal_id = ?""";
 
     private final CommandGateway gateway;
@@ -105,6 +118,7 @@ final class CustodianBooks {
 
     /** Withdrawals that may be paid now, and that the exchange does not pay itself. */
     JsonAnswer withdrawals(final long after) throws SQLException {
+        database.byIndex(connection -> Sql.change(connection, REFUSE_REJECTED));
         final List<Map<String, Object>> open = database.byIndex(connection -> Sql.list(
                 connection,
                 OPEN,
@@ -125,17 +139,21 @@ final class CustodianBooks {
         return JsonAnswer.ok(Map.of("withdrawals", open));
     }
 
-    /** Ends a withdrawal as completed or failed. */
+    /** Ends a withdrawal as completed or failed, or holds it for the operators. */
     JsonAnswer end(final long id, final JsonNode request) throws SQLException {
-        final String status = text(request, "status", "completed|failed");
+        final String status = text(request, "status", "completed|failed|held");
         final boolean isCompleted = "completed".equals(status);
+        final boolean isHeld = "held".equals(status);
         final String transaction = request.path("transaction_id").asText("");
         if (!transaction.matches("((0x)?[0-9a-fA-F]{64})?")) {
             throw new IllegalArgumentException("transaction_id must have 64 hex digits, or be left out");
         }
         final String reason = isCompleted ? "" : text(request, "reason", "[ -~]{1,64}");
-        final Withdrawal withdrawal = database.byIndex(connection ->
-                Sql.find(connection, ONE, row -> new Withdrawal(row.getLong(1), row.getString(2), row.getInt(3)), id));
+        final Withdrawal withdrawal = database.byIndex(connection -> Sql.find(
+                connection,
+                ONE,
+                row -> new Withdrawal(row.getLong(1), row.getString(2), row.getInt(3), row.getLong(4)),
+                id));
         if (withdrawal == null) {
             return JsonAnswer.error(404, "UNKNOWN_WITHDRAWAL", "there is no withdrawal " + id);
         }
@@ -144,9 +162,14 @@ final class CustodianBooks {
                     409, "NOT_YOURS", "the exchange pays withdrawals of " + withdrawal.asset() + " itself");
         }
         if (withdrawal.state() != 1) {
-            return isCompleted == (withdrawal.state() == COMPLETED)
+            return !isHeld && isCompleted == (withdrawal.state() == COMPLETED)
                     ? JsonAnswer.ok(Map.of("status", status))
                     : JsonAnswer.error(409, "ENDED_OTHERWISE", "withdrawal " + id + " has already ended otherwise");
+        }
+        if (isHeld) {
+            return hold(
+                    HeldItem.withdrawal(id, null, withdrawal.account(), withdrawal.asset(), withdrawal.amount()),
+                    reason);
         }
         final String digits = "0".repeat(64) + transaction.replaceFirst("^0x", "");
         final AdapterCommand command = isCompleted
@@ -158,6 +181,14 @@ final class CustodianBooks {
             return JsonAnswer.error(503, "NOT_YET", "the ledger has not got there yet: send it again");
         }
         return result.accepted() ? JsonAnswer.ok(Map.of("status", status)) : refused(result);
+    }
+
+    private JsonAnswer hold(final HeldItem item, final String reason) throws SQLException {
+        database.change(connection -> {
+            HeldItems.reopen(connection, item);
+            HeldItems.hold(connection, item, reason, "the custodian has not paid it");
+        });
+        return JsonAnswer.ok(Map.of("status", "held"));
     }
 
     private CommandResult execute(final AdapterCommand command, final RequestId id) {
@@ -176,5 +207,5 @@ final class CustodianBooks {
         return text;
     }
 
-    private record Withdrawal(long account, String asset, int state) {}
+    private record Withdrawal(long account, String asset, int state, long amount) {}
 }

@@ -37,6 +37,7 @@ public final class Custody implements LedgerCompanion {
     private final CommittedSequence committed = new CommittedSequence();
     private final CustodyEndpoints endpoints;
     private final CustodianApi custodian;
+    private final HeldItemCounts held;
     private final Set<String> paidHere = new HashSet<>();
     private final List<NetworkWatch> watches;
     private final Map<NetworkWatch, Watchdog> watchdogs = new HashMap<>();
@@ -55,6 +56,7 @@ public final class Custody implements LedgerCompanion {
         this.context = context;
         watches = new ArrayList<>();
         custodian = new CustodianApi(context.custodianSecret);
+        held = new HeldItemCounts(context.retryMs);
         for (final NetworkSettings network : context.networks) {
             if (context.routes.stream().anyMatch(route -> network.asset(route.asset()) != null)) {
                 throw new IllegalArgumentException(network.name() + " cannot have DEC while DeCoin pays it");
@@ -104,6 +106,8 @@ public final class Custody implements LedgerCompanion {
         final ClusterCommands refusals = new ClusterCommands(
                 context.guard(gateway), executor, context.retryMs, context.commandTimeoutMs, () -> {}, () -> {});
         run(screening.watch(new OtherChecks(context, refusals, dataSource, terms)));
+        held.start(dataSource);
+        run(held);
         for (final NetworkWatch watch : watches) {
             watch.start(dataSource, terms, gateway);
             run(watchdogs.get(watch).watch(watch));
@@ -144,6 +148,7 @@ public final class Custody implements LedgerCompanion {
 
     @Override
     public void measure(final Metrics metrics) {
+        held.measure(metrics);
         screening.measure(metrics);
         watchdogs.values().forEach(watchdog -> watchdog.measure(metrics));
         final FactMetrics facts = new FactMetrics(metrics, this::health);

@@ -3,9 +3,11 @@ package io.unidatum.exchange.custody;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.OperatorChecks;
 import io.unidatum.exchange.runtime.settings.Setting;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +59,21 @@ public final class CustodyContext {
 
     /** How long a read waits for the sequence that it is to see. */
     public long readWaitMs = 2_000;
+
+    private byte[] sealKey;
+
+    /** Derives the key of {@link DepositSeals}. Ed25519 is deterministic, so it is the same after a restart. */
+    public void sealWith(final Ed25519Key adapterKey) {
+        sealKey = adapterKey.sign("key of deposit seals".getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /** Without the adapter's key, seals last only as long as this process. */
+    synchronized byte[] sealKey() {
+        if (sealKey == null) {
+            sealWith(Ed25519Key.generate());
+        }
+        return sealKey;
+    }
 
     /** The cluster for everybody but the networks' own threads. */
     public CommandGateway guard(final CommandGateway cluster) {

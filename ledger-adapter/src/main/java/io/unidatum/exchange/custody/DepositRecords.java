@@ -25,13 +25,17 @@ final class DepositRecords {
             INSERT INTO network_deposits AS d (deposit_id, network, transaction_id, address, account_id, asset, units,
               amount, is_mined, block_height, state, reason) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?::bigint, ?, ?)
             ON CONFLICT (deposit_id) DO UPDATE SET block_height = excluded.block_height, units = excluded.units,
-              amount = excluded.amount, swept_height = NULL,
+              amount = CASE WHEN d.state IN ('gone', 'waiting') THEN excluded.amount ELSE d.amount END,
+              missing_units = CASE WHEN d.state = 'gone' THEN 0 ELSE d.missing_units END, swept_height = NULL,
               state = CASE WHEN d.state IN ('gone', 'waiting') THEN excluded.state
                 WHEN d.state IN ('lost', 'written_off') THEN 'due' ELSE d.state END
             WHERE d.state IN ('gone', 'waiting') OR excluded.block_height IS NOT NULL AND d.units = excluded.units""";
 
+    /** A deposit that is due may be on its way to the books, unless it is held. */
     private static final String REPLACED = """
-            UPDATE network_deposits SET state = CASE WHEN state IN ('due', 'credited') THEN 'lost' ELSE 'gone' END
+            UPDATE network_deposits SET state = CASE WHEN state = 'credited' OR state = 'due' AND NOT EXISTS
+                (SELECT FROM held_items_open WHERE kind = 'deposit' AND item = encode(deposit_id, 'hex'))
+              THEN 'lost' ELSE 'gone' END
             WHERE network = ? AND block_height >= ? AND state IN ('seen', 'small', 'due', 'credited', 'unclaimed')""";
 
     private static final String NOT_SWEPT =

@@ -52,6 +52,7 @@ final class DoubtRetries implements AutoCloseable {
         final int work = reading != null && reading.isDone() ? collect() : 0;
         if (nowMs >= nextMs) {
             nextMs = nowMs + session.context().retryMs;
+            HeldBlocks.update(session);
             if (report() && reading == null) {
                 begin();
             }

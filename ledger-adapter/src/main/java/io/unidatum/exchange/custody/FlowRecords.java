@@ -12,8 +12,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Writes down what transactions do to the exchange's addresses: what the operator puts in, what leaves, and what fees
@@ -21,11 +23,11 @@ import java.util.Map;
  */
 final class FlowRecords {
     private static final String RECORD = """
-            INSERT INTO network_flows (network, transaction_id, asset, block_height, at_addresses, reserve, paid, cost)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?::numeric)
+            INSERT INTO network_flows (network, transaction_id, asset, block_height, at_addresses, reserve, paid, cost,
+              deposit_address) VALUES (?, ?, ?, ?, ?, ?, ?, ?::numeric, ?)
             ON CONFLICT (network, transaction_id, asset) DO UPDATE SET block_height = excluded.block_height,
               at_addresses = excluded.at_addresses, reserve = excluded.reserve, paid = excluded.paid,
-              cost = excluded.cost""";
+              cost = excluded.cost, deposit_address = excluded.deposit_address""";
 
     private final NetworkSession session;
     private final Map<List<String>, Flow> flows = new HashMap<>();
@@ -75,6 +77,11 @@ final class FlowRecords {
                     flow.net = flow.net.add(change.units());
                 }
                 flow.atAddresses = isAtAddress ? flow.atAddresses.add(change.units()) : flow.atAddresses;
+                if (isAtAddress && change.isFee()) {
+                    flow.sender = change.address();
+                } else if (isAtAddress && change.units().signum() > 0) {
+                    flow.funded.add(change.address());
+                }
                 flow.isFromCold |= change.units().signum() < 0
                         && change.address().equals(session.own().cold());
             }
@@ -89,6 +96,7 @@ final class FlowRecords {
     void deposit(final Arrival arrival, final boolean isRecorded) {
         final Flow flow = flow(arrival.transaction(), arrival.asset());
         flow.net = flow.net.subtract(arrival.units());
+        flow.funded.remove(arrival.address());
         flow.atAddresses = isRecorded ? flow.atAddresses : flow.atAddresses.subtract(arrival.units());
     }
 
@@ -107,7 +115,8 @@ final class FlowRecords {
                         new BigDecimal(flow.atAddresses),
                         isPaid ? BigDecimal.ZERO : new BigDecimal(flow.net),
                         isPaid ? new BigDecimal(flow.net.negate()) : BigDecimal.ZERO,
-                        flow.cost == null ? null : new BigDecimal(flow.cost));
+                        flow.cost == null ? null : new BigDecimal(flow.cost),
+                        flow.cost == null ? null : flow.depositAddress());
             }
         }
     }
@@ -123,5 +132,15 @@ final class FlowRecords {
         private BigInteger atAddresses = BigInteger.ZERO;
         private BigInteger cost;
         private boolean isFromCold;
+
+        /** The deposit address that has sent the transaction; null if none has. */
+        private String sender;
+
+        /** Deposit addresses that gained something that is no deposit. */
+        private final Set<String> funded = new HashSet<>();
+
+        String depositAddress() {
+            return sender != null ? sender : funded.stream().findAny().orElse(FlowAttribution.NONE);
+        }
     }
 }

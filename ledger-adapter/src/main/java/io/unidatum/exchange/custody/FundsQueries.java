@@ -28,17 +28,18 @@ final class FundsQueries {
               d.amount::numeric AS amount, d.address,
               CASE WHEN l.deposit_id IS NULL THEN d.state ELSE 'credited' END AS status,
               greatest(0, s.next_height - d.block_height) AS confirmations, d.seen_at, l.credited_at, l.sequence,
-              d.reason, false AS is_mined
+              coalesce(held_reason('deposit', d.tx_id), d.reason) AS reason, false AS is_mined
             FROM chain_deposits d LEFT JOIN chain_scan s USING (chain)
               LEFT JOIN deposits l ON l.deposit_id = decode(d.tx_id, 'hex')
             WHERE d.account_id = ? AND (?::text IS NULL OR (d.seen_at, d.tx_id) < (SELECT seen_at, id FROM point))
             ORDER BY d.seen_at DESC, d.tx_id DESC LIMIT ?)
             UNION ALL
-            (SELECT encode(n.deposit_id, 'hex'), n.transaction_id, n.network, n.asset, n.amount,
+            (SELECT encode(n.deposit_id, 'hex'), n.transaction_id, n.network, n.asset, coalesce(l.amount, n.amount),
               n.address, CASE WHEN l.deposit_id IS NOT NULL THEN 'credited' WHEN n.state = 'unclaimed' THEN n.state
                 ELSE 'pending' END, greatest(0, s.next_height - n.block_height), n.seen_at, l.credited_at, l.sequence,
               CASE n.state WHEN 'small' THEN 'below the smallest deposit: credited together with the next ones'
-                WHEN 'due' THEN CASE WHEN n.decision = 'waiting' THEN 'waiting for the operator' END
+                WHEN 'due' THEN CASE WHEN n.decision = 'waiting' THEN 'waiting for the operator'
+                  ELSE held_reason('deposit', encode(n.deposit_id, 'hex')) END
                 ELSE n.reason END, n.is_mined
             FROM network_deposits n LEFT JOIN network_scans s USING (network)
               LEFT JOIN deposits l ON l.deposit_id = n.deposit_id
@@ -49,7 +50,8 @@ final class FundsQueries {
 
     private static final String WITHDRAWALS = """
             SELECT withdrawal_id, asset, amount, fee, address, status, network,
-              coalesce(booked, sent) AS transaction_id, why AS reason, requested_at, ended_at,
+              coalesce(booked, sent) AS transaction_id, requested_at, ended_at,
+              coalesce(held_reason('withdrawal', withdrawal_id::text), why) AS reason,
               greatest(requested_sequence, ended_sequence) AS sequence
             FROM (SELECT w.*, a.name AS asset,
                 CASE w.state WHEN 2 THEN 'completed' WHEN 3 THEN 'failed'

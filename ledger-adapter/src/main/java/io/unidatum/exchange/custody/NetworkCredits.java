@@ -1,67 +1,60 @@
 package io.unidatum.exchange.custody;
 
 import io.unidatum.exchange.client.CommandResult;
+import io.unidatum.exchange.ledger.cluster.AdapterCommand;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;
 import io.unidatum.exchange.ledger.cluster.RequestId;
-import io.unidatum.exchange.network.Arrival;
-import io.unidatum.exchange.network.Block;
-import io.unidatum.exchange.network.Confirmations;
+import io.unidatum.exchange.ledger.held.HeldItem.State;
+import io.unidatum.exchange.ledger.held.HeldItems;
 import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
-import io.unidatum.exchange.runtime.OperatorChecks;
-import io.unidatum.exchange.runtime.OperatorChecks.Answer;
 import io.unidatum.exchange.runtime.OperatorChecks.Decision;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.order.RejectReason;
-import java.sql.ResultSet;
+import java.math.BigInteger;
 import java.sql.SQLException;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has a network's deposits credited once their blocks are certain, each under an id of its own, which the cluster
- * credits once, for ever. Every deposit is read from each node again before that, so that no row in PostgreSQL creates
- * money. Not thread safe.
+ * Credits a network's confirmed deposits, each under an id that the cluster accepts once, for ever. A deposit that does
+ * not pass {@link DepositVerifier} is held and retried, while the others go on. Not thread safe.
  */
 final class NetworkCredits {
     private static final Logger LOGGER = LoggerFactory.getLogger(NetworkCredits.class);
-    private static final int MAX_ASKED = 16;
     private static final String LOST = "lost";
-    private static final String ROWS = """
-            SELECT encode(deposit_id, 'hex'), account_id, block_height, transaction_id, address, asset, units, is_mined,
-              decision, (SELECT asset_id FROM assets WHERE name = asset)
-            FROM network_deposits WHERE network = ? AND state =\s""";
-    private static final String SEEN = ROWS + "'seen' ORDER BY block_height";
-    private static final String DUE =
-            ROWS + "'due' AND decision IS DISTINCT FROM 'waiting' ORDER BY block_height LIMIT 1000";
-    private static final String CERTAIN = """
-            UPDATE network_deposits SET state = CASE WHEN amount < ? THEN 'small' ELSE 'due' END
-            WHERE deposit_id = decode(?, 'hex')""";
-    private static final String ENOUGH = """
-            WITH own AS (SELECT * FROM network_deposits WHERE account_id = ? AND network = ? AND asset = ?
-              AND (state = 'small' OR deposit_id = decode(?, 'hex')))
-            UPDATE network_deposits SET state = 'due'
-            WHERE deposit_id IN (SELECT deposit_id FROM own) AND (SELECT sum(amount) FROM own) >= ?""";
+
+    /** Payouts share the thread, so a step takes up no further deposit after this time. */
+    private static final long MAX_STEP_NS = TimeUnit.SECONDS.toNanos(2);
+
+    /** Held deposits come last, so that no number of them delays the others. */
+    private static final String DUE = OpenDeposit.SELECT + """
+            AND d.state = 'due' AND d.decision IS DISTINCT FROM 'waiting' AND d.asset = ANY (?) AND %s
+            ORDER BY CASE h.state WHEN 'held' THEN h.checked_at END NULLS FIRST, d.block_height
+            LIMIT 1000""".formatted(HeldItems.IS_DUE);
+
+    /** The books say how much was credited: a restored database may not know that only a part was released. */
     private static final String BOOKED = """
-            UPDATE network_deposits d SET state = 'credited', reason = NULL WHERE network = ? AND state = 'due'
-              AND EXISTS (SELECT FROM deposits l WHERE l.deposit_id = d.deposit_id)""";
+            UPDATE network_deposits d SET state = 'credited', reason = NULL, amount = least(d.amount, l.amount),
+              missing_units = CASE WHEN d.missing_units = 0 AND l.amount < d.amount
+                THEN d.units - div(d.units * l.amount, d.amount) ELSE d.missing_units END
+            FROM deposits l WHERE d.network = ? AND d.state = 'due' AND l.deposit_id = d.deposit_id
+            RETURNING encode(d.deposit_id, 'hex')""";
+
     private static final String OPEN = """
             SELECT count(*) FILTER (WHERE state = 'due'), count(*) FILTER (WHERE state = 'lost')
             FROM network_deposits WHERE network = ? AND state IN ('due', 'lost')""";
-    private static final String DECIDED = """
-            UPDATE network_deposits SET (decision, reason, decided_by) = (d.decision, nullif(d.reason, ''), 'checks')
-            FROM (SELECT ?::text AS name, ?::text AS decision, ?::text AS reason) d
-            WHERE network = d.name AND deposit_id = decode(?, 'hex')""";
     private static final String UNCLAIMED = """
             UPDATE network_deposits SET state = 'unclaimed', reason = coalesce(reason, u.why)
             FROM (SELECT ?::text AS name, ?::text AS why) u
@@ -74,16 +67,31 @@ final class NetworkCredits {
     private final NetworkSession session;
     private final NetworkSettings settings;
     private final ClusterCommands commands;
+    private final ConfirmedBalances balances;
+    private final DepositTiers tiers;
+    private final DepositVerifier verifier;
+    private final DepositChecks checks;
+    private final HeldDeposits held;
+    private final FlowAttribution attribution;
     private final Map<String, String> unclaimed = new HashMap<>();
-    private final Map<String, CompletableFuture<Answer>> asked = new HashMap<>();
-    private final Map<String, Long> doubtedUntilMs = new HashMap<>();
+
+    /** Commands that were sent and are not in the books yet. They are repeated as they are, and never held. */
+    private final Map<String, AdapterCommand> inFlight = new HashMap<>();
+
+    private final Map<String, Long> postponedUntilMs = new HashMap<>();
     private Head decided;
     private long due;
 
-    NetworkCredits(final NetworkSession session, final ClusterCommands commands) {
+    NetworkCredits(final NetworkSession session, final ClusterCommands commands, final ConfirmedBalances balances) {
         this.session = session;
         settings = session.settings();
         this.commands = commands;
+        this.balances = balances;
+        tiers = new DepositTiers(session);
+        verifier = new DepositVerifier(session, balances);
+        checks = new DepositChecks(session);
+        held = new HeldDeposits(session);
+        attribution = new FlowAttribution(session);
     }
 
     /** The number of deposits that are to be credited. */
@@ -92,18 +100,31 @@ final class NetworkCredits {
     }
 
     /** One step, once the chain was read to its end; it is news if blocks were read since the last one. */
-    int doWork(final Head head, final boolean news, final long nowMs) throws SQLException, NodeException {
+    int doWork(final Head head, final boolean news, final long nowMs) throws SQLException {
         int work = commands.collect(this::onOutcome);
+        checks.collect();
         for (final Map.Entry<String, String> each : unclaimed.entrySet()) {
             session.change(UNCLAIMED, each.getValue(), each.getKey());
+            inFlight.remove(each.getKey());
         }
         unclaimed.clear();
-        if (news || !head.equals(decided)) {
-            decide(head);
-            decided = head;
+        final List<OpenDeposit> unconfirmed = news || !head.equals(decided) ? tiers.promote(head) : List.of();
+        decided = head;
+        if (!settings.isBitcoin()) {
+            balances.prepare(unconfirmed, head);
+            work += attribution.doWork(nowMs);
         }
+        if (mayCredit()) {
+            work += creditDue(head, nowMs);
+        }
+        held.report(nowMs);
+        return work;
+    }
+
+    /** Catches up with the books, and returns whether deposits are due and none is lost. */
+    private boolean mayCredit() throws SQLException {
         final long[] open = session.database().byIndex(connection -> {
-            Sql.change(connection, BOOKED, settings.name());
+            Sql.each(connection, BOOKED, row -> inFlight.remove(row.getString(1)), settings.name());
             return Sql.find(connection, OPEN, row -> new long[] {row.getLong(1), row.getLong(2)}, settings.name());
         });
         due = open[0];
@@ -113,17 +134,26 @@ final class NetworkCredits {
                     open[1] + " deposits that were credited are no longer on the chain, which has replaced their"
                             + " blocks: nothing is credited until they are there again. See "
                             + "'exchange manual networks#troubleshooting'");
-            return work;
+            // What was verified on the replaced chain has to be verified again.
+            inFlight.clear();
+            return false;
         }
         session.troubles().over(LOST);
-        if (due == 0) {
-            asked.clear();
-            return work;
-        }
-        doubtedUntilMs.values().removeIf(untilMs -> untilMs <= nowMs);
-        for (final Deposit deposit : session.list(DUE, Deposit::read)) {
-            if (commands.mayBeSent(deposit.id(), nowMs) && !doubtedUntilMs.containsKey(deposit.id())) {
+        return due > 0;
+    }
+
+    private int creditDue(final Head head, final long nowMs) throws SQLException {
+        final long beganNs = System.nanoTime();
+        final String[] listed =
+                settings.assets().stream().map(NetworkAsset::asset).toArray(String[]::new);
+        postponedUntilMs.values().removeIf(untilMs -> untilMs <= nowMs);
+        int work = 0;
+        for (final OpenDeposit deposit : session.list(DUE, OpenDeposit::read, listed, session.context().roundMs)) {
+            if (commands.mayBeSent(deposit.id(), nowMs) && !postponedUntilMs.containsKey(deposit.id())) {
                 work += credit(deposit, head, nowMs);
+            }
+            if (System.nanoTime() - beganNs > MAX_STEP_NS) {
+                break;
             }
         }
         if (commands.trouble() != null) {
@@ -132,108 +162,75 @@ final class NetworkCredits {
         return work;
     }
 
-    /** Small ones are due once a further deposit brings them to the minimum. */
-    private void decide(final Head head) throws SQLException {
-        for (final Deposit seen : session.list(SEEN, Deposit::read)) {
-            final NetworkAsset asset = settings.asset(seen.arrival().asset());
-            if (asset != null && isCertain(seen, asset, head)) {
-                final long minimum = asset.minimumAmount();
-                session.database()
-                        .byIndex(connection -> Sql.change(connection, CERTAIN, minimum, seen.id())
-                                + Sql.change(
-                                        connection,
-                                        ENOUGH,
-                                        seen.account(),
-                                        settings.name(),
-                                        asset.asset(),
-                                        seen.id(),
-                                        minimum));
-            }
+    private int credit(final OpenDeposit deposit, final Head head, final long nowMs) throws SQLException {
+        final NetworkAsset asset = settings.asset(deposit.arrival().asset());
+        if (deposit.hold() == State.REJECTED || Decision.REFUSED.text().equals(deposit.decision())) {
+            unclaimed.put(deposit.id(), "refused by the operator");
+            return 1;
         }
-    }
-
-    private boolean isCertain(final Deposit deposit, final NetworkAsset asset, final Head head) {
-        final long amount = asset.amount(deposit.arrival().units()).orElse(Long.MAX_VALUE);
-        return settings.confirmations(asset).areMet(head, deposit.height(), amount)
-                && (!deposit.arrival().mined() || Confirmations.isMature(head, deposit.height()));
-    }
-
-    private int credit(final Deposit deposit, final Head head, final long nowMs) throws SQLException, NodeException {
-        final Arrival arrival = deposit.arrival();
-        final NetworkAsset asset = settings.asset(arrival.asset());
-        if (asset == null || !isCertain(deposit, asset, head) || !isAccepted(deposit, asset)) {
+        if (!tiers.isConfirmed(deposit, asset, head) || checks.isWaiting(deposit)) {
             return 0;
         }
-        doubtedUntilMs.put(deposit.id(), nowMs + session.context().roundMs);
-        try {
-            final String doubt = doubt(deposit, asset);
-            if (doubt != null) {
-                session.alarm(deposit.id(), "deposit " + deposit.id() + " is not credited: " + doubt);
+        if (!inFlight.containsKey(deposit.id())) {
+            // This precedes the operator's checks, so that they see the true amount, and is repeated after them.
+            final Optional<BigInteger> units = verify(deposit, asset, head, nowMs);
+            if (units.isEmpty()) {
                 return 0;
             }
-        } catch (final NodeException ex) {
-            // A node that has forgotten this block can still tell of the next ones.
-            session.waits(deposit.id(), "deposit " + deposit.id() + " waits: " + ex.getMessage());
-            return 0;
-        }
-        doubtedUntilMs.remove(deposit.id());
-        session.troubles().over(deposit.id());
-        return commands.send(
-                deposit.id(),
-                AdapterCommands.deposit(
-                        deposit.account(),
-                        asset.assetId(),
-                        asset.amount(arrival.units()).orElse(0L),
-                        HexFormat.of().parseHex(deposit.id())),
-                RequestId.derived("deposit", deposit.id()),
-                nowMs);
-    }
-
-    /** Asks the operator's program without waiting for it. */
-    private boolean isAccepted(final Deposit deposit, final NetworkAsset asset) throws SQLException {
-        final OperatorChecks checks = session.context().checks;
-        if (Decision.REFUSED.text().equals(deposit.decision())) {
-            unclaimed.put(deposit.id(), "refused by the operator");
-            return false;
-        }
-        if (deposit.decision() != null || !checks.isOn()) {
-            return true;
-        }
-        if (!asked.containsKey(deposit.id()) && asked.size() < MAX_ASKED) {
-            asked.put(
+            if (checks.areNeeded(deposit)) {
+                checks.ask(deposit, asset, units.get());
+                return 1;
+            }
+            balances.forget(deposit);
+            final long amount = asset.amount(units.get()).orElse(0L);
+            inFlight.put(
                     deposit.id(),
-                    checks.ask(Map.of(
-                            "check", "deposit",
-                            "deposit_id", deposit.id(),
-                            "account", Long.toString(deposit.account()),
-                            "asset", asset.asset(),
-                            "amount", asset.text(deposit.arrival().units()),
-                            "network", settings.name(),
-                            "transaction_id", deposit.arrival().transaction(),
-                            "address", deposit.arrival().address())));
+                    AdapterCommands.deposit(
+                            deposit.account(),
+                            asset.assetId(),
+                            amount,
+                            HexFormat.of().parseHex(deposit.id())));
         }
-        if (asked.containsKey(deposit.id()) && asked.get(deposit.id()).isDone()) {
-            final Answer answer = asked.remove(deposit.id()).join();
-            session.change(DECIDED, answer.decision().text(), answer.reason(), deposit.id());
-        }
-        return false;
+        return commands.send(
+                deposit.id(), inFlight.get(deposit.id()), RequestId.derived("deposit", deposit.id()), nowMs);
     }
 
-    /** Why a deposit must not be credited; null if it may. */
-    private String doubt(final Deposit deposit, final NetworkAsset asset) throws NodeException {
-        final Arrival arrival = deposit.arrival();
-        if (asset.assetId() != deposit.assetId()) {
-            return "the books have no " + asset.asset() + " with the asset_id " + asset.assetId();
+    /** Returns the units to credit; empty if the deposit waits or is held. */
+    private Optional<BigInteger> verify(
+            final OpenDeposit deposit, final NetworkAsset asset, final Head head, final long nowMs)
+            throws SQLException {
+        final Optional<DepositVerifier.Verdict> verdict;
+        try {
+            verdict = verifier.verify(deposit, asset, head, inFlight.keySet());
+        } catch (final NodeException ex) {
+            onNodeFailure(deposit, ex, nowMs);
+            return Optional.empty();
         }
-        if (!session.addresses().belongs(arrival.address(), deposit.account())
-                || !deposit.id().equals(HexFormat.of().formatHex(DepositRecords.id(settings, arrival)))) {
-            return "its account or its id is wrong: somebody has changed PostgreSQL";
+        if (verdict.isEmpty()) {
+            postponedUntilMs.put(deposit.id(), nowMs + session.context().retryMs);
+            return Optional.empty();
         }
-        final Predicate<Block> hasIt = block -> block.arrivals().contains(arrival);
-        return session.nodes().confirm(deposit.height(), true, hasIt)
-                        || session.nodes().confirm(deposit.height(), false, hasIt)
-                ? null
-                : "block " + deposit.height() + " of one of the nodes does not have it";
+        if (held.record(deposit, verdict.get())) {
+            session.troubles().over(deposit.id());
+            return Optional.of(deposit.units().subtract(verdict.get().missing()));
+        }
+        if (verdict.get().missing().signum() > 0) {
+            balances.forget(deposit);
+        }
+        return Optional.empty();
+    }
+
+    /** A node's failure says nothing about the deposit, so it does not undo a release. */
+    private void onNodeFailure(final OpenDeposit deposit, final NodeException failure, final long nowMs)
+            throws SQLException {
+        if (deposit.hold() == State.RELEASED) {
+            postponedUntilMs.put(deposit.id(), nowMs + session.context().roundMs);
+            session.waits(deposit.id(), "deposit " + deposit.id() + " waits: " + failure.getMessage());
+        } else {
+            held.record(
+                    deposit,
+                    new DepositVerifier.Verdict(deposit.missing(), DepositVerifier.UNCONFIRMED, failure.getMessage()));
+        }
     }
 
     private void onOutcome(final String id, final CommandResult result) {
@@ -258,23 +255,6 @@ final class NetworkCredits {
                     + (reason == RejectReason.NOT_AUTHORISED
                             ? ". Give the adapter's key its role: exchange admin principal adapter PUBLIC_KEY"
                             : ""));
-        }
-    }
-
-    private record Deposit(String id, long account, long height, Arrival arrival, String decision, int assetId) {
-        static Deposit read(final ResultSet row) throws SQLException {
-            return new Deposit(
-                    row.getString(1),
-                    row.getLong(2),
-                    row.getLong(3),
-                    new Arrival(
-                            row.getString(4),
-                            row.getString(5),
-                            row.getString(6),
-                            row.getBigDecimal(7).toBigInteger(),
-                            row.getBoolean(8)),
-                    row.getString(9),
-                    row.getInt(10));
         }
     }
 }

@@ -42,6 +42,7 @@ final class NetworkWatch implements Agent {
     private final CustodyContext context;
     private final CommittedSequence committed;
     private final Nodes nodes;
+    private final ConfirmedBalances balances;
     private final Troubles troubles;
     private final NetworkAddresses addresses;
     private final VaultClient vault;
@@ -70,6 +71,7 @@ final class NetworkWatch implements Agent {
         this.context = context;
         this.committed = committed;
         nodes = new Nodes(settings);
+        balances = new ConfirmedBalances(settings, nodes);
         troubles = new Troubles(settings.name());
         addresses = new NetworkAddresses(settings, troubles);
         vault = settings.payoutKey() != null ? new VaultClient(context.vaultUrl, context.vaultSecret) : null;
@@ -154,7 +156,7 @@ final class NetworkWatch implements Agent {
         CloseHelper.close(retries);
         retries = new DoubtRetries(session);
         waiting = new WaitingDeposits(session);
-        credits = new NetworkCredits(session, commands());
+        credits = new NetworkCredits(session, commands(), balances);
         payouts = vault == null ? null : new Payouts(session, vault, commands());
     }
 
@@ -229,12 +231,14 @@ final class NetworkWatch implements Agent {
     }
 
     private Map<String, Object> facts(final String status, final String message) {
-        final Optional<Trouble> trouble = troubles.worst();
+        final List<Trouble> all = troubles.all();
+        final Optional<Trouble> trouble = all.stream().findFirst();
         final Map<String, Object> facts = new LinkedHashMap<>();
         facts.put("status", message == null && trouble.isPresent() ? "DEGRADED" : status);
         Optional.ofNullable(message)
                 .or(() -> trouble.map(Trouble::message))
                 .ifPresent(text -> facts.put("message", text));
+        facts.put("troubles", all.stream().map(Trouble::message).toList());
         facts.put("alarm", trouble.filter(Trouble::isAlarm).isPresent());
         return facts;
     }

@@ -97,6 +97,12 @@ final class Nodes {
         return hashes.get(height).stream().allMatch(Optional.of(agreed.get(deposit))::equals);
     }
 
+    /** The hash of a block as the nodes have it now; empty if they differ, or one lacks it. */
+    Optional<String> hash(final long height) throws NodeException {
+        final List<Optional<String>> versions = Overlapped.each(all, node -> node.hash(height));
+        return Set.copyOf(versions).size() == 1 ? versions.get(0) : Optional.empty();
+    }
+
     /** Whether {@link Network#hasUnspent} holds for every node. */
     boolean haveUnspent(final Arrival deposit, final long height, final Set<String> coins) throws NodeException {
         return !Overlapped.each(all, node -> node.hasUnspent(deposit, height, coins))

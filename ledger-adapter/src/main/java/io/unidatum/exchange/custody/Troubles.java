@@ -1,8 +1,9 @@
 package io.unidatum.exchange.custody;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,11 +38,12 @@ final class Troubles {
         all.remove(about);
     }
 
-    /** The oldest alarm, or else the oldest other trouble. */
-    synchronized Optional<Trouble> worst() {
+    /** Alarms first, then the other troubles, each from the oldest on. */
+    synchronized List<Trouble> all() {
         all.values().removeIf(trouble -> System.nanoTime() - trouble.untilNs() > 0);
-        return all.values().stream().filter(Trouble::isAlarm).findFirst().or(() -> all.values().stream()
-                .findFirst());
+        return all.values().stream()
+                .sorted(Comparator.comparing(Trouble::isAlarm).reversed())
+                .toList();
     }
 
     private synchronized void tell(final String about, final Trouble trouble) {

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.zaxxer.hikari.HikariDataSource;
 import io.unidatum.exchange.ledger.TestPostgres;
 import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.ledger.held.HeldDecisions;
+import io.unidatum.exchange.ledger.held.HeldItem.State;
 import io.unidatum.exchange.runtime.Hmac;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.settlement.funds.ScriptedExchange;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -14,6 +17,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.sql.Connection;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -92,6 +96,40 @@ class CustodianApiTest {
         assertThat(send("POST", "withdrawals/99", completed)).startsWith("404");
         assertThat(send("POST", "withdrawals/" + refused, "{\"status\":\"paid\"}"))
                 .startsWith("400");
+    }
+
+    @Test
+    void shouldLeaveAHeldWithdrawalToTwoOperators() throws Exception {
+        final long doubtful = exchange.requestWithdrawal(ALICE, USD, ONE, 0, "DE01");
+        exchange.requestWithdrawal(ALICE, USD, ONE, 0, "DE02");
+        final String held = "{\"status\":\"held\",\"reason\":\"the name does not match\"}";
+        try (Connection connection = dataSource.getConnection()) {
+            Sql.change(
+                    connection,
+                    "INSERT INTO withdrawal_checks (withdrawal_id, state, decided_by)"
+                            + " SELECT withdrawal_id, 'accepted', 'exchange' FROM withdrawals");
+            assertThat(send("POST", "withdrawals/" + doubtful, held)).startsWith("200");
+            assertThat(send("GET", "withdrawals", "")).contains("DE02").doesNotContain("DE01");
+            final FundsQueries.WithdrawalFilter filter =
+                    new FundsQueries.WithdrawalFilter(ALICE, 0, doubtful + 1, null, null, 1);
+            assertThat(FundsQueries.withdrawals(connection, filter, List.of()).get(0))
+                    .containsEntry("status", "pending")
+                    .containsEntry("reason", "held because the name does not match");
+
+            final long number = HeldDecisions.list(connection).get(0).number();
+            HeldDecisions.decide(connection, number, State.REJECTED, "ann", "");
+            HeldDecisions.decide(connection, number, State.RELEASED, "ben", "");
+            assertThat(send("GET", "withdrawals", "")).doesNotContain("DE01");
+            HeldDecisions.decide(connection, number, State.RELEASED, "ann", "");
+            assertThat(send("GET", "withdrawals", "")).contains("DE01");
+
+            assertThat(send("POST", "withdrawals/" + doubtful, held)).startsWith("200");
+            HeldDecisions.decide(connection, number, State.REJECTED, "ann", "");
+            HeldDecisions.decide(connection, number, State.REJECTED, "ben", "");
+            assertThat(send("GET", "withdrawals", "")).doesNotContain("DE01");
+            assertThat(Sql.number(connection, "SELECT withdrawal_id FROM withdrawal_checks WHERE state = 'refused'"))
+                    .isEqualTo(doubtful);
+        }
     }
 
     @Test

@@ -81,7 +81,11 @@ class HotWalletsTest extends PayingHarness {
     void shouldSweepOthersWhileAnAddressIsFrozen() throws Exception {
         anvil.mint(address(ALICE), BigInteger.valueOf(5_000_000));
         anvil.mint(address(BOB), BigInteger.valueOf(5_000_000));
+        // The credit is on its way, and the sweep has not begun.
+        exchange.lagging(true);
+        mineUntil(exchange::deposits, 2L);
         freeze(address(ALICE));
+        exchange.lagging(false);
         mineUntil("SELECT string_agg(account_id::text, ' ') FROM network_deposits WHERE swept_height > 0", "1002");
         runUntilItSays("USD stays at the address of account 1001");
     }

@@ -236,6 +236,7 @@ class NetworkDepositTest extends EthereumHarness {
                     "eth_getBlockByNumber",
                     "(\"number\":\"0x1\".*\"withdrawals\":\\[)",
                     "$1{\"index\":\"0x7\",\"address\":\"" + address(ALICE) + "\",\"amount\":\"0x3b9aca00\"}");
+            anvil.call("anvil_setBalance", address(ALICE), "0x" + ETHER.toString(16));
             anvil.mine(3);
             runUntil(() -> balance(ALICE, ETH), ONE);
             assertThat(text("SELECT transaction_id FROM network_deposits")).isEqualTo("validator-withdrawal-7");

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.zaxxer.hikari.HikariDataSource;
 import io.unidatum.exchange.ledger.TestPostgres;
 import io.unidatum.exchange.ledger.fence.Terms;
+import io.unidatum.exchange.ledger.held.HeldDecisions;
+import io.unidatum.exchange.ledger.held.HeldItem.State;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.Payment;
 import io.unidatum.exchange.network.TestNetwork;
 import io.unidatum.exchange.network.file.NetworkFile;
+import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.OperatorChecks;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
@@ -38,6 +41,7 @@ abstract class NetworkHarness {
     static final int USD = 4;
     static final int BTC = 5;
 
+    private static final Ed25519Key ADAPTER_KEY = Ed25519Key.generate();
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(30);
 
     @TempDir
@@ -88,6 +92,7 @@ abstract class NetworkHarness {
         final CustodyContext context = new CustodyContext();
         context.networks = List.of(settings);
         context.checks = checks;
+        context.sealWith(ADAPTER_KEY);
         context.vaultUrl = vault.url();
         context.vaultSecret = TestVault.SECRET;
         context.pollMs = 0;
@@ -131,6 +136,33 @@ abstract class NetworkHarness {
         vault.end(id);
     }
 
+    /** Each of these operators makes a decision on the oldest held item of a kind. */
+    final void decideHeld(final String kind, final State decision, final String... operators) throws SQLException {
+        final long number =
+                Long.parseLong(text("SELECT min(held_id) FROM held_items_open WHERE kind = '" + kind + "'"));
+        try (Connection connection = dataSource.getConnection()) {
+            for (final String operator : operators) {
+                HeldDecisions.decide(connection, number, decision, operator, "");
+            }
+        }
+    }
+
+    /** Has each held deposit checked once more, without waiting for its turn. */
+    final void retryHeld() throws Exception {
+        execute("UPDATE held_items SET checked_at = 'epoch', attempts = 0 WHERE kind = 'deposit'");
+        runUntil("SELECT count(*) FROM held_items_open WHERE checked_at = 'epoch'", "0");
+    }
+
+    /** Status, amount and reason of an account's deposits as REST has them, the newest first. */
+    final List<String> shown(final long account) throws SQLException {
+        try (Connection connection = dataSource.getConnection()) {
+            return FundsQueries.deposits(connection, account, null, 100, watch.routes()).stream()
+                    .map(each -> each.get("status") + " " + each.get("amount")
+                            + (each.containsKey("reason") ? ": " + each.get("reason") : ""))
+                    .toList();
+        }
+    }
+
     /** Keeps the networks' tables as they are now. */
     final void backUp() throws SQLException {
         execute("CREATE SCHEMA night");
@@ -171,7 +203,7 @@ abstract class NetworkHarness {
     }
 
     final void runUntilItSays(final String words) throws Exception {
-        runUntil(() -> String.valueOf(watch.health().get("message")).contains(words), true);
+        runUntil(() -> (watch.health().get("message") + " " + watch.health().get("troubles")).contains(words), true);
     }
 
     /** What reconciliation says, once the chain was read to its end. */
@@ -211,7 +243,7 @@ abstract class NetworkHarness {
 
     private String[] tables() throws SQLException {
         return text("SELECT string_agg(tablename, ' ') FROM pg_tables"
-                        + " WHERE tablename LIKE 'network%' AND schemaname <> 'night'")
+                        + " WHERE tablename ~ '^(network|held_items)' AND schemaname <> 'night'")
                 .split(" ");
     }
 }

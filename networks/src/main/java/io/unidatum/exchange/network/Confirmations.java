@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -66,8 +67,18 @@ public final class Confirmations {
 
     /** Whether a deposit in a block is certain. */
     public boolean areMet(final Head head, final long height, final long amount) {
+        return height <= confirmedHeight(head, amount);
+    }
+
+    /** The newest block that is certain enough for an amount. */
+    public long confirmedHeight(final Head head, final long amount) {
         final int required = required(amount);
-        return required == FINAL ? height <= head.finalHeight() : head.height() - height + 1 >= required;
+        return required == FINAL ? head.finalHeight() : head.height() - required + 1;
+    }
+
+    /** The amounts at which the tiers above this amount's begin. */
+    public List<Long> thresholdsAbove(final long amount) {
+        return List.copyOf(blocks.tailMap(amount, false).keySet());
     }
 
     /** Whether a block's reward can be spent. */

@@ -69,6 +69,7 @@ public final class LedgerCommand extends CopyCommand {
         final LedgerContext ctx = ledger.adapter;
         network.fill(ctx, cluster, data, instance.name("ledger"));
         ctx.adapterKey = KeyFile.load(data.resolve(ctx.adapterKeyFile), "ADAPTER_KEY_FILE");
+        ledger.custody.sealWith(ctx.adapterKey);
         ctx.trace = traces.settings();
         ctx.postgres = postgres.resolved(data);
         final CustodyContext custody = custody();

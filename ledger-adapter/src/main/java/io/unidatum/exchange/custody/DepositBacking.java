@@ -1,0 +1,103 @@
+package io.unidatum.exchange.custody;
+
+import io.unidatum.exchange.network.Head;
+import io.unidatum.exchange.network.NetworkAsset;
+import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.network.Overlapped;
+import io.unidatum.exchange.network.ethereum.TransferSimulation;
+import java.math.BigInteger;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Measures a reported deposit against its address's balance on a network like Ethereum. Neither traces nor strangers'
+ * events can raise the result: it follows from balances and from the exchange's own transactions.
+ */
+final class DepositBacking {
+    private final NetworkSession session;
+    private final ConfirmedBalances balances;
+    private final List<TransferSimulation> simulations;
+
+    /**
+     * What the chain has for a deposit.
+     *
+     * @param units at most the reported ones.
+     * @param obstacle why they cannot be moved; null if they can.
+     */
+    record Backing(BigInteger units, String obstacle) {}
+
+    DepositBacking(final NetworkSession session, final ConfirmedBalances balances) {
+        this.session = session;
+        this.balances = balances;
+        simulations =
+                session.settings().nodes().stream().map(TransferSimulation::new).toList();
+    }
+
+    /** Empty if it cannot be measured yet. The chain must have been read up to the head. */
+    Optional<Backing> measure(
+            final OpenDeposit deposit, final NetworkAsset asset, final Head head, final Set<String> inFlight)
+            throws SQLException, NodeException {
+        final Optional<ConfirmedBalances.Balance> found = AddressHistory.isIncomplete(session, deposit.account())
+                ? Optional.empty()
+                : balances.confirmed(deposit, head);
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        final ConfirmedBalances.Balance confirmed = found.get();
+        final BigInteger share = share(deposit, asset, confirmed, inFlight);
+
+        // Since then, later deposits may have been credited, and a token may have been rebased or confiscated.
+        final BigInteger balance = confirmed.height() == head.height()
+                ? confirmed.units()
+                : balances.at(deposit, head.height()).units();
+        final BigInteger left =
+                AddressHistory.read(session, deposit, head.height(), inFlight).uncommitted(balance);
+        final BigInteger units = share.min(left).min(deposit.units()).max(BigInteger.ZERO);
+        return Optional.of(new Backing(units, obstacle(deposit, asset, units.min(balance), head)));
+    }
+
+    /** Leaves the address's other open deposits their part, so that a true one does not back a false one. */
+    private BigInteger share(
+            final OpenDeposit deposit,
+            final NetworkAsset asset,
+            final ConfirmedBalances.Balance confirmed,
+            final Set<String> inFlight)
+            throws SQLException, NodeException {
+        final AddressHistory history = AddressHistory.read(session, deposit, confirmed.height(), inFlight);
+        final BigInteger all = history.uncommitted(confirmed.units());
+        final BigInteger rest = all.subtract(history.pending());
+        if (history.pending().signum() == 0 || rest.compareTo(deposit.units()) >= 0) {
+            return rest;
+        }
+        if (deposit.missing().signum() > 0) {
+            // It was measured before, so any further shortfall belongs to the newer ones.
+            return rest.max(deposit.units().subtract(deposit.missing())).min(all);
+        }
+        return asset.contract() == null && isPlainTransfer(deposit) ? all : rest;
+    }
+
+    /** A transaction's own value does not come from a tracer, so another deposit must be the false one. */
+    private boolean isPlainTransfer(final OpenDeposit deposit) throws NodeException {
+        return deposit.arrival().transaction().startsWith("0x")
+                && session.nodes().confirm(deposit.height(), true, block -> block.arrivals()
+                        .contains(deposit.arrival()));
+    }
+
+    /** Simulates the sweep. Nobody can stop the network's own coin from moving. */
+    private String obstacle(
+            final OpenDeposit deposit, final NetworkAsset asset, final BigInteger units, final Head head)
+            throws NodeException {
+        if (asset.contract() == null || units.signum() == 0) {
+            return null;
+        }
+        final List<String> wallets = session.own().wallets();
+        // An exchange that pays by hand has no wallet. There is no account 0, so that address is ours and unused.
+        final String recipient =
+                wallets.isEmpty() ? session.own().deposit(0) : wallets.get((int) (deposit.account() % wallets.size()));
+        final List<Optional<String>> obstacles = Overlapped.each(
+                simulations, node -> node.obstacle(deposit.address(), recipient, asset, units, head.height()));
+        return obstacles.stream().flatMap(Optional::stream).findFirst().orElse(null);
+    }
+}

@@ -1,0 +1,48 @@
+package io.unidatum.exchange.custody;
+
+import io.unidatum.exchange.network.Arrival;
+import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.runtime.Hmac;
+import io.unidatum.exchange.runtime.postgres.Sql;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/**
+ * Authenticates the rows of deposits that a node has reported. Operators can release a deposit that the nodes no longer
+ * confirm, and their decision is a row too: without a seal, whoever can write to PostgreSQL could create money.
+ */
+final class DepositSeals {
+    private static final String SEAL = "UPDATE network_deposits SET seal = ? WHERE deposit_id = ? AND units = ?";
+    private static final String READ =
+            "SELECT seal FROM network_deposits WHERE network = ? AND deposit_id = decode(?, 'hex')";
+
+    private DepositSeals() {}
+
+    static void seal(
+            final Connection connection, final NetworkSession session, final Arrival arrival, final String blockHash)
+            throws SQLException {
+        final byte[] id = DepositRecords.id(session.settings(), arrival);
+        Sql.change(connection, SEAL, of(session, arrival, blockHash), id, new BigDecimal(arrival.units()));
+    }
+
+    /** Whether a node has reported the deposit in the block that all nodes now have at its height. */
+    static boolean isSealed(final NetworkSession session, final OpenDeposit deposit)
+            throws SQLException, NodeException {
+        final Optional<byte[]> expected =
+                session.nodes().hash(deposit.height()).map(hash -> of(session, deposit.arrival(), hash));
+        return expected.isPresent()
+                && session.list(READ, row -> MessageDigest.isEqual(expected.get(), row.getBytes(1)), deposit.id())
+                        .contains(true);
+    }
+
+    private static byte[] of(final NetworkSession session, final Arrival arrival, final String blockHash) {
+        return Hmac.of(
+                session.context().sealKey(),
+                DepositRecords.id(session.settings(), arrival),
+                (arrival.units() + " " + blockHash).getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,119 @@
+package io.unidatum.exchange.custody;
+
+import io.unidatum.exchange.ledger.held.HeldItem.State;
+import io.unidatum.exchange.network.Head;
+import io.unidatum.exchange.network.NetworkAsset;
+import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.protocol.Decimal8;
+import java.math.BigInteger;
+import java.sql.SQLException;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Decides what may be credited for a deposit. That takes two facts: every node reports the transfer, and the address
+ * has the money and can move it. On Bitcoin the second fact is the output, which is read from the raw block.
+ *
+ * <p>A release by two operators accepts a transfer that only some nodes reported, or the part of it that has arrived.
+ * It never replaces the second fact.
+ */
+final class DepositVerifier {
+    static final String WRONG_RECORD = "the exchange has to check its record of it";
+    static final String UNCONFIRMED = "the network's nodes do not confirm it yet";
+
+    private static final String IMMOVABLE = "the token cannot be moved from the deposit address";
+
+    private final NetworkSession session;
+    private final DepositBacking backing;
+
+    /**
+     * The result of a check.
+     *
+     * @param missing the reported units that the chain does not back.
+     * @param reason why the deposit is held, for the customer; null if the other units may be credited.
+     * @param detail for operators.
+     */
+    record Verdict(BigInteger missing, String reason, String detail) {
+        boolean isDoubtful() {
+            return reason != null;
+        }
+    }
+
+    DepositVerifier(final NetworkSession session, final ConfirmedBalances balances) {
+        this.session = session;
+        backing = new DepositBacking(session, balances);
+    }
+
+    /** Empty if the deposit has to wait for more blocks, or for its address's history. */
+    Optional<Verdict> verify(
+            final OpenDeposit deposit, final NetworkAsset asset, final Head head, final Set<String> inFlight)
+            throws SQLException, NodeException {
+        final String fault = faultOfRecord(deposit, asset);
+        if (fault != null) {
+            return Optional.of(new Verdict(deposit.missing(), WRONG_RECORD, fault));
+        }
+        if (session.settings().isBitcoin()) {
+            return Optional.of(checkReports(deposit, BigInteger.ZERO));
+        }
+        final Optional<DepositBacking.Backing> found = backing.measure(deposit, asset, head, inFlight);
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        final Verdict reports =
+                checkReports(deposit, deposit.units().subtract(found.get().units()));
+        final Verdict funds = checkFunds(deposit, asset, found.get());
+        return Optional.of(funds.isDoubtful() && !WRONG_RECORD.equals(reports.reason()) ? funds : reports);
+    }
+
+    private String faultOfRecord(final OpenDeposit deposit, final NetworkAsset asset) {
+        if (asset.assetId() != deposit.assetId()) {
+            return "the books have no " + asset.asset() + " with the asset_id " + asset.assetId();
+        }
+        final String id = HexFormat.of().formatHex(DepositRecords.id(session.settings(), deposit.arrival()));
+        return session.addresses().belongs(deposit.address(), deposit.account())
+                        && deposit.id().equals(id)
+                ? null
+                : "its account or its id is wrong: somebody has changed PostgreSQL";
+    }
+
+    private Verdict checkReports(final OpenDeposit deposit, final BigInteger missing)
+            throws SQLException, NodeException {
+        if (deposit.hold() == State.RELEASED
+                && !session.settings().isBitcoin()
+                && DepositSeals.isSealed(session, deposit)) {
+            return new Verdict(missing, null, null);
+        }
+        try {
+            if (session.confirms(deposit.height(), deposit.arrival())) {
+                return new Verdict(missing, null, null);
+            }
+        } catch (final NodeException ex) {
+            return new Verdict(missing, UNCONFIRMED, ex.getMessage());
+        }
+        return new Verdict(
+                missing,
+                DepositSeals.isSealed(session, deposit) ? UNCONFIRMED : WRONG_RECORD,
+                "block " + deposit.height() + " of one of the nodes does not have it");
+    }
+
+    private static Verdict checkFunds(
+            final OpenDeposit deposit, final NetworkAsset asset, final DepositBacking.Backing found) {
+        final BigInteger missing = deposit.units().subtract(found.units());
+        final long amount = asset.amount(found.units()).orElse(0L);
+        // A credit is final, so it must not be less than the operators were shown.
+        final boolean isReleased =
+                deposit.hold() == State.RELEASED && amount > 0 && missing.compareTo(deposit.missing()) <= 0;
+        if (amount < deposit.amountIn(asset) && !isReleased) {
+            return new Verdict(
+                    missing,
+                    "only " + Decimal8.format(amount) + " " + asset.asset() + " of it has arrived",
+                    "the balance of " + deposit.address() + " does not back transaction "
+                            + deposit.arrival().transaction());
+        }
+        return found.obstacle() == null
+                ? new Verdict(missing, null, null)
+                : new Verdict(
+                        missing, IMMOVABLE, "a transfer from " + deposit.address() + " fails: " + found.obstacle());
+    }
+}

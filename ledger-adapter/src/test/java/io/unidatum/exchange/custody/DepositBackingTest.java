@@ -1,0 +1,164 @@
+package io.unidatum.exchange.custody;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.anvil.FaultyNode;
+import io.unidatum.exchange.ledger.held.HeldItem.State;
+import java.math.BigInteger;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** No address is credited with more than its balance has gained, whatever a tracer reports. */
+class DepositBackingTest extends PayingHarness {
+    private static final String SWEPT = "SELECT count(*) FROM network_deposits WHERE swept_height > 0";
+    private static final String ONE_OF_TWO = "pending 2: held because only 1 ETH of it has arrived";
+    private static final BigInteger FIVE_DOLLARS = BigInteger.valueOf(5_000_000);
+
+    @Test
+    void shouldHoldWhatATracerCountsTwiceAndReleaseOnlyWhatArrived() throws Exception {
+        payWithAFalseTrace(ALICE, ETHER);
+        anvil.pay(address(BOB), ETHER);
+        mineUntil(() -> shown(BOB), List.of("credited 1"));
+        assertThat(shown(ALICE)).containsExactly(ONE_OF_TWO);
+        runUntilItSays("does not back transaction");
+
+        // A true deposit neither waits behind the false one nor makes up for it.
+        anvil.pay(address(ALICE), ether(3));
+        mineUntil(() -> shown(ALICE), List.of("credited 3", ONE_OF_TWO));
+        decideHeld("deposit", State.RELEASED, "ann", "ann");
+        retryHeld();
+        assertThat(balance(ALICE, ETH)).isEqualTo(3 * ONE);
+
+        decideHeld("deposit", State.RELEASED, "ben");
+        mineUntil(SWEPT, "3");
+        assertThat(shown(ALICE)).containsExactly("credited 3", "credited 1");
+        assertThat(balance(ALICE, ETH)).isEqualTo(4 * ONE);
+        runUntil(() -> watch.health().get("status"), "UP");
+    }
+
+    @Test
+    void shouldBlameTheTracedOneOfTwoDepositsInABlock() throws Exception {
+        anvil.call("evm_setAutomine", false);
+        anvil.pay(address(ALICE), ether(3));
+        payWithAFalseTrace(ALICE, ETHER);
+        mineUntil(() -> Set.copyOf(shown(ALICE)), Set.of("credited 3", ONE_OF_TWO));
+    }
+
+    @Test
+    void shouldNotLetARejectedDepositBackTheNextOne() throws Exception {
+        payWithAFalseTrace(ALICE, ETHER);
+        mineUntil(() -> shown(ALICE), List.of(ONE_OF_TWO));
+        decideHeld("deposit", State.REJECTED, "ann", "ben");
+        payWithAFalseTrace(ALICE, ETHER);
+        anvil.pay(address(ALICE), ETHER);
+        mineUntil(() -> shown(ALICE), List.of("credited 1", ONE_OF_TWO, "unclaimed 2: refused by the operator"));
+    }
+
+    /** The gas that a token's sweep leaves at the address is more than the tracer invents here. */
+    @ParameterizedTest(name = "history of an earlier version: {0}")
+    @ValueSource(booleans = {false, true})
+    void shouldCountSweepsButNotGasFunding(final boolean isOldHistory) throws Exception {
+        anvil.pay(address(ALICE), ETHER);
+        mineUntil(SWEPT, "1");
+        anvil.mint(address(ALICE), FIVE_DOLLARS);
+        runUntil(
+                () -> {
+                    anvil.call("anvil_setNextBlockBaseFeePerGas", "0x" + Long.toHexString(100_000_000_000L));
+                    anvil.mine(1);
+                    return text(SWEPT);
+                },
+                "2");
+        assertThat(anvil.balance(address(ALICE), false)).isGreaterThan(FINNEY);
+        if (isOldHistory) {
+            forgetWhatEarlierVersionsDidNotRecord();
+            restart();
+        }
+
+        payWithAFalseTrace(ALICE, FINNEY);
+        anvil.pay(address(ALICE), ether(2));
+        anvil.mint(address(ALICE), FIVE_DOLLARS);
+        final String held = "pending 0.002: held because only 0.001 ETH of it has arrived";
+        mineUntil(() -> shown(ALICE), List.of("credited 5", "credited 2", held, "credited 5", "credited 1"));
+    }
+
+    @Test
+    void shouldCountFromTheLastSweepIfNoNodeHasTheOldTransactions() throws Exception {
+        anvil.pay(address(ALICE), ether(5));
+        mineUntil(SWEPT, "1");
+        try (FaultyNode node = new FaultyNode(anvil)) {
+            node.lie("eth_getTransactionByHash", ".+", "{\"result\":null}");
+            forgetWhatEarlierVersionsDidNotRecord();
+            restart("", node.url());
+            payWithAFalseTrace(ALICE, ETHER);
+            anvil.pay(address(ALICE), ether(3));
+            mineUntil(() -> balance(ALICE, ETH), 8 * ONE);
+            assertThat(shown(ALICE).get(1)).startsWith("pending 2: held because only 1.000");
+        }
+    }
+
+    @Test
+    void shouldMeasureExactlyWhileASweepIsInFlight() throws Exception {
+        anvil.call("evm_setAutomine", false);
+        anvil.pay(address(ALICE), ether(5));
+        anvil.mine(1);
+        payWithAFalseTrace(ALICE, ETHER);
+        anvil.mine(1);
+        runUntil(() -> anvil.call("txpool_status").path("pending").asText(), "0x1");
+        anvil.pay(address(ALICE), ether(3));
+        mineUntil(() -> shown(ALICE), List.of("credited 3", ONE_OF_TWO, "credited 5"));
+    }
+
+    @Test
+    void shouldDropAHeldDepositWhoseBlockIsReplacedAndGoOn() throws Exception {
+        anvil.mine(2);
+        payWithAFalseTrace(ALICE, ETHER);
+        anvil.mine(1);
+        runUntil(() -> shown(ALICE), List.of(ONE_OF_TWO));
+        anvil.call("anvil_reorg", 2, List.of());
+        anvil.pay(address(ALICE), ETHER);
+        mineUntil(() -> shown(ALICE), List.of("credited 1"));
+        assertThat(text("SELECT count(*) FROM held_items_open")).isEqualTo("0");
+        assertThat(watch.health()).containsEntry("alarm", false);
+    }
+
+    @Test
+    void shouldLearnOfAPartialReleaseFromTheBooksAfterARestore() throws Exception {
+        backUp();
+        payWithAFalseTrace(ALICE, ETHER);
+        mineUntil(() -> shown(ALICE), List.of(ONE_OF_TWO));
+        decideHeld("deposit", State.RELEASED, "ann", "ben");
+        mineUntil(SWEPT, "1");
+        restore();
+        anvil.pay(address(ALICE), ether(3));
+        mineUntil(() -> shown(ALICE), List.of("credited 3", "credited 1"));
+        assertThat(balance(ALICE, ETH)).isEqualTo(4 * ONE);
+    }
+
+    @Test
+    void shouldCreditNothingForAReleaseWithoutBacking() throws Exception {
+        try (FaultyNode node = new FaultyNode(anvil)) {
+            restart("", node.url());
+            node.addGnosisWithdrawal(Long.decode(anvil.call("eth_blockNumber").asText()) + 1, address(ALICE));
+            final List<String> held = List.of("pending 32: held because only 0 ETH of it has arrived");
+            mineUntil(() -> shown(ALICE), held);
+            decideHeld("deposit", State.RELEASED, "ann", "ben");
+            assertThat(shown(ALICE)).containsExactly("pending 32");
+            runUntil(() -> shown(ALICE), held);
+            assertThat(exchange.deposits()).isZero();
+        }
+    }
+
+    /** A contract forwards the ether and self-destructs to itself, which anvil 1.7.1 traces as a second payment. */
+    private void payWithAFalseTrace(final long account, final BigInteger units) throws Exception {
+        anvil.call("anvil_setCode", OUTSIDE, "0x5f5f5f5f3473" + address(account).substring(2) + "5af15030ff");
+        anvil.send(OUTSIDE, units, "");
+    }
+
+    private void forgetWhatEarlierVersionsDidNotRecord() throws SQLException {
+        execute("UPDATE network_flows SET deposit_address = NULL; UPDATE network_deposits SET seal = NULL");
+    }
+}
