@@ -60,6 +60,7 @@ public final class WithdrawalParser {
                 .orElseThrow(() -> ApiError.badRequest(
                         INVALID_ADDRESS,
                         "this is not an address on " + network.name() + ", or it is mistyped: copy the whole address"));
+        refuseHazard(canonical, networks.contracts(network));
         return new WithdrawalRequest(
                 asset,
                 amount,
@@ -110,6 +111,13 @@ public final class WithdrawalParser {
         if (!ADDRESS.matcher(address).matches()) {
             throw ApiError.badRequest(INVALID_ADDRESS, "address must be 1 to 64 letters and digits");
         }
+        refuseHazard(address, List.of());
         return address;
+    }
+
+    private static void refuseHazard(final String address, final List<String> contracts) {
+        Destination.hazard(address, contracts).ifPresent(reason -> {
+            throw ApiError.badRequest(INVALID_ADDRESS, reason);
+        });
     }
 }

@@ -86,6 +86,14 @@ public record AssetNetworks(JsonNode entries) {
                 .toList();
     }
 
+    /** The contracts of all tokens on a network. */
+    public List<String> contracts(final Network network) {
+        return StreamSupport.stream(entries.spliterator(), false)
+                .filter(entry -> network.name().equals(entry.path("network").asText()) && entry.hasNonNull("contract"))
+                .map(entry -> entry.path("contract").asText())
+                .toList();
+    }
+
     /**
      * Reads a withdrawal's address as the journal has it. A chosen network that is not in this list goes by its chain,
      * so that the choice is never hidden.

@@ -19,6 +19,9 @@ public record Destination(String address, String chain) {
     private static final String ETHEREUM = "eip155:";
     private static final Pattern WITH_CHAIN = Pattern.compile("(0[xX][0-9a-fA-F]{40})on([1-9]\\d{0,18})");
 
+    /** The zero address, the precompiled contracts up to 0x1ff, and DeCoin's zero address. */
+    private static final Pattern OWNERLESS = Pattern.compile("0x0{37}[01][0-9a-fA-F]{2}|DEC(MS)?0{40}");
+
     /** Reads an address as the journal has it. */
     public static Destination parse(final String stored) {
         final Matcher parts = WITH_CHAIN.matcher(stored);
@@ -37,6 +40,20 @@ public record Destination(String address, String chain) {
         return chain.startsWith(ETHEREUM)
                 ? EthereumAddress.canonical(address)
                 : BitcoinAddress.canonical(address, BitcoinChain.of(chain.substring(chain.indexOf(':') + 1)));
+    }
+
+    /**
+     * Explains why money sent to a valid address would be lost; empty if no reason is known.
+     *
+     * @param contracts of the tokens that are listed on its network.
+     */
+    public static Optional<String> hazard(final String address, final List<String> contracts) {
+        if (OWNERLESS.matcher(address).matches()) {
+            return Optional.of("nobody owns this address: the money would be lost");
+        }
+        return contracts.stream().anyMatch(address::equalsIgnoreCase)
+                ? Optional.of("the address is a token's contract: the money would be lost")
+                : Optional.empty();
     }
 
     /** The address for the journal. */
