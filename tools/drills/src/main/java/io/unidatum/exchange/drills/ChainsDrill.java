@@ -2,19 +2,23 @@ package io.unidatum.exchange.drills;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.anvil.FaultyNode;
+import io.unidatum.exchange.anvil.Quirk;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.Database;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.Fault;
 import io.unidatum.exchange.drills.judge.ChainJudge;
 import io.unidatum.exchange.drills.judge.Verdict;
+import io.unidatum.exchange.drills.load.AwkwardDeposits;
 import io.unidatum.exchange.drills.load.ChainLoad;
 import io.unidatum.exchange.drills.load.ChainLoad.Transfer;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,7 +35,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * Ether and tokens come and go while everything fails: nobody may be credited or paid twice, or not at all.
+ * Ether and tokens come and go while everything fails: nobody may be credited or paid twice, or not at all. Random
+ * contracts and awkward tokens deposit too, and the nodes respond as other clients do.
  */
 final class ChainsDrill implements AutoCloseable {
     static final int PAYMENTS = 1_000;
@@ -45,6 +50,7 @@ final class ChainsDrill implements AutoCloseable {
     private static final Duration HEALED = Duration.ofSeconds(60);
     private static final Duration SETTLED = Duration.ofMinutes(5);
     private static final int NODE_FAULT_S = 5;
+    private static final int PAYMENTS_PER_AWKWARD_ROUND = 5;
     private static final int QUIET_DEPOSITS = 20;
     private static final long POLL_MS = 5;
     private static final long CREDITED_WITHIN_MS = 1_000;
@@ -82,7 +88,7 @@ final class ChainsDrill implements AutoCloseable {
             return DrillRun.SKIPPED;
         }
         final int payments = Math.toIntExact(DrillSettings.number("PAYMENTS", PAYMENTS, 1));
-        final DrillRun run = new DrillRun(name, Map.of("RECONCILE_INTERVAL_S", "0"));
+        final DrillRun run = new DrillRun(name, Map.of("RECONCILE_INTERVAL_S", "5"));
         if (cutsPower) {
             run.equipment().need(Equipment.Part.POWER);
         }
@@ -101,17 +107,20 @@ final class ChainsDrill implements AutoCloseable {
     }
 
     private boolean run(final int payments, final List<Integer> faultKinds) throws Exception {
-        prepare();
+        final AwkwardDeposits awkward = prepare();
         final long sequence = database.sequence();
         final ChainLoad load = new ChainLoad(exchange, node, payments);
         final ExecutorService thread = Executors.newSingleThreadExecutor();
         final List<Integer> kinds = new ArrayList<>(faultKinds);
+        final List<Quirk> quirks = new ArrayList<>(List.of(Quirk.values()));
+        Collections.shuffle(quirks, random);
         int faults = 0;
         try {
-            final Future<?> done = thread.submit(load);
+            final Future<?> done = thread.submit(() -> send(load, awkward));
             while (!done.isDone()) {
                 Collections.shuffle(kinds, random);
                 for (final int kind : kinds) {
+                    imitate(quirks.get(faults % quirks.size()));
                     TimeUnit.SECONDS.sleep(3 + random.nextInt(8));
                     fail(kind);
                     faults++;
@@ -121,9 +130,14 @@ final class ChainsDrill implements AutoCloseable {
         } finally {
             thread.shutdownNow();
         }
+        nodes.forEach(FaultyNode::imitate);
         console.line(sendAgain(load) + " deposits were dropped by the chain and sent again");
         final Verdict verdict = new Verdict();
-        new ChainJudge(exchange, node, SETTLED).judge(load, sequence, verdict);
+        final long paused = database.number(
+                "SELECT count(*) FROM deposits WHERE asset_id = " + AwkwardDeposits.Token.PAUSES.assetId());
+        verdict.check("a token is not credited while it is paused", paused == 0, paused + " deposits were credited");
+        unpause(awkward);
+        new ChainJudge(exchange, node, SETTLED).judge(load, awkward, sequence, verdict);
         final List<Long> delaysMs = creditDelays();
         verdict.check(
                 "a deposit is credited within 1 s of the block that makes it certain",
@@ -136,6 +150,7 @@ final class ChainsDrill implements AutoCloseable {
                 "raised",
                 database.number("SELECT count(*) FROM network_payouts WHERE cardinality(transaction_ids) > 1"),
                 "withdrawals");
+        console.figure("held", database.number("SELECT count(*) FROM held_items_open"), "items");
         console.figure("lost", verdict.lost(), "payments");
         console.figure("doubled", verdict.doubled(), "payments");
         console.figure("credited_after_median", delaysMs.get(QUIET_DEPOSITS / 2), "ms");
@@ -143,9 +158,37 @@ final class ChainsDrill implements AutoCloseable {
         return console.verdict(verdict, "Everybody was credited and paid once.");
     }
 
+    /** One thread sends both, since they share a sender's nonces. */
+    private static Void send(final ChainLoad load, final AwkwardDeposits awkward)
+            throws IOException, InterruptedException {
+        for (int sent = 1; sent <= load.transfers().size(); sent++) {
+            load.send(sent);
+            if (sent % PAYMENTS_PER_AWKWARD_ROUND == 0) {
+                awkward.send();
+            }
+        }
+        return null;
+    }
+
+    /** The pauses between retries have grown to minutes by now, so they are started afresh. */
+    private void unpause(final AwkwardDeposits awkward) throws IOException, SQLException {
+        awkward.unpause();
+        database.execute("UPDATE held_items SET attempts = 1 WHERE kind = 'deposit'");
+    }
+
+    /** One of the nodes has a quirk until the next fault has passed. */
+    private void imitate(final Quirk quirk) {
+        final int which = random.nextInt(nodes.size());
+        console.line("node " + which + " imitates " + quirk);
+        nodes.forEach(FaultyNode::imitate);
+        nodes.get(which).imitate(quirk);
+    }
+
     /** The ledger adapter gets two nodes, and the chain a block every second. */
-    private void prepare() throws IOException {
+    private AwkwardDeposits prepare() throws IOException {
         node.call("anvil_loadState", exchange.ethereum().orElseThrow().call("anvil_dumpState"));
+        final AwkwardDeposits awkward =
+                new AwkwardDeposits(node, account -> ChainLoad.address(exchange, account), targets.seed());
         final ObjectMapper mapper = new ObjectMapper();
         final JsonNode networks = mapper.readTree(exchange.networksFile().toFile());
         final ObjectNode network = (ObjectNode) networks.get(0);
@@ -153,11 +196,19 @@ final class ChainsDrill implements AutoCloseable {
         network.putArray("nodes")
                 .add(nodes.get(0).url().toString())
                 .add(nodes.get(1).url().toString());
+        final ArrayNode assets = (ArrayNode) network.get("assets");
+        assets.forEach(asset -> ((ObjectNode) asset).put("sweep_minimum", 0));
+        for (final AwkwardDeposits.Token token : AwkwardDeposits.Token.values()) {
+            exchange.run(0, "admin", "create-asset", Integer.toString(token.assetId()), token.name());
+            token.addTo(assets);
+        }
         mapper.writeValue(exchange.networksFile().toFile(), networks);
         node.mine(CONFIRMATIONS);
         node.call("evm_setAutomine", false);
         miner.scheduleAtFixedRate(this::mine, 1, 1, TimeUnit.SECONDS);
+        kill("vault");
         kill("ledger");
+        return awkward;
     }
 
     /** Anvil's own timer loses blocks when it meets a reorganisation. */
@@ -235,10 +286,11 @@ final class ChainsDrill implements AutoCloseable {
     /** How long it takes, without faults, from the block that makes a deposit certain until it is in the books. */
     private List<Long> creditDelays() throws Exception {
         Await.until(
-                "all deposits are swept",
+                "all ordinary deposits are swept",
                 SETTLED,
                 () -> database.number("SELECT count(*) FROM network_deposits"
-                                + " WHERE state = 'credited' AND swept_height IS NULL")
+                                + " WHERE state = 'credited' AND swept_height IS NULL AND account_id < "
+                                + AwkwardDeposits.FIRST_ACCOUNT)
                         == 0);
         miner.shutdown();
         miner.awaitTermination(HEALED.toSeconds(), TimeUnit.SECONDS);

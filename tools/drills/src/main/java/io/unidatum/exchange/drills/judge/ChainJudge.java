@@ -4,8 +4,10 @@ import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.Database;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.drills.load.AwkwardDeposits;
 import io.unidatum.exchange.drills.load.ChainLoad;
 import io.unidatum.exchange.drills.load.ChainLoad.Transfer;
+import io.unidatum.exchange.drills.load.DepositTarget;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.sql.SQLException;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Compares what a network has of deposits and withdrawals with the books.
@@ -26,6 +29,11 @@ public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration
               d.account_id || ' ' || a.name || ' ' || d.amount
             FROM deposits d JOIN assets a USING (asset_id) LEFT JOIN network_deposits n USING (deposit_id)
             WHERE a.name <> 'DEC' AND d.sequence >\s""";
+    private static final String SUMS = """
+            SELECT account_id || ' ' || a.name, sum(amount) FROM deposits d JOIN assets a USING (asset_id)
+            WHERE a.name <> 'DEC' AND d.sequence > %d GROUP BY 1""";
+    private static final String HELD =
+            "SELECT account_id || ' ' || asset, count(*) FROM held_items_open WHERE kind = 'deposit' GROUP BY 1";
 
     /**
      * Judges a load that has ended.
@@ -34,14 +42,62 @@ public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration
      */
     public void judge(final ChainLoad load, final long sequence, final Verdict verdict)
             throws SQLException, IOException {
+        judgeTransactions(load, CREDITED + sequence, verdict);
+        verdict.check("wallets = ledger + reserve - costs", reconciled(line -> true));
+    }
+
+    /** Also compares all credits with the chain's balances, and checks that withdrawals were never paused. */
+    public void judge(final ChainLoad load, final AwkwardDeposits awkward, final long sequence, final Verdict verdict)
+            throws SQLException, IOException {
+        final String ordinary = " AND d.account_id NOT BETWEEN " + AwkwardDeposits.FIRST_ACCOUNT + " AND "
+                + AwkwardDeposits.LAST_ACCOUNT;
+        judgeTransactions(load, CREDITED + sequence + ordinary, verdict);
+        final List<DepositTarget> targets = new ArrayList<>(load.targets());
+        targets.addAll(awkward.targets());
+        final BalanceJudge balances = new BalanceJudge(node);
+        final List<String> wrong = new ArrayList<>(
+                Await.problems("credits match the chain", timeout, () -> miscredited(balances, targets, sequence)
+                        .isEmpty()));
+        wrong.addAll(miscredited(balances, targets, sequence));
+        verdict.check("credits match the chain's balances (" + targets.size() + ")", wrong);
+        verdict.check("the solvent exchange has never paused withdrawals", pauses());
+        // What a token adds by rebasing is a real surplus.
+        verdict.check(
+                "wallets = ledger + reserve - costs",
+                reconciled(line -> !line.contains(AwkwardDeposits.Token.REBASES.name())));
+    }
+
+    private List<String> miscredited(
+            final BalanceJudge balances, final List<DepositTarget> targets, final long sequence)
+            throws SQLException, IOException {
+        final Database database = new Database(exchange);
+        final Map<String, Long> credited = new HashMap<>();
+        database.pairs(SUMS.formatted(sequence)).forEach((key, sum) -> credited.put(key, Long.valueOf(sum)));
+        return balances.violations(targets, credited, database.pairs(HELD).keySet());
+    }
+
+    /** A pause takes two reconciliations, so two more have to finish before its absence means anything. */
+    private List<String> pauses() throws SQLException {
+        final Database database = new Database(exchange);
+        final String since = "SELECT count(*) FROM reconciliation_runs WHERE problem IS NULL AND run_id > "
+                + database.number("SELECT coalesce(max(run_id), 0) FROM reconciliation_runs");
+        final List<String> wrong = new ArrayList<>(
+                Await.problems("two reconciliations finish", timeout, () -> database.number(since) >= 2));
+        wrong.addAll(database.pairs("SELECT pause_id, asset || ' was paused at ' || paused_at FROM withdrawal_pauses")
+                .values());
+        return wrong;
+    }
+
+    private void judgeTransactions(final ChainLoad load, final String credits, final Verdict verdict)
+            throws SQLException, IOException {
         final Database database = new Database(exchange);
         final Map<String, Transfer> sent = load.onChain();
         final List<String> wrong = new ArrayList<>(Await.problems(
                 "all deposits are credited and all withdrawals have ended",
                 timeout,
-                () -> database.pairs(CREDITED + sequence).size() >= sent.size()
+                () -> database.pairs(credits).size() >= sent.size()
                         && database.number("SELECT count(*) FROM withdrawals WHERE state = 1") == 0));
-        final Map<String, String> credited = new HashMap<>(database.pairs(CREDITED + sequence));
+        final Map<String, String> credited = new HashMap<>(database.pairs(credits));
         sent.forEach((transaction, deposit) -> {
             final String found = credited.remove(transaction);
             if (!(deposit.account() + " " + deposit.asset() + " " + deposit.amount()).equals(found)) {
@@ -55,7 +111,6 @@ public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration
         verdict.check(
                 "every withdrawal is paid once (" + load.transfers().size() + ")",
                 withdrawals(load, database, verdict));
-        verdict.check("wallets = ledger + reserve - costs", reconciled());
     }
 
     private List<String> withdrawals(final ChainLoad load, final Database database, final Verdict verdict)
@@ -75,11 +130,11 @@ public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration
         return wrong;
     }
 
-    private List<String> reconciled() {
+    private List<String> reconciled(final Predicate<String> mustBeExact) {
         try {
             return exchange.run(0, "reconcile")
                     .lines()
-                    .filter(line -> line.contains("surplus"))
+                    .filter(line -> line.contains("surplus") && mustBeExact.test(line))
                     .toList();
         } catch (final IllegalStateException ex) {
             return List.of(ex.getMessage());

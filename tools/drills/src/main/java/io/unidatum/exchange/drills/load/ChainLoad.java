@@ -28,7 +28,7 @@ import java.util.function.Supplier;
  */
 public final class ChainLoad implements Callable<Void> {
     private static final int FIRST_ACCOUNT = 1001;
-    private static final int ACCOUNTS = 100;
+    private static final int ACCOUNTS = AwkwardDeposits.FIRST_ACCOUNT - FIRST_ACCOUNT;
     private static final BigInteger OUTSIDE = new BigInteger("5eed000000000000000000000000000000000000", 16);
     private static final long SMALLEST = 100_000_000;
     private static final long STEP = 100;
@@ -115,12 +115,29 @@ public final class ChainLoad implements Callable<Void> {
 
     /** Sends a deposit, for the first time or because the chain has dropped it. */
     public void deposit(final Transfer transfer) throws IOException {
-        final String address = addresses.computeIfAbsent(transfer.account(), account -> ask(() ->
-                        exchange.trader(account).get("/api/v1/account/deposit-address?asset=ETH"))
-                .text("address"));
+        final String address = addresses.computeIfAbsent(transfer.account(), account -> address(exchange, account));
         deposits.put(
                 transfer.isEther() ? node.pay(address, transfer.units()) : node.mint(address, transfer.units()),
                 transfer);
+    }
+
+    /** The addresses that have been paid, for each asset. */
+    public List<DepositTarget> targets() {
+        return deposits.values().stream()
+                .map(each -> new DepositTarget(
+                        each.account(),
+                        addresses.get(each.account()),
+                        each.asset(),
+                        each.isEther() ? null : EthereumDevnet.TOKEN,
+                        DepositTarget.Credit.ALL))
+                .distinct()
+                .toList();
+    }
+
+    /** Requests an account's deposit address. */
+    public static String address(final RunningExchange exchange, final long account) {
+        return ask(() -> exchange.trader(account).get("/api/v1/account/deposit-address?asset=ETH"))
+                .text("address");
     }
 
     private void withdraw(final Transfer transfer) {

@@ -1,0 +1,35 @@
+package io.unidatum.exchange.drills.load;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+
+/**
+ * A deposit address to which a drill sends an asset.
+ *
+ * @param contract of a token with 6 decimals; null for ether.
+ */
+public record DepositTarget(long account, String address, String asset, String contract, Credit credit) {
+    /** How much of what the address has received must be credited. */
+    public enum Credit {
+        ALL,
+        /** Less is right if the account has a held deposit of the asset. */
+        ALL_OR_HELD,
+        /** The balance also grows without deposits. */
+        AT_MOST,
+        /** The exchange cannot move it. */
+        NONE
+    }
+
+    /** Identifies the account's balance of the asset. */
+    public String key() {
+        return account + " " + asset;
+    }
+
+    /** Converts the chain's units to the ledger's. */
+    public long amount(final BigInteger units) {
+        return new BigDecimal(units, contract == null ? 18 : 6)
+                .movePointRight(8)
+                .toBigInteger()
+                .longValueExact();
+    }
+}
