@@ -1,5 +1,6 @@
 package io.unidatum.exchange.custody;
 
+import io.unidatum.exchange.custody.SweepQueue.Unswept;
 import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
@@ -20,16 +21,17 @@ import java.util.concurrent.TimeUnit;
  * gets ether for its fee first. Not thread safe.
  */
 final class AddressSweeps {
-    /** In one step. */
-    private static final int PAGE = 8;
+    /** The coin is swept once it is worth this many times the maximum fee. */
+    private static final BigInteger MIN_FEES = BigInteger.TEN;
+
+    /** The pause after a setback doubles up to 2 to the power of this many rounds: five minutes. */
+    private static final int MAX_DOUBLINGS = 5;
+
+    /** The same after a sweep that has cost gas and moved nothing: a day. */
+    private static final int MAX_COSTLY_DOUBLINGS = 13;
 
     /** Rollups take a fee besides gas, which no estimate tells: this part of {@code fee_limit} is left for it. */
     private static final BigInteger PARTS_OF_LIMIT = BigInteger.valueOf(1_000);
-
-    private static final String UNSWEPT = """
-            SELECT account_id, asset FROM network_deposits
-            WHERE network = ? AND state = 'credited' AND swept_height IS NULL AND (account_id, asset) > (?, ?)
-            GROUP BY account_id, asset ORDER BY account_id, asset LIMIT\s""" + PAGE;
 
     /** What is not certain yet, or was refused, stays where it is. */
     private static final String STAYS = """
@@ -40,14 +42,19 @@ final class AddressSweeps {
             UPDATE network_deposits SET swept_height = s.height FROM (SELECT ?::text AS name, ?::bigint AS height) s
             WHERE network = s.name AND account_id = ? AND asset = ? AND state = 'credited' AND swept_height IS NULL""";
 
-    private static final Unswept FIRST = new Unswept(0, "");
+    /** Such a deposit may be invented, so that the balance does not show what has been swept. */
+    private static final String UNCHECKED = """
+            SELECT 1 FROM network_deposits
+            WHERE network = ? AND account_id = ? AND asset = ? AND state IN ('seen', 'due') LIMIT 1""";
 
     private final NetworkSession session;
     private final NetworkSettings settings;
     private final OpenPayments payments;
     private final EthereumPayments node;
     private final Map<Integer, Sent> sent = new HashMap<>();
-    private Unswept last = FIRST;
+    private final Map<Unswept, Setback> setbacks = new HashMap<>();
+    private final SweepQueue queue;
+    private final ItemFailures failures;
 
     /** Sends a deposit address ether for its fee. */
     @FunctionalInterface
@@ -61,63 +68,112 @@ final class AddressSweeps {
         settings = session.settings();
         this.payments = payments;
         this.node = node;
+        queue = new SweepQueue(session);
+        failures = new ItemFailures(session);
     }
 
     /** Whether some addresses have not had their turn in this round. */
     boolean isUnderWay() {
-        return !last.equals(FIRST);
+        return queue.isUnderWay();
     }
 
-    /** Each step goes on where the last one ended, so that an address that is frozen holds up no other. */
+    /** Has small deposits swept too, as far as a withdrawal lacks them. */
+    void need(final NetworkAsset asset, final BigInteger units) {
+        queue.need(asset, units);
+    }
+
     void doWork(final Head head, final Fees fees) throws SQLException, NodeException {
-        final List<Unswept> page = session.list(
-                UNSWEPT, row -> new Unswept(row.getInt(1), row.getString(2)), (long) last.account(), last.asset());
-        last = page.size() < PAGE ? FIRST : page.get(PAGE - 1);
-        for (final Unswept each : page) {
-            final NetworkAsset asset = settings.asset(each.asset());
-            final String obstacle = asset == null ? null : sweep(each.account(), asset, head, fees);
-            if (obstacle != null) {
-                session.waits(
-                        "sweep " + each,
-                        each.asset() + " stays at the address of account " + each.account() + ": " + obstacle);
+        if (!queue.isUnderWay()) {
+            setbacks.values().removeIf(setback -> queue.round() - setback.untilRound() > 1 << MAX_COSTLY_DOUBLINGS);
+            for (final Sent each : List.copyOf(sent.values())) {
+                failures.attempt(name(each.deposits()), () -> follow(each, head));
+            }
+        }
+        for (final Unswept each : queue.nextPage()) {
+            final Setback setback = setbacks.get(each);
+            if (setback == null || setback.untilRound() <= queue.round()) {
+                failures.attempt(name(each), () -> sweep(each, head, fees));
+            } else {
+                report(each, setback.obstacle());
             }
         }
     }
 
-    /** Returns why the asset stays at the address; null if there is nothing to tell. */
-    private String sweep(final int account, final NetworkAsset asset, final Head head, final Fees fees)
-            throws SQLException, NodeException {
-        final String address = session.own().deposit(account);
-        final long nonce = node.nonce(address, head.height());
-        final Sent before = sent.get(account);
-        if (before != null && before.nonce() < nonce) {
+    private static String name(final Unswept deposits) {
+        return "the sweep of account " + deposits.account() + "'s " + deposits.asset();
+    }
+
+    /** Ends a sweep once it is in a block. */
+    private void follow(final Sent sweep, final Head head) throws SQLException, NodeException {
+        final Unswept deposits = sweep.deposits();
+        if (node.nonce(session.own().deposit(deposits.account()), head.height()) > sweep.nonce()) {
+            sent.remove(deposits.account());
+            queue.onSwept(settings.asset(deposits.asset()));
             // What it has left of the fee stays: otherwise the next one would take away the fee of a token.
-            sent.remove(account);
-            markSwept(account, before.asset(), before.fee(), head);
-            return null;
+            if (isEmpty(deposits, sweep.fee(), head)) {
+                markSwept(deposits, head);
+            } else {
+                // If a new deposit is the cause, the address returns with another sum, which this does not delay.
+                setBack(
+                        deposits,
+                        setbacks.containsKey(deposits) ? "its sweep has left it there" : null,
+                        MAX_COSTLY_DOUBLINGS);
+            }
         }
-        final long nowMs = System.currentTimeMillis();
-        if (isWaiting(address, before, nowMs)) {
-            return null;
+    }
+
+    private void sweep(final Unswept deposits, final Head head, final Fees fees) throws SQLException, NodeException {
+        final NetworkAsset asset = settings.asset(deposits.asset());
+        final String address = session.own().deposit(deposits.account());
+        final Sent before = sent.get(deposits.account());
+        if (isWaiting(address, before, System.currentTimeMillis())) {
+            return;
         }
-        final PaymentRequest request = request(account, asset, nonce, head);
+        final PaymentRequest request = request(deposits.account(), asset, node.nonce(address, head.height()), head);
+        if (before != null && before.nonce() < request.nonce) {
+            return;
+        }
+        final boolean hasLeft = before == null && request.units.compareTo(deposits.units()) < 0;
         if (request.units.signum() > 0) {
             try {
                 final Price now =
                         node.price(address, session.own().wallets().get(request.wallet), asset, request.units);
                 request.price = before == null ? now : now.orAbove(before.price());
             } catch (final NodeException ex) {
-                return ex.getMessage();
+                if (ItemFailures.isOutage(ex)) {
+                    throw ex;
+                }
+                setBack(deposits, ex.getMessage(), MAX_DOUBLINGS);
+                return;
             }
         }
         request.units = request.units.subtract(heldBack(request, asset));
-        if (isWorthItsFee(request, asset)) {
-            return send(request, asset, head, fees, nowMs);
+        if (isWorthItsFee(request, asset, deposits.isNeeded())) {
+            final String obstacle = send(request, deposits, head, fees);
+            if (obstacle != null) {
+                setBack(deposits, obstacle, MAX_DOUBLINGS);
+            }
+        } else if (hasLeft && isEmpty(deposits, BigInteger.ZERO, head)) {
+            // A sweep from before a restart, unless the money is missing.
+            markSwept(deposits, head);
+        } else {
+            setBack(deposits, null, MAX_DOUBLINGS);
         }
-        if (before == null) {
-            markSwept(account, asset, BigInteger.ZERO, head);
+    }
+
+    private void setBack(final Unswept deposits, final String obstacle, final int maxDoublings) {
+        final int count =
+                setbacks.containsKey(deposits) ? setbacks.get(deposits).count() + 1 : 0;
+        setbacks.put(deposits, new Setback(count, queue.round() + (1L << Math.min(count, maxDoublings)), obstacle));
+        report(deposits, obstacle);
+    }
+
+    private void report(final Unswept deposits, final String obstacle) {
+        if (obstacle != null) {
+            session.waits(
+                    "obstacle to " + name(deposits),
+                    deposits.asset() + " stays at the address of account " + deposits.account() + ": " + obstacle);
         }
-        return null;
     }
 
     /** Whether the address's last sweep may still get into a block, or ether for its fee is on its way. */
@@ -148,35 +204,72 @@ final class AddressSweeps {
         return asset.contract() == null ? fee(request) : BigInteger.ZERO;
     }
 
-    /** What is left of a fee is not worth another one: the next deposit brings it along. */
-    private static boolean isWorthItsFee(final PaymentRequest request, final NetworkAsset asset) {
-        return request.units.signum() > 0
-                && (asset.contract() != null || request.units.compareTo(request.price.total()) >= 0);
+    /** A token's worth in the coin is not known here, so {@link SweepQueue} alone decides on tokens. */
+    private static boolean isWorthItsFee(
+            final PaymentRequest request, final NetworkAsset asset, final boolean isNeeded) {
+        final BigInteger minimum = request.price.total().multiply(isNeeded ? BigInteger.ONE : MIN_FEES);
+        return request.units.signum() > 0 && (asset.contract() != null || request.units.compareTo(minimum) >= 0);
     }
 
     /** Sends the sweep, or first the ether that a token lacks for it; returns why not, or null. */
-    private String send(
-            final PaymentRequest request, final NetworkAsset asset, final Head head, final Fees fees, final long nowMs)
+    private String send(final PaymentRequest request, final Unswept deposits, final Head head, final Fees fees)
             throws SQLException, NodeException {
-        final BigInteger missing = fee(request).subtract(movable(request.account, settings.coin(), head));
-        if (asset.contract() != null && missing.signum() > 0) {
-            // Half as much again, in case the price rises meanwhile.
-            return fees.send(
-                    request.account,
-                    missing.add(request.price.total().shiftRight(1)).min(settings.feeLimitUnits()));
+        final NetworkAsset asset = settings.asset(deposits.asset());
+        final BigInteger total = request.price.total();
+        if (total.compareTo(settings.feeLimitUnits()) > 0) {
+            return "it would cost more than fee_limit";
+        }
+        if (asset.contract() != null) {
+            final BigInteger coin = movable(request.account, settings.coin(), head);
+            if (coin.signum() < 0) {
+                return "the address has less of the coin than its open deposits claim";
+            }
+            final BigInteger missing = fee(request).subtract(coin);
+            // Surplus funding would be stranded here. The offer has room instead for a price that has risen a little.
+            final BigInteger room = sent.containsKey(request.account) ? BigInteger.ZERO : total.shiftRight(2);
+            if (missing.compareTo(room) > 0) {
+                return fees.send(request.account, missing.min(settings.feeLimitUnits()));
+            }
+            request.price = request.price.within(total.subtract(missing));
         }
         final String obstacle = payments.sweep(request);
         if (obstacle == null) {
-            sent.put(request.account, new Sent(request.nonce, asset, request.price, heldBack(request, asset), nowMs));
+            sent.put(
+                    request.account,
+                    new Sent(
+                            request.nonce,
+                            deposits,
+                            request.price,
+                            heldBack(request, asset),
+                            System.currentTimeMillis()));
         }
         return obstacle;
     }
 
-    /** Only if the address really has nothing left but some of a fee: a sweep can fail, or miss a deposit. */
-    private void markSwept(final int account, final NetworkAsset asset, final BigInteger fee, final Head head)
+    /** Whether the address has nothing left but some of a fee: a sweep can fail, or miss a deposit. */
+    private boolean isEmpty(final Unswept deposits, final BigInteger fee, final Head head)
             throws SQLException, NodeException {
-        if (movable(account, asset, head).subtract(fee).compareTo(asset.units(asset.minimum())) < 0) {
-            session.change(SWEPT, head.height(), (long) account, asset.asset());
+        final NetworkAsset asset = settings.asset(deposits.asset());
+        return movable(deposits.account(), asset, head).subtract(fee).compareTo(asset.units(asset.minimum())) < 0;
+    }
+
+    /** An empty address is swept only if the exchange's own transactions have taken all that was credited. */
+    private void markSwept(final Unswept deposits, final Head head) throws SQLException, NodeException {
+        final NetworkAsset asset = settings.asset(deposits.asset());
+        final long account = deposits.account();
+        final BigInteger balance = node.balance(session.own().deposit(deposits.account()), asset, head.height());
+        final BigInteger shortfall = AddressHistory.shortfall(session, account, asset, head.height(), balance);
+        if (shortfall.signum() > 0) {
+            session.alarm(
+                    "shortfall in " + name(deposits),
+                    "the address of account " + account + " lacks " + asset.text(shortfall) + " " + asset.asset()
+                            + " of what was credited");
+        } else if (!AddressHistory.isIncomplete(session, account)
+                && session.list(UNCHECKED, row -> 1, account, asset.asset()).isEmpty()) {
+            session.change(SWEPT, head.height(), account, asset.asset());
+            setbacks.remove(deposits);
+        } else {
+            setBack(deposits, null, MAX_DOUBLINGS);
         }
     }
 
@@ -188,8 +281,9 @@ final class AddressSweeps {
                 .subtract(stays.toBigInteger());
     }
 
-    private record Unswept(int account, String asset) {}
+    /** A pause after attempts that have moved nothing. The obstacle is null if operators need not know. */
+    private record Setback(int count, long untilRound, String obstacle) {}
 
     /** A sweep that is on its way, and what was held back of the asset for its fee. */
-    private record Sent(long nonce, NetworkAsset asset, Price price, BigInteger fee, long timeMs) {}
+    private record Sent(long nonce, Unswept deposits, Price price, BigInteger fee, long timeMs) {}
 }

@@ -10,41 +10,34 @@ import io.unidatum.exchange.network.Payment.Spent;
 import io.unidatum.exchange.network.PaymentRequest;
 import io.unidatum.exchange.network.Price;
 import io.unidatum.exchange.network.bitcoin.BitcoinPayments;
+import io.unidatum.exchange.network.bitcoin.FeeRates;
 import java.math.BigInteger;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Pays on Bitcoin, several withdrawals in a transaction, with the coins that customers have deposited and that came
  * back as change.
  */
 final class CoinWallet implements Wallets {
+    private static final Logger LOGGER = LoggerFactory.getLogger(CoinWallet.class);
+
     /** Withdrawals in one transaction. */
     private static final int BATCH = 200;
 
     /** What Bitcoin's nodes do not pass on, because it costs more to spend than it is worth. */
     private static final long SMALLEST_COIN = 546;
 
-    /** With fewer free coins, change is split, so that the next payment need not wait for blocks. */
-    private static final int ENOUGH_COINS = 8;
-
-    private static final int MAX_CHANGE = 4;
-    private static final int MAX_COINS = 500;
-
-    /** While fees are at most this, payments take small coins along. */
-    private static final long LOW_RATE = 5;
-
-    private static final int MERGED = 20;
-
-    /** Bytes that spending a coin takes, and that everything else in a payment with its change does at most. */
-    private static final int INPUT = 68;
-
-    private static final int OUTPUT = 43;
-    private static final int REST = 11 + OUTPUT * MAX_CHANGE;
+    /** Versions that are tried, one a round, to find the minimum of a pool that does not report it. */
+    private static final int MAX_PROBES = 8;
 
     /** Those of the wallet, and of deposits that were credited. */
     private static final String UNSPENT = """
@@ -62,6 +55,10 @@ final class CoinWallet implements Wallets {
     private final OpenPayments payments;
     private final DueWithdrawals due;
     private final BitcoinPayments node;
+
+    /** Coins that the node does not confirm, by id. They are left out until it does. */
+    private final Map<String, Spent> doubted = new HashMap<>();
+
     private long nextMs;
 
     CoinWallet(final NetworkSession session, final OpenPayments payments, final DueWithdrawals due) {
@@ -77,6 +74,12 @@ final class CoinWallet implements Wallets {
         return BATCH;
     }
 
+    /** A recipient cannot make a Bitcoin payment fail. */
+    @Override
+    public int maxInFlight() {
+        return Integer.MAX_VALUE;
+    }
+
     @Override
     public boolean isTooSmall(final long amount) {
         return amount < SMALLEST_COIN;
@@ -86,39 +89,54 @@ final class CoinWallet implements Wallets {
     public int pay(final List<Due> withdrawals, final Head head, final long nowMs) throws SQLException, NodeException {
         if (!withdrawals.isEmpty() && nowMs >= nextMs) {
             nextMs = nowMs + session.context().batchMs;
-            payTogether(withdrawals, head, nowMs);
+            final long rate = feeRates().offer();
+            // Those that the vault has refused before must not claim the coins that the others need.
+            final Map<Boolean, List<Due>> byRefusal = withdrawals.stream()
+                    .sorted(Comparator.comparing(Due::units))
+                    .collect(Collectors.partitioningBy(Due::wasRefused));
+            payTogether(byRefusal.get(false), rate, head, nowMs);
+            payTogether(byRefusal.get(true), rate, head, nowMs);
         }
         // Those that are left wait for the next batch anyway.
         return 0;
     }
 
-    private void payTogether(final List<Due> withdrawals, final Head head, final long nowMs)
+    private void payTogether(final List<Due> withdrawals, final long rate, final Head head, final long nowMs)
             throws SQLException, NodeException {
-        final long rate = node.feeRate();
-        final List<Spent> free = free(head);
+        if (withdrawals.isEmpty()) {
+            return;
+        }
+        final CoinSelection selection = new CoinSelection(free(head), rate);
         final List<Due> payable = new ArrayList<>();
-        List<Spent> coins = List.of();
         long units = 0;
         for (final Due withdrawal : withdrawals) {
-            final List<Spent> more = select(free, units + withdrawal.units().longValue(), payable.size() + 1, rate);
-            final long fee = rate * (REST + (long) OUTPUT * (payable.size() + 1) + (long) INPUT * more.size());
-            if (more.isEmpty()) {
-                due.waits(withdrawal, "the wallet has too few coins that are certain", nowMs);
-            } else if (fee > session.settings().feeLimitUnits().longValue()) {
-                due.waits(withdrawal, "it would cost more than fee_limit", nowMs);
+            final List<Spent> coins = selection.cover(units + withdrawal.units().longValue(), payable.size() + 1);
+            if (coins.isEmpty()) {
+                due.waits(withdrawal, WaitReason.FUNDS, "the wallet has too few coins that are certain", nowMs);
+            } else if (selection.fee(coins.size(), payable.size() + 1) > feeLimit()) {
+                due.waits(withdrawal, WaitReason.FEES, "it would cost more than fee_limit", nowMs);
             } else {
                 payable.add(withdrawal);
                 units += withdrawal.units().longValue();
-                coins = more;
             }
         }
-        if (!payable.isEmpty()) {
-            final PaymentRequest request = payments.request();
-            request.withdrawals = payable.stream().map(Due::id).toList();
-            request.change = Math.max(1, Math.min(MAX_CHANGE, ENOUGH_COINS - free.size() + coins.size()));
-            final String obstacle = sign("pay", request, coins, rate);
-            if (obstacle != null) {
-                payable.forEach(withdrawal -> due.waits(withdrawal, obstacle, nowMs));
+        if (payable.isEmpty()) {
+            return;
+        }
+        final List<Spent> coins =
+                selection.withSmallCoins(selection.cover(units, payable.size()), payable.size(), feeLimit());
+        final PaymentRequest request = payments.request();
+        request.withdrawals = payable.stream().map(Due::id).toList();
+        request.change = selection.changeOutputs(coins, units);
+        final String obstacle = sign("pay", request, coins, rate);
+        final Set<Long> signed = payments.all().stream()
+                .flatMap(payment -> payment.withdrawals().stream())
+                .map(Payment.Withdrawal::id)
+                .collect(Collectors.toSet());
+        for (final Due withdrawal : payable) {
+            if (!signed.contains(withdrawal.id())) {
+                final String why = obstacle == null ? "the vault has left it out of a payment" : obstacle;
+                due.waits(withdrawal, WaitReason.SIGNATURE, why, nowMs);
             }
         }
     }
@@ -132,36 +150,41 @@ final class CoinWallet implements Wallets {
 
     /** Out of its change, or with another coin. */
     @Override
-    public String raise(final Payment payment, final boolean isUrgent, final Head head)
-            throws SQLException, NodeException {
+    public String raise(final Payment payment, final Cause cause, final Head head) throws SQLException, NodeException {
         final long before = payment.price().maxFee().longValue();
-        final long rate = Math.max(node.feeRate(), before + before / 4 + 1);
+        final FeeRates rates = feeRates();
+        final boolean mayBeTooCheap = before < rates.offer()
+                || rates.poolMinimum() == 0 && payment.ids().size() < MAX_PROBES;
+        if (cause == Cause.REJECTED && !mayBeTooCheap) {
+            return null;
+        }
+        final long rate = Math.max(rates.offer(), before + before / 4 + 1);
         final PaymentRequest request = payments.request();
         request.number = payment.number();
         final String obstacle = sign("raise", request, List.of(), rate);
-        final List<Spent> free = obstacle == null ? List.of() : free(head);
-        return free.isEmpty() ? obstacle : sign("raise", request, free.subList(0, 1), rate);
+        if (obstacle == null) {
+            return null;
+        }
+        final List<Spent> more =
+                new CoinSelection(free(head), rate).cover(rate * payment.price().gas(), 0);
+        return more.isEmpty() ? obstacle : sign("raise", request, more, rate);
     }
 
     @Override
     public Map<String, String> tend(final Head head) throws SQLException, NodeException {
-        final List<Spent> free = free(head);
-        final BigInteger sum =
-                BigInteger.valueOf(free.stream().mapToLong(Spent::units).sum());
+        final List<Spent> unspent = unspent(head);
+        doubted.values().retainAll(unspent);
+        verify(List.copyOf(doubted.values()));
+        final List<Spent> free = withoutDoubted(unspent);
+        final BigInteger sum = BigInteger.valueOf(CoinSelection.sum(free));
         final long tooMuch = due.tooMuch(asset, sum).longValue();
         if (tooMuch > 0) {
-            final long rate = node.feeRate();
-            final long affordable = (session.settings().feeLimitUnits().longValue() / rate - REST - OUTPUT) / INPUT;
-            // As much of it as one transaction can take.
-            final long most = free.stream()
-                            .limit(Math.min(MAX_COINS, Math.max(0, affordable)))
-                            .mapToLong(coin -> Math.max(0, coin.units() - rate * INPUT))
-                            .sum()
-                    - rate * (REST + OUTPUT);
+            final long rate = feeRates().offer();
+            final CoinSelection selection = new CoinSelection(free, rate);
             final PaymentRequest request = payments.request();
             request.recipient = session.own().cold();
-            request.units = BigInteger.valueOf(Math.min(tooMuch, most));
-            final String obstacle = sign("move", request, select(free, request.units.longValue(), 1, rate), rate);
+            request.units = BigInteger.valueOf(Math.min(tooMuch, selection.maxPayable(feeLimit())));
+            final String obstacle = sign("move", request, selection.cover(request.units.longValue(), 1), rate);
             if (obstacle != null) {
                 session.waits("store", asset.asset() + " is not stored: " + obstacle);
             }
@@ -172,41 +195,57 @@ final class CoinWallet implements Wallets {
     /** A payment keeps its coins for good, so the node has to confirm what PostgreSQL says of them. */
     private String sign(final String action, final PaymentRequest request, final List<Spent> coins, final long rate)
             throws SQLException, NodeException {
-        for (final Spent coin : coins) {
-            final String address = coin.account() == 0
-                    ? session.own().wallets().get(0)
-                    : session.own().deposit(coin.account());
-            if (node.worth(coin.id(), address) != coin.units()) {
-                return "the node does not have coin " + coin.id() + " as PostgreSQL does";
-            }
+        if (!verify(coins)) {
+            return "the node does not confirm a coin that was chosen";
         }
         request.coins = coins;
         request.price = new Price(0, BigInteger.valueOf(rate), BigInteger.ZERO);
         return payments.sign(action, request);
     }
 
-    /** Coins that cover an amount with its fee, the largest first, and small ones while fees are low; or none. */
-    private static List<Spent> select(final List<Spent> free, final long units, final int outputs, final long rate) {
-        final List<Spent> coins = new ArrayList<>();
-        long missing = units + rate * (REST + (long) OUTPUT * outputs);
-        while (missing > 0 && coins.size() < Math.min(free.size(), MAX_COINS)) {
-            coins.add(free.get(coins.size()));
-            missing -= coins.get(coins.size() - 1).units() - rate * INPUT;
-        }
-        if (missing > 0) {
-            return List.of();
-        }
-        final int kept = coins.size() + ENOUGH_COINS;
-        for (int i = free.size() - 1; i >= kept && rate <= LOW_RATE && coins.size() < MERGED; i--) {
-            if (free.get(i).units() > rate * INPUT) {
-                coins.add(free.get(i));
+    /** Sets aside the coins that the node does not confirm, and returns whether it confirms all. */
+    private boolean verify(final List<Spent> coins) throws NodeException {
+        for (final Spent coin : coins) {
+            final String address = coin.account() == 0
+                    ? session.own().wallets().get(0)
+                    : session.own().deposit(coin.account());
+            if (node.worth(coin.id(), address) == coin.units()) {
+                doubted.remove(coin.id());
+                session.troubles().over(coin.id());
+            } else {
+                doubted.put(coin.id(), coin);
+                session.waits(coin.id(), "the node does not have coin " + coin.id() + " as PostgreSQL does");
             }
         }
-        return coins;
+        return withoutDoubted(coins).size() == coins.size();
+    }
+
+    private FeeRates feeRates() throws NodeException {
+        final FeeRates rates = node.feeRates();
+        if (rates.estimate() == 0) {
+            LOGGER.warn(
+                    "event=no_fee_estimate network={} pool_minimum={} offer={}",
+                    session.name(),
+                    rates.poolMinimum(),
+                    rates.offer());
+        }
+        return rates;
+    }
+
+    private long feeLimit() {
+        return session.settings().feeLimitUnits().longValue();
+    }
+
+    private List<Spent> free(final Head head) throws SQLException {
+        return withoutDoubted(unspent(head));
+    }
+
+    private List<Spent> withoutDoubted(final List<Spent> coins) {
+        return coins.stream().filter(coin -> !doubted.containsKey(coin.id())).toList();
     }
 
     /** Coins that no payment has, and that no reorganisation takes away; the largest first. */
-    private List<Spent> free(final Head head) throws SQLException {
+    private List<Spent> unspent(final Head head) throws SQLException {
         final Set<String> taken = payments.all().stream()
                 .flatMap(payment -> payment.coins().stream())
                 .map(Spent::id)

@@ -95,7 +95,7 @@ public final class ColdReturn {
     private String ofCoins(final long units, final DataSource database) throws NodeException, SQLException {
         final BitcoinChain chain = BitcoinChain.of(settings.chain());
         final BitcoinPayments node = new BitcoinPayments(settings);
-        final long rate = node.feeRate();
+        final long rate = node.feeRates().offer();
         final List<BitcoinTransfer.Input> inputs = new ArrayList<>();
         long sum = 0;
         for (final String coin : new Database(database)

@@ -1,8 +1,11 @@
 package io.unidatum.exchange.custody;
 
+import io.unidatum.exchange.ledger.held.HeldItem;
+import io.unidatum.exchange.ledger.held.HeldItems;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.network.Payment;
 import io.unidatum.exchange.network.address.Destination;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.postgres.Sql;
@@ -21,10 +24,13 @@ import java.util.stream.Collectors;
 
 /** The withdrawals that a network has to pay. One that has to wait holds up no other. Not thread safe. */
 final class DueWithdrawals {
+    /** A held withdrawal waits one round longer after each attempt, up to this many. */
+    private static final int MAX_HELD_ROUNDS = 30;
 
     private static final String UNPAID = """
             SELECT w.withdrawal_id, w.account_id, a.name, w.amount, w.address,
-              CASE c.state WHEN 'refused' THEN c.reason END
+              CASE c.state WHEN 'refused' THEN c.reason END, c.wait_reason,
+              (SELECT h.state FROM held_items h WHERE h.kind = 'withdrawal' AND h.item = w.withdrawal_id::text)
             FROM withdrawals w JOIN assets a USING (asset_id) CROSS JOIN LATERAL (SELECT * FROM withdrawal_checks s
               WHERE s.withdrawal_id = w.withdrawal_id OFFSET 0) c
             WHERE w.state = 1 AND a.name = ANY (?) AND c.state <> 'waiting'
@@ -37,6 +43,7 @@ final class DueWithdrawals {
     private final Map<Long, Long> notBeforeMs = new HashMap<>();
     private final Map<String, BigDecimal> owed = new HashMap<>();
     private final Set<Long> waiting = new HashSet<>();
+    private final Map<Long, Integer> heldRounds = new HashMap<>();
 
     DueWithdrawals(final NetworkSession session, final OpenPayments payments, final PaymentEnds ends) {
         this.session = session;
@@ -44,10 +51,33 @@ final class DueWithdrawals {
         this.ends = ends;
     }
 
-    /** A withdrawal that can be paid here, as the books have it. */
-    record Due(long id, long account, NetworkAsset asset, BigInteger units, String address) {}
+    /**
+     * A withdrawal that can be paid here, as the books have it.
+     *
+     * @param wasRefused whether the last attempt ended without the vault's signature.
+     */
+    record Due(
+            long id,
+            long account,
+            NetworkAsset asset,
+            BigInteger units,
+            String address,
+            boolean wasRefused,
+            boolean isHeld) {}
 
-    private record Row(long id, long account, String asset, long amount, String address, String refusal) {}
+    private record Row(
+            long id,
+            long account,
+            String asset,
+            long amount,
+            String address,
+            String refusal,
+            String waitReason,
+            String hold) {
+        boolean is(final HeldItem.State state) {
+            return state.text().equals(hold);
+        }
+    }
 
     /** The number of withdrawals that could not be paid when they were last looked at. */
     int waiting() {
@@ -67,7 +97,9 @@ final class DueWithdrawals {
                                 row.getString(3),
                                 row.getLong(4),
                                 row.getString(5),
-                                row.getString(6)),
+                                row.getString(6),
+                                row.getString(7),
+                                row.getString(8)),
                         (Object) settings.assets().stream()
                                 .map(NetworkAsset::asset)
                                 .toArray(String[]::new)));
@@ -76,16 +108,25 @@ final class DueWithdrawals {
                 .over("withdrawal " + id));
         waiting.retainAll(ids);
         notBeforeMs.keySet().retainAll(ids);
+        heldRounds.keySet().retainAll(ids);
+        for (final Row row : rows) {
+            if (!row.is(HeldItem.State.HELD) && heldRounds.remove(row.id()) != null) {
+                notBeforeMs.remove(row.id());
+            }
+        }
         // Those that were never tried come first, then those that have waited longest for their turn.
         rows.sort(Comparator.comparing(row -> notBeforeMs.getOrDefault(row.id(), Long.MIN_VALUE)));
         owed.clear();
+        final Map<Long, Integer> inFlight = inFlightByAccount();
         final List<Due> due = new ArrayList<>();
         for (final Row row : rows) {
             if (!isPaidHere(row)) {
                 continue;
             }
             owed.merge(row.asset(), BigDecimal.valueOf(row.amount(), Decimal8.DECIMALS), BigDecimal::add);
-            if (due.size() < wallets.maxWithdrawals() && notBeforeMs.getOrDefault(row.id(), nowMs) <= nowMs) {
+            if (due.size() < wallets.maxWithdrawals()
+                    && notBeforeMs.getOrDefault(row.id(), nowMs) <= nowMs
+                    && inFlight.merge(row.account(), 1, Integer::sum) <= wallets.maxInFlight()) {
                 take(row, wallets, nowMs).ifPresent(due::add);
             }
         }
@@ -106,9 +147,44 @@ final class DueWithdrawals {
     }
 
     /** Has it tried again in the next round. */
-    void waits(final Due withdrawal, final String why, final long nowMs) {
-        final NetworkAsset asset = withdrawal.asset();
-        waits(withdrawal.id(), " of " + asset.text(withdrawal.units()) + " " + asset.asset() + " waits: " + why, nowMs);
+    void waits(final Due withdrawal, final WaitReason reason, final String detail, final long nowMs)
+            throws SQLException {
+        clearHold(withdrawal);
+        reason.record(session.database(), withdrawal.id());
+        waits(withdrawal.id(), amount(withdrawal) + " waits: " + detail, nowMs);
+    }
+
+    /** Lets the others go first after a request for it had no response. */
+    void postpone(final Due withdrawal, final long nowMs) throws SQLException {
+        WaitReason.NETWORK.record(session.database(), withdrawal.id());
+        notBeforeMs.put(withdrawal.id(), nowMs + session.context().roundMs);
+    }
+
+    /** Holds it until a later attempt succeeds, or two operators decide. */
+    void hold(final Due withdrawal, final String reason, final String detail, final long nowMs) throws SQLException {
+        session.database().transact(connection -> {
+            if (!withdrawal.isHeld()) {
+                HeldItems.reopen(connection, item(withdrawal));
+            }
+            HeldItems.hold(connection, item(withdrawal), reason, detail);
+            return null;
+        });
+        final int rounds = Math.min(MAX_HELD_ROUNDS, heldRounds.merge(withdrawal.id(), 1, Integer::sum));
+        final long pauseMs = rounds * session.context().roundMs;
+        waiting.add(withdrawal.id());
+        notBeforeMs.put(withdrawal.id(), nowMs + pauseMs);
+        final String about = "withdrawal " + withdrawal.id();
+        session.troubles()
+                .waits(
+                        about,
+                        about + amount(withdrawal) + " is held: " + detail,
+                        pauseMs + session.context().troubleMs);
+    }
+
+    /** Ends its hold, if any. Returns false if operators have decided meanwhile, so that it must not be signed. */
+    boolean clearHold(final Due withdrawal) throws SQLException {
+        return !withdrawal.isHeld()
+                || session.database().transact(connection -> HeldItems.clear(connection, item(withdrawal)));
     }
 
     /** Gives the money back, unless something was signed: a crash or a restore can hide that from PostgreSQL. */
@@ -119,6 +195,7 @@ final class DueWithdrawals {
             ends.fail(id, account, why, nowMs);
             notBeforeMs.put(id, nowMs + session.context().retryMs);
         } else {
+            WaitReason.REFUND.record(session.database(), id);
             waits(id, " is not given back: " + doubt, nowMs);
         }
     }
@@ -127,6 +204,29 @@ final class DueWithdrawals {
         waiting.add(id);
         notBeforeMs.put(id, nowMs + session.context().roundMs);
         session.waits("withdrawal " + id, "withdrawal " + id + message);
+    }
+
+    private HeldItem item(final Due withdrawal) {
+        final NetworkAsset asset = withdrawal.asset();
+        return HeldItem.withdrawal(
+                withdrawal.id(),
+                session.name(),
+                withdrawal.account(),
+                asset.asset(),
+                asset.amount(withdrawal.units()).orElseThrow());
+    }
+
+    private static String amount(final Due withdrawal) {
+        return " of " + withdrawal.asset().text(withdrawal.units()) + " "
+                + withdrawal.asset().asset();
+    }
+
+    private Map<Long, Integer> inFlightByAccount() {
+        final Map<Long, Integer> counts = new HashMap<>();
+        for (final Payment payment : payments.unmined()) {
+            payment.withdrawals().forEach(withdrawal -> counts.merge(withdrawal.account(), 1, Integer::sum));
+        }
+        return counts;
     }
 
     private boolean isPaidHere(final Row row) {
@@ -146,6 +246,8 @@ final class DueWithdrawals {
         final String obstacle;
         if (row.refusal() != null) {
             obstacle = row.refusal();
+        } else if (row.is(HeldItem.State.REJECTED)) {
+            obstacle = "rejected by the operator";
         } else if (payments.isReleased(row.id())) {
             obstacle = "it could not be paid when it was first tried";
         } else if (recipient == null) {
@@ -157,10 +259,31 @@ final class DueWithdrawals {
         } else if (isOwn(recipient)) {
             obstacle = "the address is a wallet of the exchange itself";
         } else {
-            return Optional.of(new Due(row.id(), row.account(), asset, units, recipient));
+            obstacle = Destination.hazard(
+                            recipient,
+                            settings.assets().stream()
+                                    .map(NetworkAsset::contract)
+                                    .toList())
+                    .orElse(null);
         }
-        fail(row.id(), row.account(), obstacle, nowMs);
-        return Optional.empty();
+        if (obstacle != null) {
+            fail(row.id(), row.account(), obstacle, nowMs);
+            return Optional.empty();
+        }
+        final boolean wasRefused = WaitReason.SIGNATURE.text().equals(row.waitReason());
+        final Due due =
+                new Due(row.id(), row.account(), asset, units, recipient, wasRefused, row.is(HeldItem.State.HELD));
+        if (!settings.isBitcoin()
+                && !row.is(HeldItem.State.RELEASED)
+                && FailedPayouts.areTooMany(session, row.account(), asset)) {
+            hold(
+                    due,
+                    "earlier withdrawals have failed on the network",
+                    "account " + row.account() + " has reached its bound on failed payouts",
+                    nowMs);
+            return Optional.empty();
+        }
+        return Optional.of(due);
     }
 
     private boolean isOwn(final String address) throws SQLException {

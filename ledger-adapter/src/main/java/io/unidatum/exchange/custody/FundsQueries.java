@@ -55,17 +55,22 @@ final class FundsQueries {
               greatest(requested_sequence, ended_sequence) AS sequence
             FROM (SELECT w.*, a.name AS asset,
                 CASE w.state WHEN 2 THEN 'completed' WHEN 3 THEN 'failed'
-                  ELSE CASE WHEN t.transfer_id IS NULL AND p.withdrawal_id IS NULL THEN 'pending' ELSE 'sent' END
+                  ELSE CASE WHEN taken.id IS NULL THEN 'pending' ELSE 'sent' END
                   END AS status,
                 CASE WHEN p.network IS NOT NULL THEN p.network
                   WHEN t.transfer_id IS NOT NULL THEN 'decoin' END AS network,
                 CASE WHEN p.transaction_ids[1] LIKE '0x%' THEN '0x' ELSE '' END
                   || nullif(encode(w.transaction_id, 'hex'), repeat('0', 64)) AS booked,
-                coalesce(t.tx_id, p.transaction_ids[cardinality(p.transaction_ids)]) AS sent,
-                CASE WHEN w.state = 1 AND c.state = 'waiting' THEN 'waiting for the operator' ELSE w.reason END AS why
+                taken.id AS sent,
+                CASE WHEN w.state = 1 AND c.state = 'waiting' THEN 'waiting for the operator'
+                  WHEN w.state = 1 AND t.transfer_id IS NULL AND p.withdrawal_id IS NULL THEN c.wait_reason
+                  WHEN w.state = 1 AND taken.id IS NULL THEN 'waiting for the network to accept the payment'
+                  ELSE w.reason END AS why
               FROM withdrawals w JOIN assets a USING (asset_id)
                 LEFT JOIN settlement_transfers t ON t.withdrawal_id = w.withdrawal_id AND t.state <> 'failed'
                 LEFT JOIN network_payouts p ON p.withdrawal_id = w.withdrawal_id
+                CROSS JOIN LATERAL (SELECT CASE WHEN t.state <> 'prepared' THEN t.tx_id
+                  ELSE p.transaction_ids[coalesce(p.sent_version, cardinality(p.transaction_ids))] END AS id) taken
                 LEFT JOIN withdrawal_checks c ON c.withdrawal_id = w.withdrawal_id
               WHERE w.account_id = ? AND w.withdrawal_id < ? AND w.withdrawal_id > ?
                 AND (?::text IS NULL OR a.name = ?)) all_of_them

@@ -11,9 +11,12 @@ import io.unidatum.exchange.network.Price;
 import io.unidatum.exchange.network.ethereum.EthereumPayments;
 import java.math.BigInteger;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -27,10 +30,9 @@ final class HotWallets implements Wallets {
     /** Withdrawals in one step, so that deposits do not wait long for their turn. */
     private static final int PAGE = 16;
 
-    /** A recipient that takes more gas than this many ordinary payments has the exchange pay for work of its own. */
-    private static final int MAX_GAS_FACTOR = 10;
+    /** This many of an account's payouts can fail before {@link FailedPayouts} sees the first. */
+    private static final int MAX_IN_FLIGHT = 8;
 
-    private static final long ORDINARY_GAS = 200_000;
     private static final int MAX_FILLED = 16;
 
     private final NetworkSession session;
@@ -41,6 +43,7 @@ final class HotWallets implements Wallets {
     private final List<EthereumPayments> nodes;
     private final EthereumPayments node;
     private final AddressSweeps sweeps;
+    private final ItemFailures failures;
     private final Map<String, BigInteger> known = new HashMap<>();
     private Head knownAt;
 
@@ -53,11 +56,17 @@ final class HotWallets implements Wallets {
         nodes = settings.nodes().stream().map(EthereumPayments::new).toList();
         node = nodes.get(0);
         sweeps = new AddressSweeps(session, payments, node);
+        failures = new ItemFailures(session);
     }
 
     @Override
     public int maxWithdrawals() {
         return PAGE;
+    }
+
+    @Override
+    public int maxInFlight() {
+        return MAX_IN_FLIGHT;
     }
 
     @Override
@@ -68,9 +77,14 @@ final class HotWallets implements Wallets {
     @Override
     public int pay(final List<Due> withdrawals, final Head head, final long nowMs) throws SQLException, NodeException {
         for (final Due withdrawal : withdrawals) {
-            final String obstacle = pay(withdrawal, head, nowMs);
-            if (obstacle != null) {
-                due.waits(withdrawal, obstacle, nowMs);
+            try {
+                pay(withdrawal, head, nowMs);
+            } catch (final NodeException ex) {
+                if (ItemFailures.isOutage(ex)) {
+                    due.postpone(withdrawal, nowMs);
+                    throw ex;
+                }
+                due.hold(withdrawal, "the asset cannot be sent at the moment", ex.getMessage(), nowMs);
             }
         }
         if (sweeps.isUnderWay()) {
@@ -87,46 +101,60 @@ final class HotWallets implements Wallets {
     }
 
     @Override
-    public String raise(final Payment payment, final boolean isUrgent, final Head head)
-            throws SQLException, NodeException {
-        final Price now = node.price(payment.price().gas());
-        if (!isUrgent
-                && payment.nonce() > nonce(payment.wallet(), head)
-                && payment.price().maxFee().compareTo(now.maxFee()) >= 0) {
-            // It only waits for those before it.
+    public String raise(final Payment payment, final Cause cause, final Head head) throws SQLException, NodeException {
+        final Price offered = payment.price();
+        final Payment.Output output = payment.outputs().get(0);
+        final NetworkAsset asset = Objects.requireNonNullElse(settings.asset(output.asset()), settings.coin());
+        final long gas = node.replacementGas(wallets.get(payment.wallet()), output.address(), asset, output.units());
+        final Price now = node.price(Math.max(gas, offered.gas()));
+        if (offered.covers(now)
+                && (cause == Cause.REJECTED
+                        || cause == Cause.OVERDUE && payment.nonce() > nonce(payment.wallet(), head))) {
+            // Its price is not what holds it up.
             return null;
         }
+        final Price affordable = now.within(settings.feeLimitUnits());
         final PaymentRequest request = payments.request();
         request.number = payment.number();
-        request.price = now.within(settings.feeLimitUnits()).orAbove(payment.price());
+        request.price = affordable.orAbove(offered);
+        if (gas > offered.gas() && payments.notTaken(payment) != null && exceedsFeeLimit(request.price)) {
+            // A version that no pool has need not be outbid.
+            request.price = affordable;
+        }
         return payments.sign("raise", request);
     }
 
     @Override
     public Map<String, String> tend(final Head head) throws SQLException, NodeException {
-        for (int wallet = 0; wallet < wallets.size(); wallet++) {
-            fillGaps(wallet, head);
+        for (final String wallet : wallets) {
+            failures.attempt("filling the nonces of " + wallet, () -> fillGaps(wallets.indexOf(wallet), head));
         }
         sweep(head);
         final Map<String, String> balances = new TreeMap<>();
         for (final NetworkAsset asset : settings.assetsAndCoin()) {
-            BigInteger sum = BigInteger.ZERO;
-            for (int wallet = 0; wallet < wallets.size(); wallet++) {
-                sum = sum.add(free(wallet, asset, head));
-            }
-            balances.put(asset.asset(), asset.text(sum));
-            final int richest = richest(asset, -1, head);
-            final BigInteger units = due.tooMuch(asset, sum).min(spare(richest, asset, head));
-            if (units.signum() > 0) {
-                final String obstacle = hasFees(richest, head)
-                        ? move(richest, 0, session.own().cold(), asset, units, head)
-                        : gather(asset, units, head);
-                if (obstacle != null) {
-                    session.waits("store " + asset.asset(), asset.asset() + " is not stored: " + obstacle);
-                }
-            }
+            failures.attempt(
+                    "storing " + asset.asset(), () -> balances.put(asset.asset(), asset.text(store(asset, head))));
         }
         return balances;
+    }
+
+    /** Sends an asset's excess to the cold address, and returns what the wallets had. */
+    private BigInteger store(final NetworkAsset asset, final Head head) throws SQLException, NodeException {
+        BigInteger sum = BigInteger.ZERO;
+        for (int wallet = 0; wallet < wallets.size(); wallet++) {
+            sum = sum.add(free(wallet, asset, head));
+        }
+        final int richest = richest(asset, -1, head);
+        final BigInteger units = due.tooMuch(asset, sum).min(spare(richest, asset, head));
+        if (units.signum() > 0) {
+            final String obstacle = hasFees(richest, head)
+                    ? move(richest, 0, session.own().cold(), asset, units, head)
+                    : gather(asset, units, head);
+            if (obstacle != null) {
+                session.waits("store " + asset.asset(), asset.asset() + " is not stored: " + obstacle);
+            }
+        }
+        return sum;
     }
 
     private void sweep(final Head head) throws SQLException, NodeException {
@@ -138,53 +166,85 @@ final class HotWallets implements Wallets {
         });
     }
 
-    /** Returns why it cannot be paid yet; null if it was, or never will be. */
-    private String pay(final Due withdrawal, final Head head, final long nowMs) throws SQLException, NodeException {
-        final NetworkAsset asset = withdrawal.asset();
-        final int wallet = choose(asset, withdrawal.units(), head);
-        if (wallet < 0) {
-            return gather(asset, withdrawal.units(), head);
-        }
-        final String sender = wallets.get(wallet);
-        final PaymentRequest request = request(wallet, head);
-        request.withdrawals = List.of(withdrawal.id());
-        String never = null;
-        try {
-            request.price = node.price(sender, withdrawal.address(), asset, withdrawal.units());
-        } catch (final NodeException ex) {
-            if (!ex.isRefusal()) {
-                return ex.getMessage();
-            }
-            never = "the network refuses to pay this address";
-        }
-        if (never != null || request.price.gas() > ORDINARY_GAS) {
+    private void pay(final Due withdrawal, final Head head, final long nowMs) throws SQLException, NodeException {
+        NodeException failure = null;
+        for (final int wallet : payers(withdrawal.asset(), withdrawal.units(), head)) {
             try {
-                // If this fails, too, the wallet or the token is frozen: that is not the customer's fault.
-                final long usual =
-                        node.price(sender, sender, asset, withdrawal.units()).gas();
-                never = request.price.gas() > usual * MAX_GAS_FACTOR ? "paying this address takes too much gas" : never;
+                payFrom(wallet, withdrawal, head, nowMs);
+                return;
             } catch (final NodeException ex) {
-                return ex.getMessage();
+                if (ex.isRefusal()) {
+                    due.fail(withdrawal.id(), withdrawal.account(), ex.getMessage(), nowMs);
+                    return;
+                }
+                if (ItemFailures.isOutage(ex)) {
+                    throw ex;
+                }
+                // A token's issuer may have frozen this wallet alone.
+                failure = ex;
             }
         }
-        if (never == null) {
-            return payments.sign("pay", request);
+        if (failure != null) {
+            throw failure;
         }
-        due.fail(withdrawal.id(), withdrawal.account(), never, nowMs);
-        return null;
+        due.waits(withdrawal, WaitReason.FUNDS, gather(withdrawal.asset(), withdrawal.units(), head), nowMs);
     }
 
-    /** Of the wallets that can pay, the one with the fewest payments on their way; -1 if none can. */
-    private int choose(final NetworkAsset asset, final BigInteger units, final Head head) throws NodeException {
-        int chosen = -1;
-        for (int wallet = 0; wallet < wallets.size(); wallet++) {
-            if (hasFees(wallet, head)
-                    && spare(wallet, asset, head).compareTo(units) >= 0
-                    && (chosen < 0 || unmined(wallet).size() < unmined(chosen).size())) {
-                chosen = wallet;
+    private void payFrom(final int wallet, final Due withdrawal, final Head head, final long nowMs)
+            throws SQLException, NodeException {
+        final PaymentRequest request = request(wallet, head);
+        request.withdrawals = List.of(withdrawal.id());
+        request.price = payoutPrice(wallets.get(wallet), withdrawal);
+        if (exceedsFeeLimit(request.price)) {
+            due.waits(withdrawal, WaitReason.FEES, "it would cost more than fee_limit", nowMs);
+            return;
+        }
+        if (!due.clearHold(withdrawal)) {
+            return;
+        }
+        final String refusal = payments.sign("pay", request);
+        if (refusal != null) {
+            due.waits(withdrawal, WaitReason.SIGNATURE, refusal, nowMs);
+        }
+    }
+
+    /** The price from the first node that has one. The failure is a refusal only if every node refuses. */
+    private Price payoutPrice(final String sender, final Due withdrawal) throws NodeException {
+        NodeException failure = null;
+        for (final EthereumPayments each : nodes) {
+            try {
+                return each.payoutPrice(
+                        sender, withdrawal.address(), withdrawal.asset(), withdrawal.units(), settings.feeLimitUnits());
+            } catch (final NodeException ex) {
+                if (ItemFailures.isOutage(ex)) {
+                    throw ex;
+                }
+                failure = failure == null || failure.isRefusal() ? ex : failure;
             }
         }
-        return chosen;
+        throw failure;
+    }
+
+    private boolean exceedsFeeLimit(final Price price) {
+        return price.total().compareTo(settings.feeLimitUnits()) > 0;
+    }
+
+    /** The first of {@link #payers}; -1 if there is none. */
+    private int choose(final NetworkAsset asset, final BigInteger units, final Head head) throws NodeException {
+        return payers(asset, units, head).stream().findFirst().orElse(-1);
+    }
+
+    /** The wallets that can pay, those with the fewest payments in flight first. */
+    private List<Integer> payers(final NetworkAsset asset, final BigInteger units, final Head head)
+            throws NodeException {
+        final List<Integer> payers = new ArrayList<>();
+        for (int wallet = 0; wallet < wallets.size(); wallet++) {
+            if (hasFees(wallet, head) && spare(wallet, asset, head).compareTo(units) >= 0) {
+                payers.add(wallet);
+            }
+        }
+        payers.sort(Comparator.comparingInt(wallet -> unmined(wallet).size()));
+        return payers;
     }
 
     /** Brings the richest wallet what it lacks for a payment, one transfer at a time; returns what is going on. */
@@ -203,6 +263,7 @@ final class HotWallets implements Wallets {
         final BigInteger lacking = units.subtract(spare(richest, asset, head));
         final int giver = lacking.signum() > 0 ? richest(asset, richest, head) : richest;
         if (sum.compareTo(units) < 0) {
+            sweeps.need(asset, units.subtract(sum));
             return "the wallets have too little of it";
         }
         final String obstacle;

@@ -26,11 +26,16 @@ import org.slf4j.LoggerFactory;
  */
 final class OpenPayments {
     private static final Logger LOGGER = LoggerFactory.getLogger(OpenPayments.class);
-    private static final String SENT = """
-            INSERT INTO network_payouts (network, transaction_ids, withdrawal_id)
-            SELECT ?, ?, withdrawal_id FROM withdrawals
+    private static final String SIGNED = """
+            INSERT INTO network_payouts (network, transaction_ids, withdrawal_id, sent_version)
+            SELECT ?, ?, withdrawal_id, 0 FROM withdrawals
             WHERE withdrawal_id = ? AND abs(extract(epoch FROM requested_at) * 1000 - ?) < 2
-            ON CONFLICT (withdrawal_id) DO UPDATE SET transaction_ids = excluded.transaction_ids""";
+            ON CONFLICT (withdrawal_id) DO UPDATE SET transaction_ids = excluded.transaction_ids,
+              sent_version = coalesce(network_payouts.sent_version, cardinality(network_payouts.transaction_ids))""";
+    private static final String TAKEN = """
+            UPDATE network_payouts SET sent_version = array_position(transaction_ids, t.id)
+            FROM (SELECT ?::text AS name, ?::text AS id) t
+            WHERE network = t.name AND withdrawal_id = ANY (?) AND t.id = ANY (transaction_ids)""";
     private static final String MINED = """
             SELECT transaction_id, block_height FROM network_flows
             WHERE network = ? AND transaction_id = ANY (?) AND cost IS NOT NULL AND block_height <= ?""";
@@ -44,6 +49,7 @@ final class OpenPayments {
     private final TreeMap<Long, Payment> open = new TreeMap<>();
     private final Map<String, Mined> mined = new HashMap<>();
     private final Map<Long, String> notTaken = new HashMap<>();
+    private final Map<Long, String> takenIds = new HashMap<>();
     private final Set<Long> released = new HashSet<>();
     private long next;
     private long recorded;
@@ -81,11 +87,23 @@ final class OpenPayments {
             session.list(MINED, row -> new Mined(row.getString(1), row.getLong(2)), ids, head.height())
                     .forEach(each -> mined.put(each.transaction(), each));
         }
+        for (final Payment payment : open.values()) {
+            final Optional<Mined> version = mined(payment);
+            if (version.isPresent()) {
+                onTaken(payment, version.get().transaction());
+                session.troubles().over(name(payment));
+            }
+        }
         final long from = open.isEmpty() ? next : Math.min(next, open.firstKey());
         if (from != recorded) {
             session.change(DONE, from);
             recorded = from;
         }
+    }
+
+    /** How messages refer to a payment, whichever version is the newest. */
+    static String name(final Payment payment) {
+        return "payment " + payment.ids().get(0);
     }
 
     /** The oldest first. */
@@ -112,6 +130,7 @@ final class OpenPayments {
     void close(final Payment payment) {
         open.remove(payment.number());
         notTaken.remove(payment.number());
+        takenIds.remove(payment.number());
     }
 
     /** For this network, and as of what the books know. */
@@ -143,13 +162,14 @@ final class OpenPayments {
         keep(payment);
         post(payment);
         LOGGER.info(
-                "event=payment_sent network={} action={} number={} transaction={} withdrawals={} fee={}",
+                "event=payment_sent network={} action={} number={} transaction={} withdrawals={} fee={} taken={}",
                 session.name(),
                 action,
                 payment.number(),
                 payment.ids().get(payment.ids().size() - 1),
                 payment.withdrawals().stream().map(Payment.Withdrawal::id).toList(),
-                payment.fee());
+                payment.fee(),
+                notTaken(payment) == null);
         return null;
     }
 
@@ -207,8 +227,23 @@ final class OpenPayments {
         return all;
     }
 
-    void post(final Payment payment) {
-        notTaken.put(payment.number(), session.nodes().post(payment.raw()));
+    void post(final Payment payment) throws SQLException {
+        final String refusal = session.nodes().post(payment.raw());
+        notTaken.put(payment.number(), refusal);
+        if (refusal == null) {
+            onTaken(payment, payment.ids().get(payment.ids().size() - 1));
+        }
+    }
+
+    /** Customers see a transaction's id only once the network knows it. */
+    private void onTaken(final Payment payment, final String id) throws SQLException {
+        if (!payment.withdrawals().isEmpty() && !id.equals(takenIds.get(payment.number()))) {
+            session.change(
+                    TAKEN,
+                    id,
+                    payment.withdrawals().stream().map(Payment.Withdrawal::id).toArray(Long[]::new));
+            takenIds.put(payment.number(), id);
+        }
     }
 
     private void keep(final Payment payment) throws SQLException {
@@ -218,7 +253,7 @@ final class OpenPayments {
         for (final Payment.Output output : payment.outputs()) {
             if (output.withdrawal() != null && !output.leftOut()) {
                 session.change(
-                        SENT,
+                        SIGNED,
                         payment.ids().toArray(String[]::new),
                         output.withdrawal().id(),
                         TimeUnit.NANOSECONDS.toMillis(output.withdrawal().timeNs()));

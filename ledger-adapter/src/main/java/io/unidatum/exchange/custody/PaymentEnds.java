@@ -33,6 +33,8 @@ import org.slf4j.LoggerFactory;
  * it did is that of every node: PostgreSQL only says in which block to look. Not thread safe.
  */
 final class PaymentEnds {
+    static final String FAILED_ON_NETWORK = "the payment has failed on the network";
+
     private static final Logger LOGGER = LoggerFactory.getLogger(PaymentEnds.class);
     private static final int MAX_REASON = 64;
     private static final int FORGOTTEN = 0;
@@ -50,6 +52,7 @@ final class PaymentEnds {
     private final NetworkSession session;
     private final OpenPayments payments;
     private final ClusterCommands commands;
+    private final ItemFailures failures;
     private Map<List<Long>, Booked> states = Map.of();
     private boolean areOthersKnown;
 
@@ -57,10 +60,11 @@ final class PaymentEnds {
         this.session = session;
         this.payments = payments;
         this.commands = commands;
+        failures = new ItemFailures(session);
     }
 
     int doWork(final Head head, final long nowMs) throws SQLException, NodeException {
-        int work = commands.collect(this::onOutcome);
+        final int outcomes = commands.collect(this::onOutcome);
         if (commands.trouble() != null) {
             session.waits("ends", commands.trouble());
             commands.trouble(null);
@@ -70,17 +74,14 @@ final class PaymentEnds {
         payments.all().forEach(payment -> payments.mined(payment).ifPresent(each -> mined.put(payment, each)));
         final List<Payment> byBlock = new ArrayList<>(mined.keySet());
         byBlock.sort(Comparator.comparingLong(payment -> mined.get(payment).height()));
+        final int open = payments.all().size();
         for (final Payment payment : byBlock) {
-            boolean isOver = true;
-            for (final Output output : payment.outputs()) {
-                isOver &= follow(output, mined.get(payment), head, nowMs);
-            }
-            if (isOver) {
-                payments.close(payment);
-                work++;
-            }
+            final Mined version = mined.get(payment);
+            failures.attempt(
+                    "confirming the payments of block " + version.height(),
+                    () -> closeIfOver(payment, version, head, nowMs));
         }
-        return work;
+        return outcomes + open - payments.all().size();
     }
 
     /** Whether the books have a withdrawal as open. */
@@ -137,6 +138,17 @@ final class PaymentEnds {
         return found;
     }
 
+    private void closeIfOver(final Payment payment, final Mined mined, final Head head, final long nowMs)
+            throws SQLException, NodeException {
+        boolean isOver = true;
+        for (final Output output : payment.outputs()) {
+            isOver &= follow(output, mined, head, nowMs);
+        }
+        if (isOver) {
+            payments.close(payment);
+        }
+    }
+
     /** Returns whether there is nothing more to do for it. */
     private boolean follow(final Output output, final Mined mined, final Head head, final long nowMs)
             throws SQLException, NodeException {
@@ -175,7 +187,7 @@ final class PaymentEnds {
                     "complete-withdrawal",
                     nowMs);
         } else {
-            fail(withdrawal.id(), withdrawal.account(), "the payment has failed on the network", nowMs);
+            fail(withdrawal.id(), withdrawal.account(), FAILED_ON_NETWORK, nowMs);
         }
         return false;
     }

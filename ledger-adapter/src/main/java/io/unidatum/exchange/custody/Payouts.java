@@ -28,6 +28,7 @@ final class Payouts {
     private final PaymentEnds ends;
     private final DueWithdrawals due;
     private final Wallets wallets;
+    private final ItemFailures failures;
     private final Map<String, Object> facts = new LinkedHashMap<>();
     private long nextMs;
     private long nextRoundMs;
@@ -39,6 +40,7 @@ final class Payouts {
         ends = new PaymentEnds(session, payments, commands);
         due = new DueWithdrawals(session, payments, ends);
         wallets = Wallets.of(session, payments, due);
+        failures = new ItemFailures(session);
     }
 
     /** For {@code /health}. */
@@ -60,7 +62,7 @@ final class Payouts {
         if (isRound) {
             nextRoundMs = nowMs + session.context().roundMs;
             for (final Payment payment : payments.unmined()) {
-                push(payment, head);
+                failures.attempt("resending " + OpenPayments.name(payment), () -> push(payment, head));
             }
         }
         if (ends.lackPayments()) {
@@ -82,7 +84,7 @@ final class Payouts {
 
     /** Nodes forget what waits for long, fees rise, and a crash can come between signing and sending. */
     private void push(final Payment payment, final Head head) throws SQLException, NodeException {
-        final String about = "payment " + payment.ids().get(0);
+        final String about = OpenPayments.name(payment);
         if (wallets.isOvertaken(payment, head)) {
             if (payment.withdrawals().stream().noneMatch(ends::isOpen)) {
                 payments.close(payment);
@@ -104,9 +106,16 @@ final class Payouts {
         if (!isUrgent) {
             payments.post(payment);
         }
-        final String obstacle = isUrgent || isOld && !isBooked ? wallets.raise(payment, isUrgent, head) : null;
+        String obstacle = null;
+        if (isUrgent) {
+            obstacle = wallets.raise(payment, Wallets.Cause.CANCELLED, head);
+        } else if (!isBooked && (isOld || payments.notTaken(payment) != null)) {
+            obstacle = wallets.raise(payment, isOld ? Wallets.Cause.OVERDUE : Wallets.Cause.REJECTED, head);
+        }
         if (obstacle != null || payments.notTaken(payment) != null) {
             session.waits(about, about + " is stuck: " + (obstacle == null ? payments.notTaken(payment) : obstacle));
+        } else {
+            session.troubles().over(about);
         }
     }
 

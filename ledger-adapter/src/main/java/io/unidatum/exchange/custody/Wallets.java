@@ -10,6 +10,16 @@ import java.util.Map;
 
 /** How payments are made on one kind of network. Not thread safe. */
 interface Wallets {
+    /** Why a payment that is in no block may need a new version. */
+    enum Cause {
+        /** It pays a withdrawal that has ended otherwise. */
+        CANCELLED,
+        /** It has waited for {@code replace_after_s}. */
+        OVERDUE,
+        /** No node takes it. */
+        REJECTED
+    }
+
     /** The wallets of the session's kind of network. */
     static Wallets of(final NetworkSession session, final OpenPayments payments, final DueWithdrawals due) {
         return session.settings().isBitcoin()
@@ -19,6 +29,9 @@ interface Wallets {
 
     /** The most withdrawals that {@link #pay} takes at once. */
     int maxWithdrawals();
+
+    /** The maximum number of one account's payouts that may wait for a block. */
+    int maxInFlight();
 
     /** Whether the network would not pass on a payment of an amount, in units of 10<sup>-8</sup>. */
     boolean isTooSmall(long amount);
@@ -36,10 +49,9 @@ interface Wallets {
     /**
      * Has a payment that is in no block signed for a higher price.
      *
-     * @param isUrgent whether it has to be replaced even if its price is not what holds it up.
      * @return why that is not possible; null if it was done, or is not needed.
      */
-    String raise(Payment payment, boolean isUrgent, Head head) throws SQLException, NodeException;
+    String raise(Payment payment, Cause cause, Head head) throws SQLException, NodeException;
 
     /** Keeps the wallets able to pay and stores what is too much; returns what they can pay, by asset. */
     Map<String, String> tend(Head head) throws SQLException, NodeException;

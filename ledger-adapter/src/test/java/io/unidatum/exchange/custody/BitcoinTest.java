@@ -114,6 +114,56 @@ class BitcoinTest extends NetworkHarness {
     }
 
     @Test
+    void shouldNotLockTheLargestCoinForATinyWithdrawal() throws Exception {
+        addCoin(ONE / 100);
+        withdraw(BTC, ONE / 1_000, OUTSIDE);
+        runUntil(SENT, "1");
+        withdraw(BTC, ONE / 10, TAPROOT);
+        runUntil(SENT, "2");
+        btcd.mine(1);
+        assertThat(btcd.received(1)).containsEntry(OUTSIDE, ONE / 1_000).containsEntry(TAPROOT, ONE / 10);
+    }
+
+    @Test
+    void shouldPayPastADoubtfulCoinAndAWithdrawalAboveTheLimit() throws Exception {
+        addCoin(3 * ONE);
+        execute("UPDATE network_coins SET units = units + 1 WHERE units = " + 3 * ONE);
+        withdraw(BTC, 22 * ONE, TAPROOT);
+        withdraw(BTC, 2 * ONE, OUTSIDE);
+        runUntil(SENT, "1");
+        btcd.mine(1);
+        assertThat(btcd.received(1)).containsEntry(OUTSIDE, 2 * ONE).doesNotContainKey(TAPROOT);
+    }
+
+    @Test
+    void shouldOfferThePoolsMinimumWithoutAnEstimate() throws Exception {
+        btcd.imitateFullPool(20, true);
+        final long id = withdraw(BTC, ONE, OUTSIDE);
+        runUntil(SENT, "1");
+        assertThat(new PayoutViews(dataSource, ALICE).withdrawal(id)).containsEntry("status", "sent");
+        btcd.mine(1);
+        assertThat(btcd.received(1)).containsEntry(OUTSIDE, ONE);
+    }
+
+    @Test
+    void shouldRepriceARejectedPaymentAndShowItAsSentOnlyThen() throws Exception {
+        final PayoutViews views = new PayoutViews(dataSource, ALICE);
+        btcd.imitateFullPool(20, false);
+        final long id = withdraw(BTC, ONE, OUTSIDE);
+        runUntil(SENT, "1");
+        assertThat(views.withdrawal(id))
+                .containsEntry("status", "pending")
+                .containsEntry("transaction_id", null)
+                .containsEntry("reason", "waiting for the network to accept the payment");
+        runUntil(() -> views.withdrawal(id).get("status"), "sent");
+        final Object shown = views.withdrawal(id).get("transaction_id");
+        btcd.mine(2);
+        runUntil(STATES, "2");
+        assertThat(views.withdrawal(id)).containsEntry("transaction_id", shown);
+        assertThat(btcd.received(2)).containsEntry(OUTSIDE, ONE);
+    }
+
+    @Test
     void shouldPayOnceThoughTheRecordsAreLost() throws Exception {
         backUp();
         withdraw(BTC, ONE, OUTSIDE);
@@ -211,5 +261,11 @@ class BitcoinTest extends NetworkHarness {
         assertThat(balance(BOB, BTC)).isEqualTo(deposited);
         assertThat(btcd.received(Integer.MAX_VALUE)).containsAllEntriesOf(owed);
         assertReconciled();
+    }
+
+    private void addCoin(final long units) throws Exception {
+        btcd.pay(new Addresses(settings).wallets().get(0), units);
+        btcd.mine(2);
+        runUntil("SELECT next_height FROM network_scans", "119");
     }
 }

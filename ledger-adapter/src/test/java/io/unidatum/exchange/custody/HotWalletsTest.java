@@ -12,7 +12,6 @@ import io.unidatum.exchange.network.ethereum.EthereumTransfer;
 import io.unidatum.exchange.network.file.NetworkFile;
 import io.unidatum.exchange.network.keys.Bip32Key;
 import io.unidatum.exchange.network.keys.NetworkKeys;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
@@ -157,11 +156,5 @@ class HotWalletsTest extends PayingHarness {
                 + "\r\n");
         runUntil(() -> anvil.balance(wallets.get(0), false), ether(22));
         assertReconciled();
-    }
-
-    /** Where the test token keeps an address's balance. */
-    private String slot(final String address) throws IOException {
-        return anvil.call("web3_sha3", "0x" + "0".repeat(24) + address.substring(2) + "%064x".formatted(1))
-                .asText();
     }
 }

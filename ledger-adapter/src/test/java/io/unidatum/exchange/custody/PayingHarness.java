@@ -2,6 +2,7 @@ package io.unidatum.exchange.custody;
 
 import io.unidatum.exchange.network.TestNetwork;
 import io.unidatum.exchange.network.address.Addresses;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -45,5 +46,11 @@ abstract class PayingHarness extends EthereumHarness {
 
     static BigInteger ether(final long whole) {
         return ETHER.multiply(BigInteger.valueOf(whole));
+    }
+
+    /** Where the test token keeps an address's balance. */
+    final String slot(final String address) throws IOException {
+        return anvil.call("web3_sha3", "0x" + "0".repeat(24) + address.substring(2) + "%064x".formatted(1))
+                .asText();
     }
 }

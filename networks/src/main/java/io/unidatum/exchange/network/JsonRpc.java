@@ -144,13 +144,17 @@ public final class JsonRpc {
     /**
      * Hands over a signed transaction.
      *
-     * @param known words by which the node says that it has it already, which is no error.
+     * @param lookup finds the transaction by its id. Nodes reject one that they have already, which is no failure.
      */
-    public void send(final String method, final String transaction, final List<String> known) throws NodeException {
+    public void send(final String method, final String transaction, final RpcCall lookup) throws NodeException {
         try {
             call(method, transaction);
         } catch (final NodeException ex) {
-            if (known.stream().noneMatch(words -> ex.getMessage().contains(words))) {
+            if (ex.kind() != Kind.ERROR) {
+                throw ex;
+            }
+            final Reply<JsonNode> found = nextBatch(TREE, List.of(lookup), null).get(0);
+            if (!found.succeeded() || found.result().isEmpty()) {
                 throw ex;
             }
         }

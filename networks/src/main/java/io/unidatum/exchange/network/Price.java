@@ -32,6 +32,11 @@ public record Price(long gas, BigInteger maxFee, BigInteger priorityFee) {
                 Math.max(gas, sent.gas), maxFee.max(raised(sent.maxFee)), priorityFee.max(raised(sent.priorityFee)));
     }
 
+    /** Whether this price is at least another one in gas and in both fees. */
+    public boolean covers(final Price other) {
+        return gas >= other.gas && maxFee.compareTo(other.maxFee) >= 0 && priorityFee.compareTo(other.priorityFee) >= 0;
+    }
+
     private static BigInteger raised(final BigInteger fee) {
         return fee.multiply(BigInteger.valueOf(REPLACEMENT_PERCENT))
                 .divide(BigInteger.valueOf(PERCENT))

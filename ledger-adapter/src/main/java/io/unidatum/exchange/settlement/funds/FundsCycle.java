@@ -45,7 +45,7 @@ final class FundsCycle implements FundsWork {
         this.transfers = transfers;
         scanner = new ChainScanner(context, transfers);
         credits = new DepositCredits(context, transfers, deposits);
-        history = new PayoutHistory(transfers);
+        history = new PayoutHistory(transfers, context.retryMs);
         checks = new WithdrawalChecks(
                 context.checks, refusals, "a.name = 'DEC'", "true", history::isClear, context.pollMs);
         payouts = new Payouts(context, transfers, failures);

@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -19,12 +20,17 @@ import java.util.concurrent.CompletionException;
 final class PayoutHistory {
     private static final int MAX_QUESTIONS = 16;
     private static final long FORGET_MS = 30_000;
+    private static final long FORGET_FAILURE_MS = 3_600_000;
+    private static final int MAX_DOUBLINGS = 8;
 
     private final TransferService transfers;
     private final Map<Long, Question> questions = new HashMap<>();
+    private final Map<String, Failure> failures = new HashMap<>();
+    private final long retryMs;
 
-    PayoutHistory(final TransferService transfers) {
+    PayoutHistory(final TransferService transfers, final long retryMs) {
         this.transfers = transfers;
+        this.retryMs = retryMs;
     }
 
     /** {@return true once the chain has nothing unknown for this withdrawal; asks again the next time} */
@@ -32,8 +38,11 @@ final class PayoutHistory {
         final Question question = questions.get(withdrawalId);
         if (question == null) {
             questions.values().removeIf(old -> nowMs - old.askedAtMs() > FORGET_MS);
-            if (questions.size() < MAX_QUESTIONS) {
-                questions.put(withdrawalId, new Question(nowMs, transfers.node().transactions(address)));
+            failures.values().removeIf(old -> nowMs - old.retryAtMs() > FORGET_FAILURE_MS);
+            if (questions.size() < MAX_QUESTIONS && mayAsk(address, nowMs)) {
+                questions.put(
+                        withdrawalId,
+                        new Question(address, nowMs, transfers.node().transactions(address)));
             }
             return false;
         }
@@ -47,6 +56,7 @@ final class PayoutHistory {
                     .map(NodeTransaction::id)
                     .distinct()
                     .toList();
+            failures.remove(address);
             final long known = ids.isEmpty() ? 0 : transfers.database().transact(connection -> known(connection, ids));
             if (known != ids.size()) {
                 transfers.stop("a wallet has sent something to " + address
@@ -56,14 +66,37 @@ final class PayoutHistory {
             }
             return known == ids.size();
         } catch (final CompletionException ex) {
-            transfers.recheck("no history of " + address + ": " + ex.getCause());
+            onFailure(address, "no history of " + address + ": " + ex.getCause(), nowMs);
             return false;
         }
+    }
+
+    /** Why the node keeps failing to list an address's history; empty if it does not. */
+    Optional<String> doubt(final String address) {
+        return Optional.ofNullable(failures.get(address))
+                .filter(failure -> failure.count() > 1)
+                .map(Failure::message);
     }
 
     /** What was asked before the node was suspected does not count. */
     void forget() {
         questions.clear();
+    }
+
+    private boolean mayAsk(final String address, final long nowMs) {
+        return !failures.containsKey(address)
+                || nowMs >= failures.get(address).retryAtMs()
+                        && questions.values().stream()
+                                .noneMatch(question -> question.address().equals(address));
+    }
+
+    /** Only the first failure makes the node suspect. Checking it stops all payouts, and customers choose addresses. */
+    private void onFailure(final String address, final String message, final long nowMs) {
+        final int before = failures.containsKey(address) ? failures.get(address).count() : 0;
+        failures.put(address, new Failure(before + 1, nowMs + (retryMs << Math.min(before, MAX_DOUBLINGS)), message));
+        if (before == 0) {
+            transfers.recheck(message);
+        }
     }
 
     private static long known(final Connection connection, final List<String> ids) throws SQLException {
@@ -73,5 +106,7 @@ final class PayoutHistory {
                 (Object) ids.toArray(String[]::new));
     }
 
-    private record Question(long askedAtMs, CompletableFuture<List<NodeTransaction>> answer) {}
+    private record Failure(int count, long retryAtMs, String message) {}
+
+    private record Question(String address, long askedAtMs, CompletableFuture<List<NodeTransaction>> answer) {}
 }

@@ -1,9 +1,13 @@
 package io.unidatum.exchange.settlement.funds;
 
 import io.unidatum.exchange.client.CommandResult;
+import io.unidatum.exchange.custody.WaitReason;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;
 import io.unidatum.exchange.ledger.cluster.RequestId;
+import io.unidatum.exchange.ledger.held.HeldItem;
+import io.unidatum.exchange.ledger.held.HeldItems;
+import io.unidatum.exchange.network.address.Destination;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.settlement.TransferService;
@@ -11,8 +15,11 @@ import io.unidatum.exchange.settlement.TransferService.Payout;
 import io.unidatum.exchange.settlement.decoin.DecoinAddress;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +32,10 @@ final class Payouts {
     private static final int PAGE = 64;
     private static final long ASKING_MS = 5;
     static final String UNPAID = """
-            SELECT w.withdrawal_id, w.account_id, w.address, w.amount, w.fee FROM withdrawals w
+            SELECT w.withdrawal_id, w.account_id, w.address, w.amount, w.fee,
+              (SELECT c.wait_reason FROM withdrawal_checks c WHERE c.withdrawal_id = w.withdrawal_id),
+              (SELECT h.state FROM held_items h WHERE h.kind = 'withdrawal' AND h.item = w.withdrawal_id::text)
+            FROM withdrawals w
             WHERE w.state = 1 AND w.asset_id = (SELECT asset_id FROM assets WHERE name = 'DEC') AND w.withdrawal_id > ?
               AND NOT EXISTS (SELECT FROM settlement_transfers t WHERE t.withdrawal_id = w.withdrawal_id
                 AND t.state <> 'failed')
@@ -36,6 +46,10 @@ final class Payouts {
     private final TransferService transfers;
     private final ClusterCommands commands;
     private final PayoutHistory history;
+
+    /** A release counts only for these, and once: an older one may come from a backup, and have been paid since. */
+    private final Set<Long> heldSinceStart = new HashSet<>();
+
     private long nextMs;
     private long after;
     private int waitingInRound;
@@ -49,7 +63,7 @@ final class Payouts {
         this.context = context;
         this.transfers = transfers;
         this.commands = commands;
-        history = new PayoutHistory(transfers);
+        history = new PayoutHistory(transfers, context.retryMs);
     }
 
     /** {@return how many withdrawals could not be paid when they were last looked at} */
@@ -105,19 +119,32 @@ final class Payouts {
         if (transfers.isWallet(withdrawal.address())) {
             return fail(withdrawal, "the address is a wallet of the exchange itself", nowMs);
         }
+        final Optional<String> hazard = Destination.hazard(withdrawal.address(), List.of());
+        if (hazard.isPresent()) {
+            return fail(withdrawal, hazard.get(), nowMs);
+        }
+        if (withdrawal.is(HeldItem.State.REJECTED)) {
+            heldSinceStart.remove(withdrawal.id());
+            return fail(withdrawal, "rejected by the operator", nowMs);
+        }
         final long networkFee = Math.min(context.networkFee, withdrawal.fee());
         final OptionalInt payer = transfers.payer(withdrawal.account(), withdrawal.amount() + networkFee);
         if (transfers.roomForOne() < withdrawal.amount()) {
-            return await("withdrawal " + withdrawal.id() + " of " + Decimal8.format(withdrawal.amount())
-                    + " DEC waits until a block of the node has room for it; if that never happens, raise the "
-                    + "stake of the node's validator");
+            return await(
+                    withdrawal,
+                    WaitReason.NETWORK,
+                    "withdrawal " + withdrawal.id() + " of " + Decimal8.format(withdrawal.amount())
+                            + " DEC waits until a block of the node has room for it; if that never happens, raise the "
+                            + "stake of the node's validator");
         }
         if (payer.isEmpty()) {
-            return await("withdrawal " + withdrawal.id() + " of " + Decimal8.format(withdrawal.amount())
-                    + " DEC waits until a wallet's confirmed balance covers it");
+            return await(
+                    withdrawal,
+                    WaitReason.FUNDS,
+                    "withdrawal " + withdrawal.id() + " of " + Decimal8.format(withdrawal.amount())
+                            + " DEC waits until a wallet's confirmed balance covers it");
         }
-        if (!history.isClear(withdrawal.id(), withdrawal.address(), nowMs)) {
-            asking = true;
+        if (!isClear(withdrawal, nowMs)) {
             return 0;
         }
         transfers.pay(
@@ -134,7 +161,38 @@ final class Payouts {
         return 1;
     }
 
-    private int await(final String why) {
+    /** Whether the chain, or else two operators, vouch that it has not been paid. */
+    private boolean isClear(final Withdrawal withdrawal, final long nowMs) throws SQLException {
+        if (withdrawal.is(HeldItem.State.RELEASED) && heldSinceStart.remove(withdrawal.id())) {
+            return true;
+        }
+        if (history.isClear(withdrawal.id(), withdrawal.address(), nowMs)) {
+            heldSinceStart.remove(withdrawal.id());
+            return !withdrawal.is(HeldItem.State.HELD)
+                    || transfers.database().transact(connection -> HeldItems.clear(connection, withdrawal.item()));
+        }
+        final Optional<String> doubt = history.doubt(withdrawal.address());
+        if (doubt.isEmpty()) {
+            asking = true;
+        } else if (!heldSinceStart.contains(withdrawal.id())) {
+            transfers.database().transact(connection -> {
+                HeldItems.reopen(connection, withdrawal.item());
+                HeldItems.hold(
+                        connection,
+                        withdrawal.item(),
+                        "the address's history cannot be checked",
+                        doubt.get() + "; before deciding, make sure that the chain has no payment for this withdrawal");
+                return null;
+            });
+            heldSinceStart.add(withdrawal.id());
+        }
+        return false;
+    }
+
+    private int await(final Withdrawal withdrawal, final WaitReason shown, final String why) throws SQLException {
+        if (!shown.text().equals(withdrawal.waitReason())) {
+            shown.record(transfers.database(), withdrawal.id());
+        }
         waitingInRound++;
         reasonInRound = reasonInRound == null ? why : reasonInRound;
         return 0;
@@ -156,9 +214,25 @@ final class Payouts {
         return Sql.list(
                 connection,
                 UNPAID,
-                row -> new Withdrawal(row.getLong(1), row.getLong(2), row.getString(3), row.getLong(4), row.getLong(5)),
+                row -> new Withdrawal(
+                        row.getLong(1),
+                        row.getLong(2),
+                        row.getString(3),
+                        row.getLong(4),
+                        row.getLong(5),
+                        row.getString(6),
+                        row.getString(7)),
                 after);
     }
 
-    private record Withdrawal(long id, long account, String address, long amount, long fee) {}
+    private record Withdrawal(
+            long id, long account, String address, long amount, long fee, String waitReason, String hold) {
+        boolean is(final HeldItem.State state) {
+            return state.text().equals(hold);
+        }
+
+        HeldItem item() {
+            return HeldItem.withdrawal(id, "decoin", account, "DEC", amount);
+        }
+    }
 }

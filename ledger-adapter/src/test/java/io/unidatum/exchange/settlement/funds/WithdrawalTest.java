@@ -4,7 +4,9 @@ import static io.unidatum.exchange.settlement.ChainHarness.DEC;
 import static io.unidatum.exchange.settlement.funds.FundsHarness.FIRST;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.custody.PayoutViews;
 import io.unidatum.exchange.devnet.DevnetFaults.Fault;
+import io.unidatum.exchange.ledger.held.HeldItem;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
 import io.unidatum.exchange.settlement.CustodyMode;
 import io.unidatum.exchange.settlement.SettlementContext;
@@ -141,6 +143,36 @@ class WithdrawalTest {
                 .isEqualTo(100 * DEC);
         assertThat(harness.text("SELECT state || reason FROM withdrawals")).startsWith("3not a DeCoin address");
         assertThat(harness.number("SELECT count(*) FROM withdrawal_payouts")).isZero();
+    }
+
+    @Test
+    void shouldNotPayTheZeroAddress() throws Exception {
+        harness.start();
+        exchange.requestWithdrawal(FIRST, ScriptedExchange.DEC, DEC, FEE, "DEC" + "0".repeat(40));
+        runUntilEnded(1);
+        assertThat(harness.text("SELECT state || reason FROM withdrawals")).startsWith("3nobody owns this address");
+    }
+
+    @Test
+    void shouldHoldWithdrawalsToAnAddressWithoutAHistoryAndPayTheOthers() throws Exception {
+        final String unreadable = harness.outsider();
+        harness.node().faults().unreadableHistory(unreadable);
+        harness.start();
+        final long released = exchange.requestWithdrawal(FIRST, ScriptedExchange.DEC, DEC, FEE, unreadable);
+        final long rejected = exchange.requestWithdrawal(FIRST, ScriptedExchange.DEC, 2 * DEC, FEE, unreadable);
+        exchange.requestWithdrawal(FIRST, ScriptedExchange.DEC, 4 * DEC, FEE, unreadable);
+        exchange.requestWithdrawal(FIRST + 1, ScriptedExchange.DEC, DEC, FEE, harness.outsider());
+        runUntilEnded(1);
+        harness.runUntil("held", () -> harness.number("SELECT count(*) FROM held_items_open") == 3);
+
+        final PayoutViews views = new PayoutViews(harness.dataSource(), FIRST);
+        views.decide(released, HeldItem.State.RELEASED);
+        views.decide(rejected, HeldItem.State.REJECTED);
+        runUntilEnded(3);
+        assertThat(harness.balance(unreadable)).isEqualTo(DEC);
+        harness.node().faults().clear();
+        runUntilEnded(4);
+        assertThat(harness.balance(unreadable)).isEqualTo(5 * DEC);
     }
 
     @Test

@@ -35,14 +35,8 @@ import java.util.regex.Pattern;
  * whether it has a wallet or an index.
  */
 public final class Bitcoin implements Network {
-    /** What nodes say of a transaction that they have already: while it waits, and once it is in a block. */
-    private static final List<String> KNOWN = List.of(
-            "already have transaction",
-            "already exists",
-            "already in block chain",
-            "already in utxo set",
-            "txn-already",
-            "txn-same-nonwitness-data-in-mempool");
+    /** The error code for a transaction that is in a block, where a node without an index cannot look it up. */
+    private static final int ALREADY_IN_CHAIN = -27;
 
     private static final RpcCall PROBE = RpcCall.of("getblockcount");
     private static final Pattern ID = Pattern.compile("[0-9a-f]{64}");
@@ -170,7 +164,15 @@ public final class Bitcoin implements Network {
 
     @Override
     public void post(final String transaction) throws NodeException {
-        node.send("sendrawtransaction", transaction, KNOWN);
+        final String id =
+                BitcoinReader.transaction(HexFormat.of().parseHex(transaction)).id();
+        try {
+            node.send("sendrawtransaction", transaction, RpcCall.of("getrawtransaction", id, 1));
+        } catch (final NodeException ex) {
+            if (ex.rpcError().filter(error -> error.code() == ALREADY_IN_CHAIN).isEmpty()) {
+                throw ex;
+            }
+        }
     }
 
     private static int readPool(final JsonParser parser, final Consumer<String> ids) throws IOException {

@@ -8,8 +8,10 @@ import io.unidatum.exchange.network.Network;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.NodeException.Kind;
+import io.unidatum.exchange.network.RpcCall;
 import java.math.BigInteger;
 import java.net.URI;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -21,9 +23,6 @@ import java.util.concurrent.TimeUnit;
 public final class Ethereum implements Network {
     /** While no block comes, the final one is requested only this often. */
     private static final long FINALITY_NS = TimeUnit.SECONDS.toNanos(10);
-
-    /** What nodes say of a transaction that they have already: while it waits, and once it is in a block. */
-    private static final List<String> KNOWN = List.of("already known", "nonce too low", "already imported");
 
     private final NetworkSettings settings;
     private final JsonRpc node;
@@ -106,7 +105,9 @@ public final class Ethereum implements Network {
 
     @Override
     public void post(final String transaction) throws NodeException {
-        node.send("eth_sendRawTransaction", transaction, KNOWN);
+        final byte[] raw = HexFormat.of().parseHex(transaction.replaceFirst("^0x", ""));
+        final String id = "0x" + HexFormat.of().formatHex(EthereumAddress.keccak(raw));
+        node.send("eth_sendRawTransaction", transaction, RpcCall.of("eth_getTransactionByHash", id));
     }
 
     private JsonNode header(final String which) throws NodeException {

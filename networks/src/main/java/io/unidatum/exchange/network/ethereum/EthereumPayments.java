@@ -4,74 +4,69 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.network.JsonRpc;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.network.NodeException.Kind;
+import io.unidatum.exchange.network.Overlapped;
 import io.unidatum.exchange.network.Price;
+import io.unidatum.exchange.network.RpcError;
 import java.math.BigInteger;
 import java.net.URI;
+import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.function.Function;
 
 /**
- * What is asked of a node to pay on Ethereum, or a network like it. Costs are asked for each time: forks change them.
- * Blocks for a bounded time. Thread safe.
+ * Prices and simulates payments on one EVM node. Gas is estimated each time, since forks change its costs.
+ * Clients share neither codes nor wording for a failed execution, so a failure is attributed by running a control that
+ * differs in one respect. Blocks for a bounded time. Thread safe.
  */
 public final class EthereumPayments {
-    private static final String BALANCE_OF = "0x70a08231";
-
-    /** What nodes say of a call that would fail, whatever it pays. */
-    private static final Pattern FAILS =
-            Pattern.compile("revert|invalid ?\\w*opcode|out ?of ?gas|gas required exceeds", Pattern.CASE_INSENSITIVE);
-
     /** A contract may need more by the time that it runs. */
     private static final int GAS_PERCENT = 125;
 
+    /** A recipient that takes more gas than this many ordinary payments has the exchange pay for work of its own. */
+    private static final int MAX_GAS_FACTOR = 10;
+
     private static final int PERCENT = 100;
     private static final int HEX = 16;
-    private static final int PREFIX = 2;
+    private static final int ADDRESS_BYTES = 20;
+
+    /** Keeps the arithmetic on estimates from overflowing. */
+    private static final int MAX_GAS_BITS = 48;
+
+    private static final String REFUSED = "the network refuses to pay this address";
+    private static final SecureRandom RANDOM = new SecureRandom();
 
     private final JsonRpc node;
+    private final EthereumBalances balances;
 
     /** Constructs it; nothing is asked yet. */
     public EthereumPayments(final URI url) {
         node = new JsonRpc(url);
+        balances = new EthereumBalances(url);
     }
 
     /** What an address has after one of the newest blocks, in the asset's smallest units. */
     public BigInteger balance(final String address, final NetworkAsset asset, final long height) throws NodeException {
-        if (asset.contract() == null) {
-            return Quantity.read(node.call("eth_getBalance", address, Quantity.of(height)));
-        }
-        final String data = BALANCE_OF + "%064x".formatted(new BigInteger(address.substring(PREFIX), HEX));
-        return Quantity.read(node.call("eth_call", Map.of("to", asset.contract(), "data", data), Quantity.of(height)));
+        return balances.at(address, asset, height);
     }
 
     /** The number of an address's next transaction, after one of the newest blocks. */
     public long nonce(final String address, final long height) throws NodeException {
-        return Quantity.read(node.call("eth_getTransactionCount", address, Quantity.of(height)))
-                .longValueExact();
+        return Quantity.readLong(node.call("eth_getTransactionCount", address, Quantity.of(height))
+                .asText());
     }
 
     /**
-     * What a payment costs now.
+     * Prices a transfer between the exchange's own addresses. The sender need not have the fee yet.
      *
      * @throws NodeException with {@link NodeException#isRefusal} if it would fail.
      */
     public Price price(final String sender, final String recipient, final NetworkAsset asset, final BigInteger units)
             throws NodeException {
-        final Map<String, Object> call = new HashMap<>();
-        call.put("from", sender);
-        call.put("to", asset.contract() == null ? recipient : asset.contract());
-        call.put("value", "0x" + (asset.contract() == null ? units : BigInteger.ZERO).toString(HEX));
-        call.put("data", "0x" + HexFormat.of().formatHex(EthereumTransfer.data(recipient, asset, units)));
-        final long gas;
-        try {
-            gas = Quantity.read(node.call("eth_estimateGas", call)).longValueExact();
-        } catch (final NodeException ex) {
-            throw new NodeException(
-                    ex.getMessage(), FAILS.matcher(ex.getMessage()).find());
-        }
-        return price(gas * GAS_PERCENT / PERCENT);
+        final Call call = new Call(sender, recipient, asset, units);
+        return price(controlled(() -> estimate(call.fields()), () -> intrinsicGas(call), NodeException::getMessage));
     }
 
     /** What an amount of gas costs now. */
@@ -81,5 +76,151 @@ public final class EthereumPayments {
         // Enough for six full blocks in a row, each of which raises the base fee by an eighth.
         final BigInteger base = Quantity.read(newest.path("baseFeePerGas")).shiftLeft(1);
         return new Price(gas, base.add(priority), priority);
+    }
+
+    /**
+     * Prices a payment to a customer, and simulates it with that price and gas limit, which contracts can read.
+     *
+     * @param feeLimit what the sender has for the fee; a higher price is returned without a simulation.
+     * @throws NodeException with {@link NodeException#isRefusal} and a message for the customer if the recipient is at
+     *     fault. A frozen sender or a paused token is no refusal.
+     */
+    public Price payoutPrice(
+            final String sender,
+            final String recipient,
+            final NetworkAsset asset,
+            final BigInteger units,
+            final BigInteger feeLimit)
+            throws NodeException {
+        final Call call = new Call(sender, recipient, asset, units);
+        final Baseline baseline = baseline(call);
+        final Price price = price(payoutGas(call, baseline));
+        if (price.total().compareTo(feeLimit) > 0) {
+            return price;
+        }
+        final Price control = new Price(Math.max(price.gas(), baseline.gas()), price.maxFee(), price.priorityFee());
+        return controlled(() -> simulate(call, price), () -> simulate(baseline.call(), control), failure -> REFUSED);
+    }
+
+    /** The gas that a signed payment needs now. One that would fail still has to be included, to free its nonce. */
+    public long replacementGas(
+            final String sender, final String recipient, final NetworkAsset asset, final BigInteger units)
+            throws NodeException {
+        final Call call = new Call(sender, recipient, asset, units);
+        try {
+            return payoutGas(call, baseline(call));
+        } catch (final NodeException ex) {
+            if (!ex.isRefusal()) {
+                requireError(ex);
+            }
+            return intrinsicGas(call);
+        }
+    }
+
+    private long payoutGas(final Call call, final Baseline baseline) throws NodeException {
+        final long gas = controlled(
+                () -> estimate(call.fields()), () -> estimate(baseline.call().fields()), failure -> REFUSED);
+        if (gas > baseline.gas() * MAX_GAS_FACTOR) {
+            throw new NodeException("paying this address takes too much gas", true);
+        }
+        // The recipient may send its tokens away first, and the payment then has to create its balance anew.
+        return call.asset().contract() == null ? gas : Math.max(gas, baseline.gas());
+    }
+
+    /** The dearest ordinary payment is one to an unused address. */
+    private Baseline baseline(final Call call) throws NodeException {
+        try {
+            final Call toUnused = call.to(unusedAddress());
+            return new Baseline(toUnused, estimate(toUnused.fields()));
+        } catch (final NodeException ex) {
+            requireError(ex);
+            if (call.asset().contract() == null) {
+                throw ex;
+            }
+            // Some tokens move only between addresses that their issuer has listed.
+            final Call toSelf = call.to(call.sender());
+            return new Baseline(toSelf, estimate(toSelf.fields()));
+        }
+    }
+
+    /** The gas for a transaction of the same size that runs no code. On rollups it follows the price of L1. */
+    private long intrinsicGas(final Call call) throws NodeException {
+        final Map<String, Object> fields = call.fields();
+        fields.put("to", unusedAddress());
+        fields.put("value", "0x0");
+        return estimate(fields);
+    }
+
+    private long estimate(final Map<String, Object> fields) throws NodeException {
+        final BigInteger gas = Quantity.read(node.call("eth_estimateGas", fields));
+        if (gas.signum() == 0 || gas.bitLength() > MAX_GAS_BITS) {
+            throw new NodeException("the node at " + node.place() + " gives an impossible estimate", Kind.MALFORMED);
+        }
+        return gas.longValue() * GAS_PERCENT / PERCENT;
+    }
+
+    private Price simulate(final Call call, final Price price) throws NodeException {
+        final Map<String, Object> fields = call.fields();
+        fields.put("gas", Quantity.of(price.gas()));
+        fields.put("maxFeePerGas", "0x" + price.maxFee().toString(HEX));
+        fields.put("maxPriorityFeePerGas", "0x" + price.priorityFee().toString(HEX));
+        final JsonNode result = node.call("eth_call", fields, "latest");
+        if (!result.asText().startsWith("0x")) {
+            throw new NodeException("the node at " + node.place() + " gives no result of a call", Kind.MALFORMED);
+        }
+        if (call.asset().contract() != null && result.asText().matches("0x0{64}")) {
+            throw new NodeException("the token's transfer returns false", new RpcError(0, "false", ""));
+        }
+        return price;
+    }
+
+    /** Runs a request. An error is a refusal if the control succeeds, and the request then fails again. */
+    private static <T> T controlled(
+            final Overlapped.Request<T> request,
+            final Overlapped.Request<?> control,
+            final Function<NodeException, String> reason)
+            throws NodeException {
+        try {
+            return request.send();
+        } catch (final NodeException ex) {
+            requireError(ex);
+        }
+        control.send();
+        try {
+            return request.send();
+        } catch (final NodeException ex) {
+            requireError(ex);
+            throw new NodeException(reason.apply(ex), true);
+        }
+    }
+
+    private static void requireError(final NodeException failure) throws NodeException {
+        if (failure.kind() != Kind.ERROR) {
+            throw failure;
+        }
+    }
+
+    /** Random, because anyone could fund a fixed address and so lower the baseline. */
+    private static String unusedAddress() {
+        final byte[] bytes = new byte[ADDRESS_BYTES];
+        RANDOM.nextBytes(bytes);
+        return "0x" + HexFormat.of().formatHex(bytes);
+    }
+
+    private record Baseline(Call call, long gas) {}
+
+    private record Call(String sender, String recipient, NetworkAsset asset, BigInteger units) {
+        Call to(final String other) {
+            return new Call(sender, other, asset, units);
+        }
+
+        Map<String, Object> fields() {
+            final Map<String, Object> fields = new HashMap<>();
+            fields.put("from", sender);
+            fields.put("to", asset.contract() == null ? recipient : asset.contract());
+            fields.put("value", "0x" + (asset.contract() == null ? units : BigInteger.ZERO).toString(HEX));
+            fields.put("data", "0x" + HexFormat.of().formatHex(EthereumTransfer.data(recipient, asset, units)));
+            return fields;
+        }
     }
 }

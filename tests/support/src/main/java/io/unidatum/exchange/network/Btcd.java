@@ -13,6 +13,7 @@ import io.unidatum.exchange.network.keys.Bip32Key;
 import io.unidatum.exchange.network.keys.NetworkKeys;
 import java.io.File;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -38,6 +39,8 @@ public final class Btcd implements AutoCloseable {
     /** Longer tests run on the real node alone. */
     private static final int MAX_PARTS = 20;
 
+    private static final int OTHER_ERROR = -1;
+    private static final int REJECTED = -26;
     private static final long FEE = 10_000;
     /** Whose deposit address gets the blocks' rewards. */
     public static final int MINER_ACCOUNT = 1_009;
@@ -56,6 +59,8 @@ public final class Btcd implements AutoCloseable {
     private final JsonRpc node;
     private int part;
     private int rewards;
+    private long poolMinimum;
+    private boolean isMinimumReported;
 
     private Btcd(final Path recording) throws IOException {
         this.recording = recording;
@@ -148,6 +153,16 @@ public final class Btcd implements AutoCloseable {
                         .raw());
     }
 
+    /**
+     * Rejects transactions below a rate in sat/vB and has no estimate, as a new Bitcoin Core with a full pool does.
+     *
+     * @param isReported whether {@code getmempoolinfo} tells the minimum, which btcd's does not.
+     */
+    public synchronized void imitateFullPool(final long rate, final boolean isReported) {
+        poolMinimum = rate;
+        isMinimumReported = isReported;
+    }
+
     /** Drops the newest blocks; what was in them waits again. */
     public void drop(final int blocks) throws IOException {
         final long height = call("getblockcount").asLong();
@@ -217,12 +232,43 @@ public final class Btcd implements AutoCloseable {
 
     private void handle(final HttpExchange exchange) throws IOException {
         final JsonNode request = MAPPER.readTree(exchange.getRequestBody());
-        final byte[] answer =
-                MAPPER.writeValueAsBytes(answer(request.path("method").asText(), request.path("params")));
+        final List<JsonNode> responses = new ArrayList<>();
+        for (final JsonNode call : request.isArray() ? request : List.of(request)) {
+            final ObjectNode response =
+                    respond(call.path("method").asText(), call.path("params")).deepCopy();
+            responses.add(response.set("id", call.get("id")));
+        }
+        final byte[] answer = MAPPER.writeValueAsBytes(request.isArray() ? responses : responses.get(0));
         exchange.getResponseHeaders().set("Connection", "close");
         exchange.sendResponseHeaders(200, answer.length);
         exchange.getResponseBody().write(answer);
         exchange.close();
+    }
+
+    private synchronized JsonNode respond(final String method, final JsonNode parameters) throws IOException {
+        final ObjectNode response = MAPPER.createObjectNode();
+        if (poolMinimum > 0 && "estimatesmartfee".equals(method)) {
+            response.putObject("result").putArray("errors").add("Insufficient data or no feerate found");
+            return response;
+        }
+        if (isMinimumReported && "getmempoolinfo".equals(method)) {
+            response.putObject("result").put("mempoolminfee", BigDecimal.valueOf(poolMinimum, 5));
+            return response;
+        }
+        if (poolMinimum > 0
+                && "sendrawtransaction".equals(method)
+                && isTooCheap(parameters.get(0).asText())) {
+            return refusal(REJECTED, "mempool min fee not met");
+        }
+        return answer(method, parameters);
+    }
+
+    private boolean isTooCheap(final String transaction) throws IOException {
+        final JsonNode trial =
+                call("testmempoolaccept", List.of(transaction), 1).get(0);
+        final long fee = trial.at("/fees/base").decimalValue().movePointRight(8).longValue();
+        return trial.path("allowed").asBoolean()
+                && fee < poolMinimum * trial.path("vsize").asLong();
     }
 
     private synchronized JsonNode answer(final String method, final JsonNode parameters) {
@@ -234,21 +280,26 @@ public final class Btcd implements AutoCloseable {
                     return parts.get(i).get(question);
                 }
             }
-            return refusal("btcd was not asked for " + question + " when this was recorded");
+            return refusal(OTHER_ERROR, "btcd was not asked for " + question + " when this was recorded");
         }
         final ObjectNode answer = MAPPER.createObjectNode();
         try {
             answer.set("result", node.call(method, MAPPER.convertValue(parameters, Object[].class)));
         } catch (final NodeException ex) {
-            answer.setAll(refusal(ex.getMessage()));
+            answer.setAll(ex.rpcError()
+                    .map(error -> refusal(error.code(), error.message()))
+                    .orElseGet(() -> refusal(OTHER_ERROR, ex.getMessage())));
         }
-        parts.get(part).set(question, answer);
+        // A transaction that is sent again is rejected, which must not replace the record of its acceptance.
+        if (!"sendrawtransaction".equals(method) || !parts.get(part).has(question)) {
+            parts.get(part).set(question, answer);
+        }
         return answer;
     }
 
-    private static ObjectNode refusal(final String message) {
+    private static ObjectNode refusal(final int code, final String message) {
         final ObjectNode answer = MAPPER.createObjectNode();
-        answer.putObject("error").put("code", -1).put("message", message);
+        answer.putObject("error").put("code", code).put("message", message);
         return answer;
     }
 

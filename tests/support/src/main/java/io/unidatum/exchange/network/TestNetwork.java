@@ -75,9 +75,9 @@ public final class TestNetwork {
     public static String text(final List<URI> nodes, final String more) {
         return """
                 [{"name": "ethereum", "nodes": [%s], "chain_id": %d, "deposit_key": "%s", "stale_after_s": 0, %s
-                  "assets": [{"asset": "ETH", "asset_id": 3, "minimum": "0.01", "hot_maximum": 50},
+                  "assets": [{"asset": "ETH", "asset_id": 3, "minimum": "0.01", "hot_maximum": 50, "sweep_minimum": 0},
                              {"asset": "USD", "asset_id": 4, "minimum": 1, "contract": "%s", "decimals": 6,
-                              "hourly_limit": 10000}]}]""".formatted(
+                              "hourly_limit": 10000, "sweep_minimum": 0}]}]""".formatted(
                         nodes.stream().map(node -> "\"" + node + "\"").collect(Collectors.joining(",")),
                         EthereumDevnet.CHAIN_ID,
                         key(0),

@@ -29,6 +29,7 @@ public final class DevnetFaults {
     private volatile boolean jammed;
     private volatile boolean restart;
     private volatile int peers;
+    private volatile String unreadable;
 
     DevnetFaults(final int transfersPerSecond) {
         this.transfersPerSecond = transfersPerSecond;
@@ -43,6 +44,12 @@ public final class DevnetFaults {
     /** Sets what becomes of every GET. */
     public DevnetFaults reads(final Fault fault) {
         reads = fault;
+        return this;
+    }
+
+    /** Makes requests for one address's history fail, as a very long one does; null for none. */
+    public DevnetFaults unreadableHistory(final String address) {
+        unreadable = address;
         return this;
     }
 
@@ -92,7 +99,12 @@ public final class DevnetFaults {
 
     /** Ends every fault but a jam and a lost chain, which no switch mends. */
     public DevnetFaults clear() {
-        return post(Fault.NONE).reads(Fault.NONE).answerDelayMs(0).mining(true).peers(0);
+        return post(Fault.NONE)
+                .reads(Fault.NONE)
+                .answerDelayMs(0)
+                .mining(true)
+                .peers(0)
+                .unreadableHistory(null);
     }
 
     /** Takes the order to restart, once; returns true if there was one. For the node's own thread. */
@@ -103,6 +115,10 @@ public final class DevnetFaults {
             jammed = false;
         }
         return ordered;
+    }
+
+    boolean isUnreadable(final String address) {
+        return address.equals(unreadable);
     }
 
     int peers() {

@@ -111,6 +111,10 @@ record NodeRoutes(Vertx vertx, NodeState state, DevnetFaults faults, NodePace pa
     }
 
     private void transactions(final RoutingContext ctx) {
+        if (faults.isUnreadable(ctx.pathParam("address"))) {
+            answer(ctx, ERROR, NodeJson.detail("Internal Server Error"));
+            return;
+        }
         work(
                 ctx,
                 NodeCosts.search(state.chain()),

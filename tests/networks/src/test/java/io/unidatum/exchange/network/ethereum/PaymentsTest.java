@@ -57,13 +57,7 @@ abstract class PaymentsTest {
         try (InputStream hex = EthereumDevnet.class.getResourceAsStream("TestToken.hex")) {
             code = new String(hex.readAllBytes(), StandardCharsets.US_ASCII).replaceAll("\\s", "");
         }
-        // Copies what follows these 10 bytes, and makes it the contract's.
-        final String id = send(null, 0, "61%04x80600a5f395ff3".formatted(code.length() / 2) + code);
-        await().ignoreExceptions()
-                .until(() -> node.call("eth_getTransactionReceipt", id).has("contractAddress"));
-        token = node.call("eth_getTransactionReceipt", id)
-                .path("contractAddress")
-                .asText();
+        token = deploy(code);
         settings = NetworkFile.parse(TestNetwork.text(List.of(node.url()), TestNetwork.PAYING)
                         .replace(
                                 "31337",
@@ -136,6 +130,41 @@ abstract class PaymentsTest {
                 .isInstanceOfSatisfying(
                         NodeException.class, ex -> assertThat(ex.isRefusal()).isTrue())
                 .hasMessageContaining("blocked");
+    }
+
+    /** Geth's development chain has the next fork's costs, by which a new account takes some 200,000 gas. */
+    @Test
+    void shouldPayAnUnusedAddressButNoContractThatFails() throws Exception {
+        block(node.pay(wallet, ETHER));
+        final NetworkAsset ether = settings.coin();
+        final BigInteger limit = settings.feeLimitUnits();
+        final Price price = payments.payoutPrice(wallet, BOB, ether, BigInteger.TEN, limit);
+        final EthereumTransfer.Signed paid = transfer(0, price, ether, BigInteger.TEN);
+        network.post(paid.raw());
+        assertThat(block(paid.id()).pays(paid.id(), BOB, "ETH")).isTrue();
+        assertThatThrownBy(() ->
+                        network.post(transfer(0, price, ether, BigInteger.ONE).raw()))
+                .as("another transaction with a used nonce")
+                .isInstanceOf(NodeException.class);
+
+        // The first makes an invalid jump, and the second fails unless gas is free.
+        for (final String code : List.of("600256", "3a600557005bfe")) {
+            final String contract = deploy(code);
+            assertThatThrownBy(() -> payments.payoutPrice(wallet, contract, ether, BigInteger.TEN, limit))
+                    .hasMessage("the network refuses to pay this address");
+            assertThat(payments.replacementGas(wallet, contract, ether, BigInteger.TEN))
+                    .isPositive();
+        }
+    }
+
+    private String deploy(final String code) throws IOException {
+        // Copies what follows these 10 bytes, and makes it the contract's.
+        final String id = send(null, 0, "61%04x80600a5f395ff3".formatted(code.length() / 2) + code);
+        await().ignoreExceptions()
+                .until(() -> node.call("eth_getTransactionReceipt", id).has("contractAddress"));
+        return node.call("eth_getTransactionReceipt", id)
+                .path("contractAddress")
+                .asText();
     }
 
     private EthereumTransfer.Signed transfer(

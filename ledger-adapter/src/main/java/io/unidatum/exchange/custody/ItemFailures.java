@@ -1,0 +1,57 @@
+package io.unidatum.exchange.custody;
+
+import io.unidatum.exchange.network.NodeException;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Sets an item aside when a request for it fails, so that the items behind it get their turn. Not thread safe. */
+final class ItemFailures {
+    /** More than one, or an item that is tried once a round would come first every time. */
+    private static final int PAUSE_ROUNDS = 2;
+
+    private final NetworkSession session;
+    private final Map<String, Long> pausedUntilNs = new HashMap<>();
+
+    @FunctionalInterface
+    interface Step {
+        void run() throws SQLException, NodeException;
+    }
+
+    ItemFailures(final NetworkSession session) {
+        this.session = session;
+    }
+
+    /** Whether there was no response, so that the next item would probably wait just as long. */
+    static boolean isOutage(final NodeException failure) {
+        return switch (failure.kind()) {
+            case UNAVAILABLE, TIMEOUT, RATE_LIMITED -> !failure.isRefusal();
+            case TOO_LARGE, MALFORMED, ERROR -> false;
+        };
+    }
+
+    /**
+     * Runs an item's step unless it has failed recently.
+     *
+     * @throws NodeException on an outage.
+     */
+    void attempt(final String item, final Step step) throws SQLException, NodeException {
+        final long nowNs = System.nanoTime();
+        pausedUntilNs.values().removeIf(untilNs -> nowNs - untilNs >= 0);
+        if (pausedUntilNs.containsKey(item)) {
+            return;
+        }
+        try {
+            step.run();
+            session.troubles().over(item);
+        } catch (final NodeException ex) {
+            final long pauseNs = TimeUnit.MILLISECONDS.toNanos(PAUSE_ROUNDS * session.context().roundMs);
+            pausedUntilNs.put(item, System.nanoTime() + pauseNs);
+            if (isOutage(ex)) {
+                throw ex;
+            }
+            session.waits(item, item + " is put off: " + ex.getMessage());
+        }
+    }
+}
