@@ -42,6 +42,7 @@ public final class Custody implements LedgerCompanion {
     private final List<NetworkWatch> watches;
     private final Map<NetworkWatch, Watchdog> watchdogs = new HashMap<>();
     private final Watchdog screening;
+    private final Watchdog counting;
     private final List<AgentRunner> runners = new ArrayList<>();
     private final ExecutorService executor = ClusterCommands.threads("withdrawal-checks");
     private CommandGateway gateway;
@@ -68,6 +69,7 @@ public final class Custody implements LedgerCompanion {
         }
         watches.forEach(watch -> watchdogs.put(watch, new Watchdog(watch.roleName(), Watchdog.DEFAULT_LIMIT, clock)));
         screening = new Watchdog("withdrawal-checks", Watchdog.DEFAULT_LIMIT, clock);
+        counting = new Watchdog(held.roleName(), Watchdog.DEFAULT_LIMIT, clock);
         paidHere.addAll(context.vaultAssets());
         final List<DepositRoute> routes = new ArrayList<>(context.routes);
         watches.forEach(watch -> routes.addAll(watch.routes()));
@@ -107,7 +109,7 @@ public final class Custody implements LedgerCompanion {
                 context.guard(gateway), executor, context.retryMs, context.commandTimeoutMs, () -> {}, () -> {});
         run(screening.watch(new OtherChecks(context, refusals, dataSource, terms)));
         held.start(dataSource);
-        run(held);
+        run(counting.watch(held));
         for (final NetworkWatch watch : watches) {
             watch.start(dataSource, terms, gateway);
             run(watchdogs.get(watch).watch(watch));
@@ -150,6 +152,7 @@ public final class Custody implements LedgerCompanion {
     public void measure(final Metrics metrics) {
         held.measure(metrics);
         screening.measure(metrics);
+        counting.measure(metrics);
         watchdogs.values().forEach(watchdog -> watchdog.measure(metrics));
         final FactMetrics facts = new FactMetrics(metrics, this::health);
         for (final NetworkWatch watch : watches) {
@@ -181,7 +184,7 @@ public final class Custody implements LedgerCompanion {
             }
             Watchdog.propagate(network, facts);
         }
-        return screening.health(facts);
+        return screening.health(counting.health(facts));
     }
 
     @Override
