@@ -2,6 +2,7 @@ package io.unidatum.exchange.custody;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.ledger.held.HeldItem.State;
 import io.unidatum.exchange.network.ScriptedNode;
 import io.unidatum.exchange.network.SyntheticBitcoin;
 import io.unidatum.exchange.network.TestNetwork;
@@ -60,7 +61,11 @@ class SmallBitcoinDepositTest extends NetworkHarness {
         execute("UPDATE network_deposits SET units = 90000, amount = 90000; UPDATE network_coins SET units = 90000");
         chain.mine(address(ALICE), List.of(50_000L), 1);
         runUntil(STATES, "due credited");
-        runFor(5);
+        assertThat(shown(ALICE).get(1)).contains("held because the network's nodes do not confirm it");
+        decideHeld("deposit", State.RELEASED, "ann", "ben");
+        runUntil("SELECT state FROM held_items", "held");
+        decideHeld("deposit", State.REJECTED, "ann", "ben");
+        runUntil(STATES, "unclaimed credited");
         assertThat(balance(ALICE, BTC)).isEqualTo(50_000);
     }
 }

@@ -54,6 +54,26 @@ abstract class DeskMoneyCases extends DeskCases {
     }
 
     @Test
+    void shouldReleaseAHeldItemByTwoPersons() throws SQLException {
+        final long item = exchange.number("""
+                INSERT INTO held_items (kind, item, network, reason, detail)
+                VALUES ('block', 'ethereum:0x12', 'ethereum', 'it could not be read', '%s')
+                RETURNING held_id""".formatted(MARKUP));
+        enter("hedda", Role.TREASURY);
+        browser.awaitText(".waiting", "It could not be read: " + MARKUP);
+        browser.click("#release-held-" + item);
+        confirm("the node is repaired", "waiting for a second person");
+        assertThat(exchange.number("SELECT held_id FROM held_items_open")).isEqualTo(item);
+
+        enter("helge", Role.TREASURY);
+        approve("the node is repaired");
+        browser.awaitText("#notices", "Item " + item + " is released");
+        assertThat(exchange.number("SELECT held_id FROM held_items"
+                        + " WHERE (state, proposed_by, approved_by) = ('released', 'hedda', 'helge')"))
+                .isEqualTo(item);
+    }
+
+    @Test
     void shouldDecideOnCustomersAndWithdrawalsOnTheFirstScreen() throws SQLException {
         exchange.trade(List.of(
                 requestWithdrawal(1005, USD, 59 * ONE, "DE03"),
