@@ -31,6 +31,7 @@ import io.unidatum.exchange.node.threads.NodeThreads;
 import io.unidatum.exchange.runtime.JsonAnswer;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.Watchdog;
 import io.unidatum.exchange.runtime.site.LeaseGrantor;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,6 +78,7 @@ public final class ExchangeNode implements AutoCloseable {
     private volatile CompletableFuture<ConsensusModule> consensusModule;
     private volatile ClusteredServiceContainer container;
     private final Metrics metrics = NodeMetrics.of(this::health);
+    private final Watchdog housekeepingWatchdog = new Watchdog("housekeeping", Watchdog.DEFAULT_LIMIT);
     private boolean wasStandby;
     private StatusServer statusServer;
     private Admission admission;
@@ -212,8 +214,13 @@ public final class ExchangeNode implements AutoCloseable {
         final LocalMember self = ctx.localMember();
         PortCheck.check(ctx.endpoints());
         try {
+            housekeepingWatchdog.measure(metrics);
             statusServer = StatusServer.launch(
-                    ctx.endpoints().host(), ctx.endpoints().statusPort(), "node", this::health, metrics);
+                    ctx.endpoints().host(),
+                    ctx.endpoints().statusPort(),
+                    "node",
+                    () -> housekeepingWatchdog.health(health()),
+                    metrics);
         } catch (final IOException ex) {
             throw new NodeStartException(
                     "TCP port " + ctx.endpoints().status() + " cannot be bound (" + ex.getMessage()
@@ -294,12 +301,12 @@ public final class ExchangeNode implements AutoCloseable {
                 new SleepingMillisIdleStrategy(HOUSEKEEPING_STEP_MS),
                 errors.of("housekeeping"),
                 null,
-                new Housekeeping(
+                housekeepingWatchdog.watch(new Housekeeping(
                         ctx.localMember(),
                         ctx.housekeeping,
                         ctx.archiveSegmentLength,
                         health::facts,
-                        health::onHousekeeping));
+                        health::onHousekeeping)));
         AgentRunner.startOnThread(housekeeping);
         LOGGER.info("node started: member={} dataDir={}", ctx.memberId, ctx.dataDir);
     }

@@ -11,6 +11,7 @@ import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.JsonEndpoint;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.Watchdog;
 import java.io.PrintStream;
 import java.lang.reflect.Proxy;
 import java.net.ConnectException;
@@ -63,6 +64,9 @@ public final class Surroundings {
     public static Metrics of(final Supplier<Map<String, Object>> health) {
         return null;
     }
+
+    @Replaces(Watchdog.class)
+    public static void measure(final Watchdog watchdog, final Metrics metrics) {}
 
     @Replaces(HttpClient.Builder.class)
     public static HttpClient build(final HttpClient.Builder builder) {
