@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
+import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
@@ -45,6 +46,7 @@ public final class Custody implements LedgerCompanion {
     private final Watchdog counting;
     private final List<AgentRunner> runners = new ArrayList<>();
     private final ExecutorService executor = ClusterCommands.threads("withdrawal-checks");
+    private volatile PauseWatch pauses;
     private CommandGateway gateway;
     private Terms terms = Terms.always();
 
@@ -107,6 +109,8 @@ public final class Custody implements LedgerCompanion {
         }
         final ClusterCommands refusals = new ClusterCommands(
                 context.guard(gateway), executor, context.retryMs, context.commandTimeoutMs, () -> {}, () -> {});
+        pauses = new PauseWatch(new Database(dataSource), context.retryMs);
+        run(pauses);
         run(screening.watch(new OtherChecks(context, refusals, dataSource, terms)));
         held.start(dataSource);
         run(counting.watch(held));
@@ -114,6 +118,14 @@ public final class Custody implements LedgerCompanion {
             watch.start(dataSource, terms, gateway);
             run(watchdogs.get(watch).watch(watch));
         }
+    }
+
+    /** Names the networks whose records have all payments that the vault has signed. */
+    public Set<String> recoveredNetworks() {
+        return watches.stream()
+                .filter(NetworkWatch::hasRecoveredPayments)
+                .map(NetworkWatch::name)
+                .collect(Collectors.toSet());
     }
 
     private Set<String> creditedHere() {
@@ -155,6 +167,7 @@ public final class Custody implements LedgerCompanion {
         counting.measure(metrics);
         watchdogs.values().forEach(watchdog -> watchdog.measure(metrics));
         final FactMetrics facts = new FactMetrics(metrics, this::health);
+        facts.gauge("exchange_withdrawals_paused", "Assets whose withdrawals a shortfall has paused", "pausedAssets");
         for (final NetworkWatch watch : watches) {
             final String name = watch.name();
             final String[] label = {"network", name};
@@ -175,6 +188,9 @@ public final class Custody implements LedgerCompanion {
     public Map<String, Object> health() {
         final Map<String, Object> facts = new LinkedHashMap<>();
         facts.put("status", UP);
+        if (pauses != null) {
+            pauses.report(facts);
+        }
         for (final NetworkWatch watch : watches) {
             final Map<String, Object> network = watchdogs.get(watch).health(watch.health());
             facts.put(watch.name(), network);

@@ -2,6 +2,7 @@ package io.unidatum.exchange.custody;
 
 import io.unidatum.exchange.ledger.held.HeldItem;
 import io.unidatum.exchange.ledger.held.HeldItems;
+import io.unidatum.exchange.ledger.held.WithdrawalPauses;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
@@ -118,12 +119,17 @@ final class DueWithdrawals {
         rows.sort(Comparator.comparing(row -> notBeforeMs.getOrDefault(row.id(), Long.MIN_VALUE)));
         owed.clear();
         final Map<Long, Integer> inFlight = inFlightByAccount();
+        final Set<String> paused =
+                rows.isEmpty() ? Set.of() : session.database().byIndex(WithdrawalPauses::assets);
         final List<Due> due = new ArrayList<>();
         for (final Row row : rows) {
             if (!isPaidHere(row)) {
                 continue;
             }
             owed.merge(row.asset(), BigDecimal.valueOf(row.amount(), Decimal8.DECIMALS), BigDecimal::add);
+            if (paused.contains(row.asset()) && row.refusal() == null) {
+                continue;
+            }
             if (due.size() < wallets.maxWithdrawals()
                     && notBeforeMs.getOrDefault(row.id(), nowMs) <= nowMs
                     && inFlight.merge(row.account(), 1, Integer::sum) <= wallets.maxInFlight()) {

@@ -63,6 +63,7 @@ final class NetworkWatch implements Agent {
     private long busyUntilMs = Long.MIN_VALUE;
     private long audited;
     private boolean hasNews;
+    private volatile Term paymentsRecoveredIn;
     private volatile Map<String, Object> health = Map.of("status", "DOWN", "message", "PostgreSQL is not there yet");
 
     /** Constructs it; nothing runs yet. */
@@ -99,6 +100,12 @@ final class NetworkWatch implements Agent {
     /** JSON-ready facts. */
     Map<String, Object> health() {
         return health;
+    }
+
+    /** Whether the vault's payments have been read in this term: a restored database may lack some. Thread safe. */
+    boolean hasRecoveredPayments() {
+        final Term recovered = paymentsRecoveredIn;
+        return recovered != null && recovered == terms.current().orElse(null);
     }
 
     @Override
@@ -221,6 +228,7 @@ final class NetworkWatch implements Agent {
         }
         try {
             final int work = payouts.doWork(head, nowMs);
+            paymentsRecoveredIn = term;
             troubles.over(VAULT);
             return work;
         } catch (final NodeException ex) {

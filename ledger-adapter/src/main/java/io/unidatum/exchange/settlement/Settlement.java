@@ -48,6 +48,11 @@ public final class Settlement implements LedgerCompanion {
                 : watchdog.health(agent.health());
     }
 
+    /** Whether settlement trusts the chain and its own records. Otherwise it pays nothing. */
+    public boolean isRunning() {
+        return "RUNNING".equals(health().get("state"));
+    }
+
     @Override
     public boolean settlesDec() {
         final SettlementAgent started = agent;

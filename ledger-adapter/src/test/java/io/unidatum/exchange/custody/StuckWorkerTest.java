@@ -46,7 +46,7 @@ class StuckWorkerTest {
     @Test
     void shouldReportBlockedWorkersUntilTheyContinue() throws Exception {
         final AtomicLong nowNs = new AtomicLong();
-        final Semaphore gate = new Semaphore(0);
+        final Gate gate = new Gate();
         final CustodyContext context = new CustodyContext();
         try (StallingServer node = new StallingServer(Mode.SILENT)) {
             context.networks = List.of(TestNetwork.settings(List.of(node.url()), ""));
@@ -55,7 +55,7 @@ class StuckWorkerTest {
                 custody.measure(metrics);
                 custody.cluster(blocking(CommandGateway.class, gate, new IllegalStateException("no leader")));
                 custody.start(blocking(DataSource.class, gate, new SQLException("no connection")));
-                await().until(() -> gate.getQueueLength() >= 2);
+                await().until(() -> gate.blocked().containsAll(List.of("network-ethereum", "withdrawal-checks")));
                 assertThat(stuckWorkers(metrics)).isEmpty();
 
                 nowNs.addAndGet(Watchdog.DEFAULT_LIMIT.plusSeconds(1).toNanos());
@@ -86,5 +86,17 @@ class StuckWorkerTest {
                     gate.acquire();
                     throw failure;
                 }));
+    }
+
+    private static final class Gate extends Semaphore {
+        private static final long serialVersionUID = 1L;
+
+        Gate() {
+            super(0);
+        }
+
+        List<String> blocked() {
+            return getQueuedThreads().stream().map(Thread::getName).toList();
+        }
     }
 }

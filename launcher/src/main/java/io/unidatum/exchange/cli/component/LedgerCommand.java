@@ -22,6 +22,9 @@ import io.unidatum.exchange.settlement.funds.FundsContext;
 import io.unidatum.exchange.settlement.proof.Proofs;
 import io.unidatum.exchange.settlement.reconciliation.Reconciliation;
 import io.unidatum.exchange.settlement.recovery.Adoption;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -73,21 +76,40 @@ public final class LedgerCommand extends CopyCommand {
         ctx.trace = traces.settings();
         ctx.postgres = postgres.resolved(data);
         final CustodyContext custody = custody();
+        Settlement settlement = null;
         if (decoin.isOn()) {
             ledger.funds.guard = custody::guard;
             final Funds funds = funds();
-            ctx.companions.add(settlement(funds));
+            settlement = settlement(funds);
+            ctx.companions.add(settlement);
             ctx.companions.add(funds);
             custody.routes.add(funds);
         }
-        ctx.companions.add(new Custody(custody));
-        ctx.companions.add(new Reconciliation(
-                ledger.settlement.reconcileInterval, decoin.isOn() ? decoin.nodeUrl : null, custody.networks));
+        final Custody wallets = new Custody(custody);
+        ctx.companions.add(wallets);
+        ctx.companions.add(reconciliation(wallets, settlement));
         ledger.proof.custody = custody;
         ledger.proof.adapterKey = ctx.adapterKey;
         ledger.proof.decoinSeedFile = decoin.isOn() ? data.resolve(ledger.custodySeedFile) : null;
         ctx.companions.add(new Proofs(ledger.proof));
         return ctx;
+    }
+
+    /** Settlement is null without DeCoin. */
+    private Reconciliation reconciliation(final Custody custody, final Settlement settlement) {
+        final Supplier<Set<String>> recovered = () -> {
+            final Set<String> names = new HashSet<>(custody.recoveredNetworks());
+            if (settlement != null && settlement.isRunning()) {
+                names.add(settlement.name());
+            }
+            return names;
+        };
+        return new Reconciliation(
+                ledger.settlement.reconcileInterval,
+                decoin.isOn() ? decoin.nodeUrl : null,
+                ledger.custody.networks,
+                recovered,
+                ledger.settlement.developmentFunding);
     }
 
     private CustodyContext custody() {

@@ -7,6 +7,7 @@ import io.unidatum.exchange.ledger.cluster.ClusterCommands;
 import io.unidatum.exchange.ledger.cluster.RequestId;
 import io.unidatum.exchange.ledger.held.HeldItem;
 import io.unidatum.exchange.ledger.held.HeldItems;
+import io.unidatum.exchange.ledger.held.WithdrawalPauses;
 import io.unidatum.exchange.network.address.Destination;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.postgres.Sql;
@@ -211,6 +212,9 @@ final class Payouts {
     }
 
     private List<Withdrawal> unpaid(final Connection connection) throws SQLException {
+        if (WithdrawalPauses.assets(connection).contains("DEC")) {
+            return List.of();
+        }
         return Sql.list(
                 connection,
                 UNPAID,

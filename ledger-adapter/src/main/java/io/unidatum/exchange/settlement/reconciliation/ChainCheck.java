@@ -3,6 +3,7 @@ package io.unidatum.exchange.settlement.reconciliation;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.settlement.decoin.DecoinNodeClient;
 import io.unidatum.exchange.settlement.reconciliation.CustodyRecords.Wallet;
+import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Whether the node knows what settlement's records say: each wallet's balance, and the transfers. */
 final class ChainCheck {
+    static final String NETWORK = "decoin";
+
     private static final String CHECK = "chain";
     /** The records follow the chain within moments: what differs is looked at again before it is a difference. */
     private static final int ATTEMPTS = 5;
@@ -53,6 +56,7 @@ final class ChainCheck {
             final List<Wallet> differing = new ArrayList<>();
             for (final Wallet wallet : open) {
                 final long balance = ask(wallet);
+                report.progress();
                 if (!wallet.explains(balance)) {
                     differing.add(wallet);
                     found.add(Difference.of(
@@ -66,7 +70,34 @@ final class ChainCheck {
             open = differing;
         }
         found.forEach(report::add);
+        final long before = report.differenceCount();
         transfers(chain, report);
+        // A node that lacks our transfers is behind or on another chain, so its balances prove nothing.
+        if (report.differenceCount() == before) {
+            assess(chain, found, report);
+        }
+    }
+
+    private void assess(final int chain, final List<Difference> differences, final Report report) throws SQLException {
+        final long scanned = database.transact(connection -> CustodyRecords.scannedHeight(connection, chain));
+        if (scanned < 0) {
+            return;
+        }
+        final BigDecimal loss = differences.stream()
+                .map(wallet -> wallet.expected().subtract(wallet.found()))
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
+        final BigDecimal shortfall = database.transact(connection -> CustodyRecords.shortfall(connection, chain))
+                .add(loss);
+        final long height;
+        try {
+            height = node.height(scanned).join();
+        } catch (final CompletionException ex) {
+            throw new IllegalStateException("the DeCoin node does not answer: " + message(ex), ex);
+        }
+        if (height >= scanned) {
+            report.assessed(new Coverage(
+                    CustodyRecords.ASSET, shortfall, loss, Map.of(NETWORK, new Coverage.Scan(scanned, height))));
+        }
     }
 
     /** By their blocks: to find one by its id the node looks through its whole chain. */

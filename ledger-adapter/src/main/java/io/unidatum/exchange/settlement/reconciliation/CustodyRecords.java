@@ -4,6 +4,7 @@ import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.settlement.decoin.FloatStep;
 import java.math.BigDecimal;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -58,6 +59,10 @@ final class CustodyRecords {
     private static final String CONFIRMED = """
             SELECT tx_id, block_height FROM settlement_transfers WHERE chain = ? AND state = 'confirmed'
             ORDER BY block_height DESC, transfer_id DESC LIMIT ?""";
+
+    private static final String CHANGED = """
+            SELECT count(*) FROM settlement_wallets WHERE updated_at >= coalesce((SELECT max(started_at)
+              FROM reconciliation_runs WHERE problem IS NULL AND differences = 0), '-infinity')""";
 
     private CustodyRecords() {}
 
@@ -126,10 +131,7 @@ final class CustodyRecords {
                 TOTALS,
                 row -> {
                     final BigDecimal books = row.getBigDecimal(1);
-                    final BigDecimal custody = row.getBigDecimal(2)
-                            .add(row.getBigDecimal(3))
-                            .add(row.getBigDecimal(4))
-                            .subtract(row.getBigDecimal(5));
+                    final BigDecimal custody = custody(row);
                     if (books.compareTo(custody) != 0) {
                         report.add(new Difference(
                                 "custody",
@@ -158,5 +160,30 @@ final class CustodyRecords {
                 chain,
                 most);
         return ids;
+    }
+
+    /** Counts the wallets that have changed since the last clean run began. */
+    static int changedWallets(final Connection connection) throws SQLException {
+        return Math.toIntExact(Sql.number(connection, CHANGED));
+    }
+
+    /** Returns the DEC that customers own, less what the wallets hold according to the records. */
+    static BigDecimal shortfall(final Connection connection, final int chain) throws SQLException {
+        final BigDecimal custody = Sql.find(connection, TOTALS, CustodyRecords::custody, chain, chain);
+        return custody == null
+                ? BigDecimal.ZERO
+                : OwnedAmounts.read(connection, ASSET).byCustomers().subtract(custody);
+    }
+
+    /** Returns the height of the last block that was searched for deposits; -1 if none was. */
+    static long scannedHeight(final Connection connection, final int chain) throws SQLException {
+        return Sql.number(connection, "SELECT next_height FROM chain_scan WHERE chain = ?", chain) - 1;
+    }
+
+    private static BigDecimal custody(final ResultSet totals) throws SQLException {
+        return totals.getBigDecimal(2)
+                .add(totals.getBigDecimal(3))
+                .add(totals.getBigDecimal(4))
+                .subtract(totals.getBigDecimal(5));
     }
 }

@@ -1,89 +1,200 @@
 package io.unidatum.exchange.settlement.reconciliation;
 
-import io.unidatum.exchange.ledger.fence.Database;
-import io.unidatum.exchange.network.NetworkAsset;
-import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.network.Head;
+import io.unidatum.exchange.network.Network;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.address.Addresses;
 import io.unidatum.exchange.network.bitcoin.BitcoinPayments;
-import io.unidatum.exchange.network.ethereum.EthereumPayments;
+import io.unidatum.exchange.network.ethereum.EthereumBalances;
+import io.unidatum.exchange.network.ethereum.TransferSimulation;
 import io.unidatum.exchange.network.file.NetworkFile;
-import io.unidatum.exchange.protocol.ReservedAccounts;
-import io.unidatum.exchange.runtime.postgres.Sql;
-import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.sql.SQLException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
-/** What a network's node says that the exchange has of an asset after a block, in its smallest units. */
-record NetworkHoldings(NetworkSettings network, NetworkAsset asset, long height, Database database) {
-    private static final int MAX_NOTES = 100;
-    private static final String COINS = """
-            SELECT coin_id, address FROM network_coins WHERE network = ? AND (account_id > 0) = ?
-              AND block_height <= ? AND spent_height IS NULL""";
-    private static final String UNSWEPT = """
-            SELECT a.account_id, (SELECT coalesce(sum(units), 0) FROM network_deposits d
-              WHERE d.account_id = a.account_id AND network = ? AND asset = ?
-                AND swept_height IS NULL AND state <> 'gone')
-            FROM accounts a WHERE account_id BETWEEN ? AND 2147483647""";
+/** What one node says that the exchange has of an asset, at the block of the books and in its smallest units. */
+final class NetworkHoldings {
+    /** Stands for the wallets and the cold address where an account is expected. */
+    static final int WALLETS = 0;
 
-    /** In the wallets that pay, and at the cold address. */
-    BigInteger ofWallets() throws SQLException, NodeException {
-        if (network.isBitcoin()) {
-            return coins(false);
-        }
-        final EthereumPayments node = new EthereumPayments(network.nodes().get(0));
-        BigInteger sum = BigInteger.ZERO;
-        for (final String address : new Addresses(network).all()) {
-            sum = sum.add(node.balance(address, asset, height));
-        }
-        return sum;
+    private static final int PAGE = 200;
+
+    private final NetworkBooks books;
+    private final URI node;
+    private final TransferSimulation simulation;
+    private final Runnable onProgress;
+    private final Map<Integer, BigInteger> reported = new TreeMap<>();
+    private final List<Holding> frozen = new ArrayList<>();
+    private BigInteger inWallets = BigInteger.ZERO;
+    private boolean isTokenPaused;
+    private Head head;
+
+    /** The balance of an address. */
+    record Holding(int account, String address, BigInteger units) {}
+
+    private NetworkHoldings(final NetworkBooks books, final URI node, final Runnable onProgress) {
+        this.books = books;
+        this.node = node;
+        simulation = new TransferSimulation(node);
+        this.onProgress = onProgress;
     }
 
-    /** At all deposit addresses; those that have more than was seen to arrive are noted. */
-    BigInteger atAddresses(final List<String> notes) throws SQLException, NodeException {
-        if (network.isBitcoin()) {
-            return coins(true);
+    /**
+     * Asks about the wallets, the cold address, and every deposit address that has changed.
+     *
+     * @param accounts whose addresses are asked about even if they have not changed.
+     * @throws NodeException also if the node's chain does not have the block of the books.
+     */
+    static NetworkHoldings read(
+            final NetworkBooks books, final URI node, final Set<Integer> accounts, final Runnable onProgress)
+            throws NodeException {
+        final NetworkHoldings holdings = new NetworkHoldings(books, node, onProgress);
+        if (books.network().isBitcoin()) {
+            holdings.readCoins(accounts);
+        } else {
+            holdings.readBalances(accounts);
         }
-        final EthereumPayments node = new EthereumPayments(network.nodes().get(0));
-        final Addresses own = new Addresses(network);
-        BigInteger sum = BigInteger.ZERO;
-        for (final Map.Entry<Integer, BigDecimal> account : database.transact(connection -> Sql.list(
-                connection,
-                UNSWEPT,
-                row -> Map.entry(row.getInt(1), row.getBigDecimal(2)),
-                network.name(),
-                asset.asset(),
-                ReservedAccounts.FIRST_CUSTOMER))) {
-            final String address = own.deposit(account.getKey());
-            final BigInteger balance = node.balance(address, asset, height);
-            final BigInteger more = balance.subtract(account.getValue().toBigInteger());
-            if (more.compareTo(asset.units(asset.minimum())) >= 0 && notes.size() < MAX_NOTES) {
-                notes.add("account " + account.getKey() + " has " + asset.text(more) + " " + asset.asset() + " more at "
-                        + address + " on " + network.name() + " than was seen to arrive: look whether it is a deposit");
+        holdings.verifyChain();
+        return holdings;
+    }
+
+    /** The balances of the deposit addresses that the node was asked about, by account. */
+    Map<Integer, BigInteger> reported() {
+        return reported;
+    }
+
+    /** The balances of all deposit addresses, by account. */
+    Map<Integer, BigInteger> balances() {
+        final Map<Integer, BigInteger> all = new TreeMap<>(reported);
+        books.addresses().forEach((account, address) -> all.putIfAbsent(account, address.lastBalance()));
+        return all;
+    }
+
+    BigInteger inWallets() {
+        return inWallets;
+    }
+
+    List<Holding> frozen() {
+        return frozen;
+    }
+
+    boolean isTokenPaused() {
+        return isTokenPaused;
+    }
+
+    Head head() {
+        return head;
+    }
+
+    private void readBalances(final Set<Integer> extra) throws NodeException {
+        final Addresses own = new Addresses(books.network());
+        final Set<Integer> accounts = new TreeSet<>(extra);
+        for (final AddressRecord address : books.addresses().values()) {
+            // Funds can be frozen or taken without a deposit or a sweep, so only leftovers count as unchanged.
+            if (address.hasChanged() || address.lastBalance().compareTo(books.minimumDeposit()) >= 0) {
+                accounts.add(address.account());
             }
-            sum = sum.add(balance);
         }
-        return sum;
+        final Map<String, Integer> owners = new LinkedHashMap<>();
+        own.all().forEach(address -> owners.put(address, WALLETS));
+        accounts.forEach(account -> owners.putIfAbsent(own.deposit(account), account));
+
+        final List<String> addresses = List.copyOf(owners.keySet());
+        final EthereumBalances balances = new EthereumBalances(node);
+        final List<Holding> funded = new ArrayList<>();
+        for (int from = 0; from < addresses.size(); from += PAGE) {
+            balances.at(addresses.subList(from, Math.min(from + PAGE, addresses.size())), books.asset(), books.height())
+                    .forEach((address, units) -> {
+                        add(owners.get(address), units);
+                        if (units.compareTo(books.minimumDeposit()) >= 0) {
+                            funded.add(new Holding(owners.get(address), address, units));
+                        }
+                    });
+            onProgress.run();
+        }
+        accounts.forEach(account -> reported.putIfAbsent(account, BigInteger.ZERO));
+        if (books.asset().contract() != null) {
+            findFrozen(funded, own);
+        }
     }
 
-    /** The records say which coins there are, the node what they are worth. It knows only its newest block. */
-    private BigInteger coins(final boolean ofAccounts) throws SQLException, NodeException {
-        final BitcoinPayments node = new BitcoinPayments(network);
-        long sum = 0;
-        for (final Map.Entry<String, String> coin : database.transact(connection -> Sql.list(
-                connection,
-                COINS,
-                row -> Map.entry(row.getString(1), row.getString(2)),
-                network.name(),
-                ofAccounts,
-                height))) {
-            sum += node.worth(coin.getKey(), coin.getValue());
+    /** An address is frozen if it cannot send while others can. If none can, the token is only paused. */
+    private void findFrozen(final List<Holding> funded, final Addresses own) throws NodeException {
+        // The issuer has no reason to block addresses that were never used.
+        final String recipient = own.deposit(Integer.MAX_VALUE);
+        final String bystander = own.deposit(Integer.MAX_VALUE - 1);
+
+        for (final Holding holding : funded) {
+            if (!canSend(holding.address(), recipient, books.minimumDeposit())) {
+                frozen.add(holding);
+            }
+            onProgress.run();
         }
-        if (NetworkFile.open(network).get(0).head().height() != height) {
-            throw new NodeException("the newest block of " + network.name() + " has not been read yet");
+        if (!frozen.isEmpty() && frozen.size() == funded.size() && !canSend(bystander, recipient, BigInteger.ZERO)) {
+            isTokenPaused = true;
+            frozen.clear();
         }
-        return BigInteger.valueOf(sum);
+    }
+
+    private boolean canSend(final String sender, final String recipient, final BigInteger units) throws NodeException {
+        return simulation
+                .obstacle(sender, recipient, books.asset(), units, books.height())
+                .isEmpty();
+    }
+
+    /** The records say which coins there are, and the node what they are worth. */
+    private void readCoins(final Set<Integer> extra) throws NodeException {
+        final Map<Integer, BigInteger> recorded = new HashMap<>();
+        books.addresses().keySet().forEach(account -> recorded.put(account, BigInteger.ZERO));
+        books.coins()
+                .forEach(coin -> recorded.merge(coin.account(), BigInteger.valueOf(coin.units()), BigInteger::add));
+        recorded.forEach((account, units) -> {
+            if (extra.contains(account) || !units.equals(books.address(account).lastBalance())) {
+                add(account, BigInteger.ZERO);
+            }
+        });
+        final BitcoinPayments outputs = new BitcoinPayments(books.network(), List.of(node));
+        for (final NetworkBooks.Output coin : books.coins()) {
+            if (coin.account() <= WALLETS || reported.containsKey(coin.account())) {
+                add(coin.account(), BigInteger.valueOf(outputs.worth(coin.id(), coin.address())));
+                onProgress.run();
+            }
+        }
+    }
+
+    private void add(final int account, final BigInteger units) {
+        if (account <= WALLETS) {
+            inWallets = inWallets.add(units);
+        } else {
+            reported.merge(account, units, BigInteger::add);
+        }
+    }
+
+    private void verifyChain() throws NodeException {
+        final Network chain = NetworkFile.open(books.network(), node);
+        head = chain.head();
+        if (head.height() < books.height()) {
+            throw new NodeException("the node has not reached block " + books.height());
+        }
+        final boolean isAtHead = head.height() == books.height();
+        // A Bitcoin node reports outputs only as of its newest block.
+        if (books.network().isBitcoin() && !isAtHead) {
+            throw new NodeException("the newest block of " + books.network().name() + " has not been read yet");
+        }
+        if (books.hash() != null
+                && !books.hash()
+                        .equals(
+                                isAtHead
+                                        ? head.hash()
+                                        : chain.hash(books.height()).orElse(null))) {
+            throw new NodeException("block " + books.height() + " has been replaced");
+        }
     }
 }

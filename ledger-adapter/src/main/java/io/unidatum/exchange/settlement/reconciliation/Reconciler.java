@@ -3,6 +3,7 @@ package io.unidatum.exchange.settlement.reconciliation;
 import io.unidatum.exchange.client.BalancesPage;
 import io.unidatum.exchange.client.CommandFailedException;
 import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.ledger.held.WithdrawalPauses;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.runtime.postgres.LedgerProgress;
 import io.unidatum.exchange.runtime.postgres.Sql;
@@ -12,6 +13,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +32,7 @@ public final class Reconciler {
     private static final String CHECK = "balance";
     private static final long BOOKS_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long POLL_MS = 20;
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
     private static final int ALL_WALLETS = 1_000_000;
     private static final int CHANGED_WALLETS = 256;
     private static final int ALL_TRANSFERS = 100_000;
@@ -60,7 +63,11 @@ public final class Reconciler {
      * @return what was found; never fails, but says why it could not be finished.
      */
     public Report run(final boolean completeHistory, final boolean remember) {
-        final Report report = new Report(completeHistory);
+        return run(completeHistory, remember, () -> {});
+    }
+
+    Report run(final boolean completeHistory, final boolean remember, final Runnable onProgress) {
+        final Report report = new Report(completeHistory, onProgress);
         try {
             balances(completeHistory, remember, report);
             database.change(connection -> {
@@ -68,7 +75,8 @@ public final class Reconciler {
                 BookCheck.run(connection, after, completeHistory, report);
             });
             chain(completeHistory, report);
-            new NetworkCheck(networks, database, completeHistory).run(report);
+            new NetworkCheck(networks, database, RETRY_DELAY).run(report, remember);
+            database.transact(WithdrawalPauses::open).forEach(pause -> report.note(pause.text()));
             if (remember && report.differenceCount() == 0) {
                 database.change(connection -> BookCheck.remember(connection, report.sequence()));
             }
@@ -201,7 +209,7 @@ public final class Reconciler {
         }
     }
 
-    private void chain(final boolean completeHistory, final Report report) throws SQLException, InterruptedException {
+    void chain(final boolean completeHistory, final Report report) throws SQLException, InterruptedException {
         final int chain = database.transact(CustodyRecords::chain);
         if (chain < 0) {
             report.note("settlement has not started: there is nothing on the chain to compare");
@@ -217,12 +225,15 @@ public final class Reconciler {
             report.note("DECOIN_NODE_URL is not set: the wallets were compared with the records only");
             return;
         }
-        new ChainCheck(
-                        database,
-                        node,
-                        completeHistory ? ALL_WALLETS : CHANGED_WALLETS,
-                        completeHistory ? ALL_TRANSFERS : NEW_TRANSFERS)
-                .run(chain, report);
+        final int wallets = completeHistory
+                ? ALL_WALLETS
+                : Math.max(CHANGED_WALLETS, database.transact(CustodyRecords::changedWallets));
+        try {
+            new ChainCheck(database, node, wallets, completeHistory ? ALL_TRANSFERS : NEW_TRANSFERS).run(chain, report);
+        } catch (final IllegalStateException ex) {
+            // An outage of DeCoin must not hide a shortfall on another network.
+            report.unfinished(ex.getMessage());
+        }
     }
 
     private void awaitBooks(final long sequence) throws SQLException, InterruptedException {

@@ -2,12 +2,15 @@ package io.unidatum.exchange.settlement.reconciliation;
 
 import io.unidatum.exchange.ledger.LedgerCompanion;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
+import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.ledger.fence.Term;
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.FactMetrics;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.Unchecked;
+import io.unidatum.exchange.runtime.Watchdog;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.settlement.decoin.DecoinNodeClient;
 import java.net.URI;
@@ -18,10 +21,12 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,16 +47,28 @@ public final class Reconciliation implements LedgerCompanion {
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(5);
     private static final long CLOSE_SECONDS = 5;
 
+    /** A single query of a complete run adds up the whole ledger. */
+    private static final Duration STUCK_AFTER = Duration.ofMinutes(30);
+
     private final Duration interval;
     private final RunSchedule schedule;
     private final URI nodeUrl;
     private final List<NetworkSettings> networks;
     private final AtomicLong runs = new AtomicLong();
     private final Instant launched = Instant.now();
+    private final Watchdog watchdog = new Watchdog("reconciliation", STUCK_AFTER);
+    private final Supplier<Set<String>> recoveredNetworks;
+    private final boolean hasDemoBalances;
+    private Term term;
+    private SolvencyGuard guard;
     private CommandGateway cluster;
     private ScheduledExecutorService executor;
     private DecoinNodeClient node;
     private long lastCompleteNs;
+
+    /** A complete run that keeps failing alternates with quick ones, which can still find a shortfall. */
+    private boolean wasComplete;
+
     private volatile Terms terms = Terms.always();
     private volatile Report last;
 
@@ -61,8 +78,17 @@ public final class Reconciliation implements LedgerCompanion {
      * @param interval between the end of a run and the next; zero for none.
      * @param nodeUrl of the DeCoin node; null for none.
      * @param networks on which other assets are.
+     * @param recoveredNetworks names the networks, DeCoin included, whose records have all payments that were signed.
+     * @param hasDemoBalances whether this is a development exchange, whose balances need not be on a chain.
      */
-    public Reconciliation(final Duration interval, final URI nodeUrl, final List<NetworkSettings> networks) {
+    public Reconciliation(
+            final Duration interval,
+            final URI nodeUrl,
+            final List<NetworkSettings> networks,
+            final Supplier<Set<String>> recoveredNetworks,
+            final boolean hasDemoBalances) {
+        this.recoveredNetworks = recoveredNetworks;
+        this.hasDemoBalances = hasDemoBalances;
         this.networks = List.copyOf(networks);
         this.interval = interval;
         schedule = new RunSchedule(interval);
@@ -95,7 +121,7 @@ public final class Reconciliation implements LedgerCompanion {
         facts.put("runs", runs.get());
         if (report == null) {
             facts.put("message", interval.isZero() ? "switched off" : "has not run yet");
-            return facts;
+            return watchdog.health(facts);
         }
         facts.put("message", message(report));
         facts.put("clean", report.isClean());
@@ -106,11 +132,12 @@ public final class Reconciliation implements LedgerCompanion {
         facts.put(
                 "durationMs",
                 Duration.between(report.started(), report.finished()).toMillis());
-        return facts;
+        return watchdog.health(facts);
     }
 
     @Override
     public void measure(final Metrics metrics) {
+        watchdog.measure(metrics);
         new FactMetrics(metrics, this::health)
                 .gauge(
                         "exchange_reconciliation_clean",
@@ -158,12 +185,24 @@ public final class Reconciliation implements LedgerCompanion {
     }
 
     private void run(final Reconciler reconciler, final DataSource dataSource) {
-        if (terms.current().isEmpty() || !schedule.isDue(System.nanoTime())) {
+        watchdog.progress();
+        final Term current = terms.current().orElse(null);
+        if (current == null) {
+            return;
+        }
+        if (current != term) {
+            term = current;
+            guard = new SolvencyGuard(new Database(dataSource, current), hasDemoBalances);
+        }
+        if (!schedule.isDue(System.nanoTime()) && !guard.wantsEarlyRun()) {
             return;
         }
         try {
-            final boolean complete = runs.get() == 0 || System.nanoTime() - lastCompleteNs > COMPLETE_EVERY.toNanos();
-            final Report report = reconciler.run(complete, true);
+            final boolean complete =
+                    !wasComplete && (runs.get() == 0 || System.nanoTime() - lastCompleteNs > COMPLETE_EVERY.toNanos());
+            wasComplete = complete;
+            final Set<String> recovered = recoveredNetworks.get();
+            final Report report = reconciler.run(complete, true, watchdog::progress);
             if (Thread.currentThread().isInterrupted()) {
                 return;
             }
@@ -182,6 +221,7 @@ public final class Reconciliation implements LedgerCompanion {
             } else {
                 LOGGER.error("event=reconciled clean=false report=\"{}\"", report.text());
             }
+            guard.onRun(report.coverage(), recovered);
             record(dataSource, report);
         } catch (final SQLException | RuntimeException ex) {
             schedule.failed(System.nanoTime());

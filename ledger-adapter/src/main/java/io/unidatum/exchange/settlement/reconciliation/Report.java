@@ -3,7 +3,9 @@ package io.unidatum.exchange.settlement.reconciliation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** What a run found. Filled by the run's thread; not changed afterwards. */
 public final class Report {
@@ -14,6 +16,9 @@ public final class Report {
     private final boolean completeHistory;
     private final List<Difference> differences = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
+    private final List<Coverage> coverage = new ArrayList<>();
+    private final Set<String> problems = new LinkedHashSet<>();
+    private final Runnable onProgress;
     private long differenceCount;
     private long accounts;
     private long balances;
@@ -24,7 +29,8 @@ public final class Report {
     private String problem = "";
     private Instant finished = started;
 
-    Report(final boolean completeHistory) {
+    Report(final boolean completeHistory, final Runnable onProgress) {
+        this.onProgress = onProgress;
         this.completeHistory = completeHistory;
     }
 
@@ -118,6 +124,24 @@ public final class Report {
         }
     }
 
+    /** The assets whose solvency the run could assess. */
+    List<Coverage> coverage() {
+        return coverage;
+    }
+
+    void assessed(final Coverage asset) {
+        coverage.add(asset);
+    }
+
+    /** Records why a part could not be compared; the run continues with the others. */
+    void unfinished(final String reason) {
+        problems.add(reason);
+    }
+
+    void progress() {
+        onProgress.run();
+    }
+
     void note(final String note) {
         notes.add(note);
     }
@@ -125,10 +149,12 @@ public final class Report {
     void compared(final long newAccounts, final long newBalances) {
         accounts += newAccounts;
         balances += newBalances;
+        progress();
     }
 
     void asset() {
         assets++;
+        progress();
     }
 
     void wallet() {
@@ -137,6 +163,7 @@ public final class Report {
 
     void transfer() {
         transfers++;
+        progress();
     }
 
     void sequence(final long value) {
@@ -144,7 +171,10 @@ public final class Report {
     }
 
     Report end(final String newProblem) {
-        problem = newProblem;
+        if (!newProblem.isEmpty()) {
+            unfinished(newProblem);
+        }
+        problem = String.join("; ", problems);
         finished = Instant.now();
         return this;
     }

@@ -3,6 +3,7 @@ package io.unidatum.exchange.settlement.reconciliation;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.network.NetworkSettings;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import javax.sql.DataSource;
 
@@ -12,8 +13,8 @@ public final class NetworkReports {
 
     public static Report of(final NetworkSettings network, final DataSource dataSource, final boolean isComplete)
             throws SQLException, InterruptedException {
-        final Report report = new Report(isComplete);
-        new NetworkCheck(List.of(network), new Database(dataSource), isComplete).run(report);
+        final Report report = new Report(isComplete, () -> {});
+        new NetworkCheck(List.of(network), new Database(dataSource), Duration.ofMillis(50)).run(report, true);
         return report.end("");
     }
 }

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ReconciliationTest {
     /** Otherwise no alert would notice that none ever ends. */
     @Test
     void shouldAgeBeforeTheFirstRunHasEnded() {
-        assertThat(new Reconciliation(Duration.ZERO, null, List.of()).health()).containsEntry("ageSeconds", 0L);
+        assertThat(new Reconciliation(Duration.ZERO, null, List.of(), Set::of, false).health())
+                .containsEntry("ageSeconds", 0L);
     }
 }

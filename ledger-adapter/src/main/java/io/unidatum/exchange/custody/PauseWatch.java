@@ -1,0 +1,63 @@
+package io.unidatum.exchange.custody;
+
+import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.ledger.held.WithdrawalPauses;
+import io.unidatum.exchange.ledger.held.WithdrawalPauses.Pause;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.agrona.concurrent.Agent;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Polls the paused assets for health and metrics, whose readers must not wait for PostgreSQL. */
+final class PauseWatch implements Agent {
+    private static final Logger LOGGER = LoggerFactory.getLogger(PauseWatch.class);
+
+    private final Database database;
+    private final long intervalNs;
+    private long nextNs = System.nanoTime();
+    private volatile List<Pause> pauses;
+
+    PauseWatch(final Database database, final long intervalMs) {
+        this.database = database;
+        intervalNs = TimeUnit.MILLISECONDS.toNanos(intervalMs);
+    }
+
+    /** Adds the pauses to custody's health, once they have been read. Thread safe. */
+    void report(final Map<String, Object> facts) {
+        final List<Pause> known = pauses;
+        if (known == null) {
+            return;
+        }
+        facts.put("pausedAssets", known.size());
+        if (!known.isEmpty()) {
+            facts.put("status", "DEGRADED");
+            facts.put(
+                    "message",
+                    known.stream().map(Pause::text).collect(Collectors.joining("; "))
+                            + ". See 'exchange manual reconciliation#paused-withdrawals'");
+        }
+    }
+
+    @Override
+    public int doWork() {
+        if (System.nanoTime() - nextNs >= 0) {
+            nextNs = System.nanoTime() + intervalNs;
+            try {
+                pauses = database.transact(WithdrawalPauses::open);
+            } catch (final SQLException ex) {
+                // The last result stays, so that an outage does not end the alert. The ledger reports the outage.
+                LOGGER.debug("event=pauses_not_read reason=\"{}\"", ex.getMessage());
+            }
+        }
+        return 0;
+    }
+
+    @Override
+    public String roleName() {
+        return "withdrawal-pauses";
+    }
+}
