@@ -237,6 +237,19 @@ groups:
         annotations:
           summary: 'Money on {{ $labels.network }} is in danger'
           runbook: docs/runbook.md#ledger-settlement-reconciliation
+      - alert: ItemsHeld
+        expr: exchange_held_items > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'A {{ $labels.kind }} has been held for 5 min'
+          runbook: docs/runbook.md#ledger-settlement-reconciliation
+      - alert: WithdrawalsPaused
+        expr: exchange_withdrawals_paused > 0
+        labels: {severity: page}
+        annotations:
+          summary: 'A shortfall has paused the withdrawals of an asset'
+          runbook: docs/runbook.md#ledger-settlement-reconciliation
       - alert: ReconciliationDifference
         expr: exchange_reconciliation_differences > 0
         labels: {severity: page}
@@ -283,6 +296,13 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: '{{ $labels.job }} {{ $labels.instance }}: {{ or $labels.grantor "a grantor" }} does not renew the lease of the first site'
+          runbook: docs/runbook.md#every-process
+      - alert: WorkerStuck
+        expr: exchange_worker_stuck > 0
+        for: 30s
+        labels: {severity: page}
+        annotations:
+          summary: '{{ $labels.job }} {{ $labels.instance }}: the worker {{ $labels.worker }} is stuck'
           runbook: docs/runbook.md#every-process
       - alert: LongCollections
         expr: sum by (instance, job) (rate(jvm_gc_pause_seconds_sum[1m])) > 0.1

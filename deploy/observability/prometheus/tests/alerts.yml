@@ -179,6 +179,51 @@ tests:
               summary: Settlement has waited for the DeCoin node for 10 min
               runbook: docs/runbook.md#ledger-settlement-reconciliation
 
+  - name: a deposit is held
+    interval: 1m
+    input_series:
+      - {series: 'exchange_held_items{instance="a", kind="deposit"}', values: '0x4 1x10 0x5'}
+    alert_rule_test:
+      - {alertname: ItemsHeld, eval_time: 9m, exp_alerts: []}
+      - alertname: ItemsHeld
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {instance: a, kind: deposit, severity: ticket}
+            exp_annotations:
+              summary: 'A deposit has been held for 5 min'
+              runbook: docs/runbook.md#ledger-settlement-reconciliation
+      - {alertname: ItemsHeld, eval_time: 18m, exp_alerts: []}
+
+  - name: a shortfall pauses withdrawals
+    interval: 1m
+    input_series:
+      - {series: 'exchange_withdrawals_paused{instance="a"}', values: '0x4 1x10 0x5'}
+    alert_rule_test:
+      - {alertname: WithdrawalsPaused, eval_time: 4m, exp_alerts: []}
+      - alertname: WithdrawalsPaused
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {instance: a, severity: page}
+            exp_annotations:
+              summary: 'A shortfall has paused the withdrawals of an asset'
+              runbook: docs/runbook.md#ledger-settlement-reconciliation
+      - {alertname: WithdrawalsPaused, eval_time: 18m, exp_alerts: []}
+
+  - name: a worker is stuck
+    interval: 1m
+    input_series:
+      - {series: 'exchange_worker_stuck{instance="a", job="ledger", worker="decoin"}', values: '0x4 1x10 0x5'}
+    alert_rule_test:
+      - {alertname: WorkerStuck, eval_time: 4m, exp_alerts: []}
+      - alertname: WorkerStuck
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {instance: a, job: ledger, worker: decoin, severity: page}
+            exp_annotations:
+              summary: 'ledger a: the worker decoin is stuck'
+              runbook: docs/runbook.md#every-process
+      - {alertname: WorkerStuck, eval_time: 18m, exp_alerts: []}
+
   - name: a network waits, and has dropped a credited deposit
     interval: 1m
     input_series:

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.drills.alarm;
 
+import io.unidatum.exchange.anvil.AwkwardToken;
 import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.Database;
@@ -29,6 +30,31 @@ final class NetworkCases {
                         target -> new Database(target.exchange())
                                 .execute("UPDATE network_deposits SET state = 'written_off' WHERE state = 'lost'"))
                 .needs(AlarmTestExchange.Need.ETHEREUM);
+    }
+
+    static AlarmCase frozenDeposit() {
+        return AlarmCase.when(
+                        "a token arrives at a frozen deposit address",
+                        target -> {
+                            token(target).freeze(tokenAddress(target), true);
+                            token(target).mint(tokenAddress(target), BigInteger.TEN.pow(8));
+                        },
+                        "ItemsHeld")
+                .follow("`exchange admin held list` says why", target -> target.operate(0, "admin", "held", "list"))
+                .follow("Remove the cause, and the item is retried", target -> token(target)
+                        .freeze(tokenAddress(target), false))
+                .needs(AlarmTestExchange.Need.ETHEREUM);
+    }
+
+    private static AwkwardToken token(final AlarmTestExchange target) throws IOException {
+        return AwkwardToken.install(target.exchange().ethereum().orElseThrow(), EthereumDevnet.TOKEN);
+    }
+
+    private static String tokenAddress(final AlarmTestExchange target) {
+        final RunningExchange exchange = target.exchange();
+        return exchange.getJson(exchange.restUrl(0) + "/api/v1/account/deposit-address?asset=USD")
+                .path("address")
+                .asText();
     }
 
     private static void drop(final AlarmTestExchange target) throws IOException {

@@ -2,6 +2,9 @@ package io.unidatum.exchange.drills.alarm;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.RunningExchange;
+import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,8 +45,10 @@ final class SettlementCases {
                         target -> new Database(target.exchange())
                                 .execute("UPDATE settlement_control SET resume = 'NEW_CHAIN'"),
                         "CustodyShortage",
-                        "ReconciliationDifference")
-                .follow("send what is missing to the address in `/health`", SettlementCases::sendWhatIsMissing);
+                        "ReconciliationDifference",
+                        "WithdrawalsPaused")
+                .follow("send what is missing to the address in `/health`", SettlementCases::sendWhatIsMissing)
+                .follow("two operators release the pause", SettlementCases::resumeWithdrawals);
     }
 
     private static void sendWhatIsMissing(final AlarmTestExchange target) {
@@ -56,5 +61,13 @@ final class SettlementCases {
         target.exchange()
                 .decoin()
                 .paySigned(address.group(), decoin.path("shortage").asLong());
+    }
+
+    private static void resumeWithdrawals(final AlarmTestExchange target) throws SQLException {
+        final RunningExchange exchange = target.exchange();
+        final String item = new Database(exchange).text("SELECT held_id FROM held_items_open WHERE kind = 'pause'");
+        for (final String operator : List.of("ann", "ben")) {
+            exchange.run(Map.of("SUDO_USER", operator), 0, "admin", "held", "release", item, "--reason", "funded");
+        }
     }
 }

@@ -253,10 +253,16 @@ public final class RunningExchange implements AutoCloseable {
 
     /** Runs a command of the distribution with this exchange's settings, and returns what it printed. */
     public String run(final int expectedExit, final String... arguments) {
+        return run(Map.of(), expectedExit, arguments);
+    }
+
+    /** Runs a command with further environment variables. */
+    public String run(final Map<String, String> environment, final int expectedExit, final String... arguments) {
         return Unchecked.get(() -> {
             final Path output = Files.createTempFile("exchange-command", ".txt");
-            final Process process =
-                    command(arguments).redirectOutput(output.toFile()).start();
+            final ProcessBuilder builder = command(arguments);
+            builder.environment().putAll(environment);
+            final Process process = builder.redirectOutput(output.toFile()).start();
             process.getOutputStream().close();
             if (!process.waitFor(START_TIMEOUT_S, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
