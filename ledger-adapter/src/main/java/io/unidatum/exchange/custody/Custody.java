@@ -43,6 +43,7 @@ public final class Custody implements LedgerCompanion {
     private final List<NetworkWatch> watches;
     private final Map<NetworkWatch, Watchdog> watchdogs = new HashMap<>();
     private final Watchdog screening;
+    private final Watchdog pausePolling;
     private final Watchdog counting;
     private final List<AgentRunner> runners = new ArrayList<>();
     private final ExecutorService executor = ClusterCommands.threads("withdrawal-checks");
@@ -71,6 +72,7 @@ public final class Custody implements LedgerCompanion {
         }
         watches.forEach(watch -> watchdogs.put(watch, new Watchdog(watch.roleName(), Watchdog.DEFAULT_LIMIT, clock)));
         screening = new Watchdog("withdrawal-checks", Watchdog.DEFAULT_LIMIT, clock);
+        pausePolling = new Watchdog("withdrawal-pauses", Watchdog.DEFAULT_LIMIT, clock);
         counting = new Watchdog(held.roleName(), Watchdog.DEFAULT_LIMIT, clock);
         paidHere.addAll(context.vaultAssets());
         final List<DepositRoute> routes = new ArrayList<>(context.routes);
@@ -110,7 +112,7 @@ public final class Custody implements LedgerCompanion {
         final ClusterCommands refusals = new ClusterCommands(
                 context.guard(gateway), executor, context.retryMs, context.commandTimeoutMs, () -> {}, () -> {});
         pauses = new PauseWatch(new Database(dataSource), context.retryMs);
-        run(pauses);
+        run(pausePolling.watch(pauses));
         run(screening.watch(new OtherChecks(context, refusals, dataSource, terms)));
         held.start(dataSource);
         run(counting.watch(held));
@@ -164,6 +166,7 @@ public final class Custody implements LedgerCompanion {
     public void measure(final Metrics metrics) {
         held.measure(metrics);
         screening.measure(metrics);
+        pausePolling.measure(metrics);
         counting.measure(metrics);
         watchdogs.values().forEach(watchdog -> watchdog.measure(metrics));
         final FactMetrics facts = new FactMetrics(metrics, this::health);
@@ -200,7 +203,7 @@ public final class Custody implements LedgerCompanion {
             }
             Watchdog.propagate(network, facts);
         }
-        return screening.health(counting.health(facts));
+        return screening.health(counting.health(pausePolling.health(facts)));
     }
 
     @Override

@@ -127,7 +127,7 @@ final class DueWithdrawals {
                 continue;
             }
             owed.merge(row.asset(), BigDecimal.valueOf(row.amount(), Decimal8.DECIMALS), BigDecimal::add);
-            if (paused.contains(row.asset()) && row.refusal() == null) {
+            if (paused.contains(row.asset()) && row.refusal() == null && !row.is(HeldItem.State.REJECTED)) {
                 continue;
             }
             if (due.size() < wallets.maxWithdrawals()

@@ -322,11 +322,12 @@ class ReconcilerTest {
     private void block(final HttpExchange exchange) throws IOException {
         final String height = exchange.getRequestURI().getPath().substring("/block/".length());
         final String id = height.equals("1") ? FUNDING : TX;
-        final String entry = "{\"transaction_id\":\"" + id + "\",\"amount\":1}";
+        final String entry = "{\"transaction_id\":\"" + id + "\",\"recipient\":\"" + CUSTODY + "\",\"amount\":1}";
         answer(
                 exchange,
                 200,
-                "{\"index\":" + height + ",\"transactions\":[" + (transactions.contains(id) ? entry : "") + "]}");
+                "{\"index\":" + height + ",\"hash\":\"" + id + "\",\"transactions\":["
+                        + (transactions.contains(id) ? entry : "") + "]}");
     }
 
     private static void answer(final HttpExchange exchange, final int status, final String body) throws IOException {
