@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.cli.settings.SettingSource;
-import io.unidatum.exchange.gateway.SharedPostgres;
+import io.unidatum.exchange.ledger.TestPostgres;
 import io.unidatum.exchange.ledger.held.HeldItem;
 import io.unidatum.exchange.ledger.held.HeldItem.State;
 import io.unidatum.exchange.ledger.held.HeldItems;
@@ -16,7 +16,6 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Map;
-import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -29,13 +28,12 @@ class HeldActionsTest {
     @TempDir
     Path folder;
 
-    private final String database = SharedPostgres.get().createDatabase();
+    private final String database = TestPostgres.shared().createDatabase();
 
     @Test
     void shouldDecideOnlyWhenTwoOperatorsAgreeOnTheSameGroundsWithinADay() throws SQLException {
-        final String url = SharedPostgres.get().url(database);
-        Flyway.configure().dataSource(url, SharedPostgres.USER, "").load().migrate();
-        try (Connection connection = DriverManager.getConnection(url, SharedPostgres.USER, "")) {
+        final String url = TestPostgres.shared().url(database);
+        try (Connection connection = DriverManager.getConnection(url, TestPostgres.USER, "")) {
             HeldItems.hold(connection, PAUSE, "1 ETH is missing", "a node\0says so");
             assertThatThrownBy(() -> held("ann", "reject", "1")).hasMessageContaining("cannot be rejected");
             assertThat(held("ann", "release", "1")).contains(WAITS);
@@ -59,11 +57,11 @@ class HeldActionsTest {
     private String held(final String operator, final String... arguments) {
         final Map<String, String> settings = Map.of(
                 "POSTGRES_PORT",
-                Integer.toString(SharedPostgres.get().port()),
+                Integer.toString(TestPostgres.shared().port()),
                 "POSTGRES_DB",
                 database,
                 "POSTGRES_USER",
-                SharedPostgres.USER,
+                TestPostgres.USER,
                 "POSTGRES_PASSWORD",
                 "postgres",
                 "DATA_DIR",
