@@ -79,6 +79,11 @@ final class ExchangeState {
         return encodingVersion >= EncodingVersions.FIRMS;
     }
 
+    /** Whether what encoding version 9 brought is switched on: lasting stop-losses, atomic cancel-and-replace. */
+    boolean knowsVersion9() {
+        return encodingVersion >= EncodingVersions.LASTING_STOPS;
+    }
+
     /** The account that receives every fee. It exists from the genesis on. */
     Account feeAccount() {
         if (feeAccount == null) {

@@ -41,7 +41,7 @@ class LedgerPropertyTest {
     /** The seed is one whose history has all that is asserted here. */
     @Test
     void shouldKeepTheBooksOfFirms() throws SQLException {
-        final RandomExchange exchange = new RandomExchange(3, EncodingVersions.FIRMS);
+        final RandomExchange exchange = new RandomExchange(3, EncodingVersions.LASTING_STOPS);
         exchange.run(2 * COMMANDS);
         final String database = write(exchange, 300, 20);
 

@@ -18,13 +18,16 @@ public final class EncodingVersions {
     public static final boolean IS_NEXT_BUILD = Boolean.getBoolean(NEXT_BUILD_PROPERTY);
 
     /** The last that this build knows. */
-    public static final int LAST = IS_NEXT_BUILD ? 9 : 8;
+    public static final int LAST = IS_NEXT_BUILD ? 10 : 9;
 
     /** The first with spending limits of API keys, order lists, and stops that refuse to trigger at once. */
     public static final int LISTS_AND_LIMITS = 7;
 
     /** The first with sub-accounts, tiers by volume, rebates, fees of a market's own, and market-maker protection. */
     public static final int FIRMS = 8;
+
+    /** The first with stop-losses that last until they are filled, and with atomic cancel-and-replace. */
+    public static final int LASTING_STOPS = 9;
 
     /** The last version of snapshots; each begins with the switch to a version of the events' encoding. */
     public static final int LAST_SNAPSHOT = 6;

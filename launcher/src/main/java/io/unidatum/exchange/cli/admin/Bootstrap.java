@@ -36,7 +36,7 @@ public final class Bootstrap {
     private static final String LEDGER = "ledger";
 
     /** With everything that there is; a new exchange begins with it. */
-    static final int ENCODING_VERSION = EncodingVersions.FIRMS;
+    static final int ENCODING_VERSION = EncodingVersions.LASTING_STOPS;
 
     /**
      * What a repeated setup raises an exchange to. Containers repeat it at each start, and a newer version

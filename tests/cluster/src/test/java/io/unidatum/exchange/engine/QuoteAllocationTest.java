@@ -31,7 +31,7 @@ class QuoteAllocationTest {
 
     @Test
     void shouldQuoteInBatchesAndCancelWithoutAllocating() {
-        exchange.operate(c -> c.setEncodingVersion(EncodingVersions.FIRMS));
+        exchange.operate(c -> c.setEncodingVersion(EncodingVersions.LASTING_STOPS));
         Exchange.accept(exchange.operate(c -> c.setVolumeTier(0, Exchange.USD, 1)));
         Exchange.accept(exchange.operate(c -> c.setMarketFees(DEC_USD, 0, -500, 1_000, true)));
         for (int i = 0; i < ACCOUNTS; i++) {

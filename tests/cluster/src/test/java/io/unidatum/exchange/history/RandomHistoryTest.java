@@ -33,7 +33,7 @@ class RandomHistoryTest {
         withLists.run(COMMANDS);
         final RandomHistory withFirms = new RandomHistory(
                 1,
-                EncodingVersions.FIRMS,
+                EncodingVersions.LASTING_STOPS,
                 (buffer, offset, length, first, count, hash, position) -> onFrame(buffer, offset));
         withFirms.run(COMMANDS);
 
