@@ -2,7 +2,7 @@
 
 import { editable, units } from './decimal.js';
 import { h, write } from './dom.js';
-import { dialog } from './keyboard.js';
+import { dialog } from './dialog.js';
 import { change, textsOf } from './orders.js';
 import { t } from './texts.js';
 import { amount } from './ticket-form.js';

@@ -1,6 +1,7 @@
 // Single keys for what is done all day. They can be switched off, for those whom they disturb.
 
-import { h, notify, raise } from './dom.js';
+import { confirmed as askToConfirm, dialog as showDialog } from './dialog.js';
+import { h, notify } from './dom.js';
 import { recall, remember } from './store.js';
 import { t } from './texts.js';
 import { plainly } from './ticket-words.js';
@@ -70,36 +71,8 @@ export async function cancelAll({ market, account, api, news }) {
   }
 }
 
-/** Shows a dialog until it is closed. The first field has the focus, unless something else asks for it. */
-export function dialog(title, ...content) {
-  const close = h('button', { type: 'button', class: 'plain', 'aria-label': t`Close`, onclick: () => box.close() }, '×');
-  const end = () => {
-    box.remove();
-    raise();
-  };
-  const box = h('dialog', { 'aria-label': title, onclose: end, onclick: (event) => event.target === box && box.close() },
-    h('div', { class: 'dialog' }, h('div', { class: 'title' }, h('h2', {}, title), close), ...content));
-  document.body.append(box);
-  box.showModal();
-  (box.querySelector('[autofocus]') ?? box.querySelector('input, select'))?.focus();
-  raise();
-  return box;
-}
-
-/** Asks a question. Where it gives reasons, there is something to lose, and Enter does not agree by itself. */
-export function confirmed(question, yes, ...reasons) {
-  return new Promise((resolve) => {
-    let answer = false;
-    const agree = () => {
-      answer = true;
-      box.close();
-    };
-    const box = dialog(question, ...reasons.map((reason) => h('p', {}, reason)), h('div', { class: 'buttons' },
-      h('button', { type: 'button', class: 'submit sell', autofocus: reasons.length === 0, onclick: agree }, yes),
-      h('button', { type: 'button', autofocus: reasons.length > 0, onclick: () => box.close() }, t`No`)));
-    box.addEventListener('close', () => resolve(answer));
-  });
-}
+export const dialog = showDialog;
+export const confirmed = askToConfirm;
 
 export function showKeys() {
   const toggle = h('input', { type: 'checkbox', checked: areKeysOn(), onchange: (event) => switchKeys(event.target.checked) });

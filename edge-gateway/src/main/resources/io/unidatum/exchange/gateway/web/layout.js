@@ -1,7 +1,7 @@
 // Where the parts stand on a desk: three columns of two. People swap, resize and hide them, and it stays so.
 
 import { h, options } from './dom.js';
-import { dialog } from './keyboard.js';
+import { dialog } from './dialog.js';
 import { recallJson, remember } from './store.js';
 import { isRightToLeft, t } from './texts.js';
 

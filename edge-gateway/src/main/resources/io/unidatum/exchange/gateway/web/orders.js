@@ -3,7 +3,7 @@
 import { text, units } from './decimal.js';
 import { notify } from './dom.js';
 import { doubts, isCareful, isReached } from './doubts.js';
-import { confirmed } from './keyboard.js';
+import { confirmed } from './dialog.js';
 import { FREE } from './preview.js';
 import { t } from './texts.js';
 import { outcome, plainly } from './ticket-words.js';

@@ -3,7 +3,7 @@
 import { Part, choices, h, reconcile, write } from '../dom.js';
 import { percent, roughly, show } from '../decimal.js';
 import { iconButton } from '../icons.js';
-import { dialog } from '../keyboard.js';
+import { dialog } from '../dialog.js';
 import { recallJson, remember } from '../store.js';
 import { t } from '../texts.js';
 

@@ -9,7 +9,7 @@ import { paint } from '../chart/paint.js';
 import { show, text } from '../decimal.js';
 import { Part, h, write } from '../dom.js';
 import { iconButton } from '../icons.js';
-import { dialog } from '../keyboard.js';
+import { dialog } from '../dialog.js';
 import { recall, recallJson, remember } from '../store.js';
 import { t } from '../texts.js';
 
