@@ -15,6 +15,11 @@ security:
     signature: []
   - testAccount: []
 
+# Extensions of an operation, for the SDKs' generators. They retry reads, and changes that take an Idempotency-Key.
+#   x-read-only      it changes nothing, although it is not a GET
+#   x-repeatable     repeating it does no harm, although it takes no Idempotency-Key
+#   x-places-orders  new orders get a client_order_id if they have none
+#   x-variants       further methods with fewer parameters, none of which may be null
 paths:
   /health:
     get:
@@ -72,11 +77,11 @@ paths:
       tags: [Market]
       security: []
       parameters:
-        - {name: symbol, in: query, required: true, schema: {type: string}, example: DEC-USD}
+        - {name: symbol, in: query, required: true, schema: {type: string}, example: DEC-USD, description: "The market as BASE/QUOTE, such as DEC/USD"}
         - {name: interval, in: query, schema: {$ref: "#/components/schemas/Interval"}}
         - {$ref: "#/components/parameters/from"}
         - {$ref: "#/components/parameters/to"}
-        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 500}}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 500}, description: "Maximum number of candles"}
       responses:
         "200":
           description: The first candles since `from`, or the latest ones without it
@@ -98,8 +103,8 @@ paths:
       tags: [Orders]
       parameters:
         - {name: status, in: query, schema: {type: string, default: all}, description: "open, closed, all, or one status"}
-        - {name: symbol, in: query, schema: {type: string}}
-        - {name: client_order_id, in: query, schema: {type: string}}
+        - {name: symbol, in: query, schema: {type: string}, description: "Only in this market, such as DEC/USD"}
+        - {name: client_order_id, in: query, schema: {type: string}, description: "Only orders to which you gave this id"}
         - {$ref: "#/components/parameters/from"}
         - {$ref: "#/components/parameters/to"}
         - {$ref: "#/components/parameters/before"}
@@ -125,6 +130,7 @@ paths:
     post:
       summary: Place an order
       operationId: placeOrder
+      x-places-orders: true
       tags: [Orders]
       parameters: [{$ref: "#/components/parameters/idempotencyKey"}, {$ref: "#/components/parameters/connection"}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/NewOrder"}}}}
@@ -136,8 +142,8 @@ paths:
       operationId: amendNamedOrder
       tags: [Orders]
       parameters:
-        - {name: order_id, in: query, schema: {type: string}}
-        - {name: client_order_id, in: query, schema: {type: string}}
+        - {name: order_id, in: query, schema: {type: string}, description: "The exchange's id of the order"}
+        - {name: client_order_id, in: query, schema: {type: string}, description: "Your own id of the order, instead of order_id"}
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Amendment"}}}}
       responses:
@@ -146,13 +152,24 @@ paths:
     delete:
       summary: Cancel one order by order_id or client_order_id, or all orders that match the other parameters
       operationId: cancelOrders
+      x-variants:
+        - operationId: cancelOrderByClientId
+          summary: Cancel the one order with this client_order_id
+          required: [client_order_id]
+          without: [order_id, side, all, firm]
+          result: Order
+        - operationId: cancelAllOrders
+          summary: Cancel all orders of a market, of a side or of the account, stop-losses included
+          required: []
+          without: [order_id, client_order_id]
+          result: CancelledMany
       tags: [Orders]
       parameters:
-        - {name: order_id, in: query, schema: {type: string}}
-        - {name: client_order_id, in: query, schema: {type: string}}
-        - {name: symbol, in: query, schema: {type: string}}
-        - {name: side, in: query, schema: {$ref: "#/components/schemas/Side"}}
-        - {name: all, in: query, schema: {type: boolean}}
+        - {name: order_id, in: query, schema: {type: string}, description: "Cancel only the order with this id"}
+        - {name: client_order_id, in: query, schema: {type: string}, description: "Cancel only the order to which you gave this id"}
+        - {name: symbol, in: query, schema: {type: string}, description: "Only in this market, such as DEC/USD"}
+        - {name: side, in: query, schema: {$ref: "#/components/schemas/Side"}, description: "Only buy orders, or only sell orders"}
+        - {name: all, in: query, schema: {type: boolean}, description: "Set it to true to cancel in all markets, without symbol or side"}
         - {$ref: "#/components/parameters/idempotencyKey"}
         - {$ref: "#/components/parameters/subAccount"}
       responses:
@@ -194,6 +211,7 @@ paths:
     post:
       summary: Test an order without placing it
       operationId: testOrder
+      x-read-only: true
       tags: [Orders]
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/NewOrder"}}}}
       responses:
@@ -204,6 +222,7 @@ paths:
     post:
       summary: Place an OCO pair, a limit order and a stop order of which one cancels the other
       operationId: placeOco
+      x-places-orders: true
       tags: [Orders]
       parameters: [{$ref: "#/components/parameters/idempotencyKey"}, {$ref: "#/components/parameters/connection"}]
       requestBody:
@@ -214,19 +233,19 @@ paths:
               type: object
               required: [symbol, side, quantity, price, stop_price]
               properties:
-                symbol: {type: string}
+                symbol: {type: string, description: "The market as BASE/QUOTE, such as DEC/USD"}
                 side: {$ref: "#/components/schemas/Side"}
-                quantity: {$ref: "#/components/schemas/Amount"}
-                price: {$ref: "#/components/schemas/Amount"}
-                stop_price: {$ref: "#/components/schemas/Amount"}
-                stop_limit_price: {$ref: "#/components/schemas/Amount"}
-                time_in_force: {type: string, enum: [GTC, GTD, DAY]}
-                expire_time: {type: string, format: date-time}
+                quantity: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "How much to buy or sell, in the base asset (DEC in DEC/USD); a multiple of lot_size"}
+                price: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "Limit price, in the quote asset for one unit of the base asset; a multiple of tick_size"}
+                stop_price: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "The order triggers when the last trade price reaches this price, in the quote asset"}
+                stop_limit_price: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "Limit price of an OCO's stop order, in the quote asset; without it, the stop becomes a market order"}
+                time_in_force: {type: string, enum: [GTC, GTD, DAY], description: "GTC: until cancelled (default). GTD: until expire_time. DAY: until midnight UTC"}
+                expire_time: {type: string, format: date-time, description: "When a GTD order expires: ISO 8601 with a time zone"}
                 self_trade_prevention: {$ref: "#/components/schemas/SelfTradePrevention"}
-                post_only: {type: boolean}
-                reduce_only: {type: boolean}
-                client_order_id: {type: string, maxLength: 36}
-                stop_client_order_id: {type: string, maxLength: 36}
+                post_only: {type: boolean, description: "Reject the order if it would trade at once"}
+                reduce_only: {type: boolean, description: "The order may only reduce your position in this market"}
+                client_order_id: {type: string, maxLength: 36, description: "Your own id for the limit order: printable ASCII, unique among your open orders"}
+                stop_client_order_id: {type: string, maxLength: 36, description: "Your own id for an OCO's stop order"}
                 reject_if_triggered: {type: boolean, description: "WOULD_TRIGGER instead of triggering at once if the last price has reached stop_price"}
       responses:
         "201": {$ref: "#/components/responses/OrderPair"}
@@ -236,6 +255,7 @@ paths:
     post:
       summary: Place, amend and cancel up to 64 orders in one request
       operationId: sendBatch
+      x-places-orders: true
       tags: [Orders]
       parameters: [{$ref: "#/components/parameters/idempotencyKey"}, {$ref: "#/components/parameters/connection"}]
       requestBody:
@@ -249,6 +269,7 @@ paths:
                 orders:
                   type: array
                   maxItems: 64
+                  description: The entries, which are executed in order; each succeeds or fails by itself
                   items:
                     $ref: "#/components/schemas/BatchEntry"
       responses:
@@ -274,16 +295,18 @@ paths:
           application/json:
             schema:
               type: object
+              required: [bids, asks]
               properties:
-                bids: {$ref: "#/components/schemas/Levels"}
-                asks: {$ref: "#/components/schemas/Levels"}
-                post_only: {type: boolean}
+                bids: {allOf: [{$ref: "#/components/schemas/Levels"}], description: "Your buy orders as [price in the quote asset, quantity in the base asset]; an empty list quotes none"}
+                asks: {allOf: [{$ref: "#/components/schemas/Levels"}], description: "Your sell orders as [price in the quote asset, quantity in the base asset]; an empty list quotes none"}
+                post_only: {type: boolean, description: "The quotes must not trade at once"}
                 self_trade_prevention: {$ref: "#/components/schemas/SelfTradePrevention"}
       responses: {"200": {$ref: "#/components/responses/Quotes"}, default: {$ref: "#/components/responses/Error"}}
     delete:
       summary: Cancel all your quotes in a symbol
       operationId: withdrawQuotes
       tags: [Orders]
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
       responses: {"200": {$ref: "#/components/responses/Quotes"}, default: {$ref: "#/components/responses/Error"}}
 
   /api/v1/account/cancel-all-after:
@@ -291,20 +314,22 @@ paths:
       summary: Set or stop the dead-man timer
       operationId: cancelAllAfter
       tags: [Account]
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
       requestBody:
         required: true
         content:
           application/json:
-            schema: {type: object, required: [timeout_ms], properties: {timeout_ms: {type: integer, format: int64, minimum: 0, maximum: 86400000}}}
+            schema: {type: object, required: [timeout_ms], properties: {timeout_ms: {type: integer, format: int64, minimum: 0, maximum: 86400000, description: "Cancel all orders unless the timer is set again within this many milliseconds, at least 1000; 0 stops the timer"}}}
       responses: {"200": {$ref: "#/components/responses/DeadManTimer"}, default: {$ref: "#/components/responses/Error"}}
 
   /api/v1/account/kill-switch:
     post:
-      summary: Block the account and cancel all its orders
+      summary: Block the account and cancel all its orders; only an operator can undo the block
       operationId: killSwitch
       tags: [Account]
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
       requestBody:
-        content: {application/json: {schema: {type: object, properties: {reason: {type: string, maxLength: 64}}}}}
+        content: {application/json: {schema: {type: object, properties: {reason: {type: string, maxLength: 64, description: "A note for the operator"}}}}}
       responses: {"200": {$ref: "#/components/responses/Blocked"}, default: {$ref: "#/components/responses/Error"}}
 
   /api/v1/account/webhooks:
@@ -322,7 +347,7 @@ paths:
               type: object
               required: [url]
               properties:
-                url: {type: string, maxLength: 1000, example: "https://hooks.example.com/exchange"}
+                url: {type: string, maxLength: 1000, example: "https://hooks.example.com/exchange", description: "The HTTPS address that receives the events"}
                 events: {type: array, items: {type: string, enum: [fill, deposit, withdrawal, transfer]}, description: All but transfer by default}
                 from_sequence: {type: integer, format: int64, minimum: 0, description: Begin with this event; by default with the next}
       responses: {"201": {$ref: "#/components/responses/Webhook"}, default: {$ref: "#/components/responses/Error"}}
@@ -346,6 +371,7 @@ paths:
     delete:
       summary: Delete a webhook
       operationId: deleteWebhook
+      x-repeatable: true
       tags: [Webhooks]
       parameters: [{$ref: "#/components/parameters/id"}]
       responses: {"200": {$ref: "#/components/responses/Webhook"}, default: {$ref: "#/components/responses/Error"}}
@@ -353,6 +379,7 @@ paths:
     post:
       summary: Pause a webhook; its events wait
       operationId: pauseWebhook
+      x-repeatable: true
       tags: [Webhooks]
       parameters: [{$ref: "#/components/parameters/id"}]
       responses: {"200": {$ref: "#/components/responses/Webhook"}, default: {$ref: "#/components/responses/Error"}}
@@ -360,6 +387,7 @@ paths:
     post:
       summary: Resume a paused or disabled webhook where it stopped
       operationId: resumeWebhook
+      x-repeatable: true
       tags: [Webhooks]
       parameters: [{$ref: "#/components/parameters/id"}]
       responses: {"200": {$ref: "#/components/responses/Webhook"}, default: {$ref: "#/components/responses/Error"}}
@@ -378,7 +406,7 @@ paths:
       parameters: [{$ref: "#/components/parameters/id"}]
       requestBody:
         required: true
-        content: {application/json: {schema: {type: object, required: [from_sequence], properties: {from_sequence: {type: integer, format: int64, minimum: 0}}}}}
+        content: {application/json: {schema: {type: object, required: [from_sequence], properties: {from_sequence: {type: integer, format: int64, minimum: 0, description: "The sequence of the first event to send again"}}}}}
       responses: {"200": {$ref: "#/components/responses/Webhook"}, default: {$ref: "#/components/responses/Error"}}
 
   /api/v1/account/balance:
@@ -478,8 +506,8 @@ paths:
       operationId: listFills
       tags: [Account]
       parameters:
-        - {name: symbol, in: query, schema: {type: string}}
-        - {name: order_id, in: query, schema: {type: string}}
+        - {name: symbol, in: query, schema: {type: string}, description: "Only in this market, such as DEC/USD"}
+        - {name: order_id, in: query, schema: {type: string}, description: "Only the fills of this order"}
         - {$ref: "#/components/parameters/from"}
         - {$ref: "#/components/parameters/to"}
         - {$ref: "#/components/parameters/before"}
@@ -509,7 +537,7 @@ paths:
       operationId: listLedger
       tags: [Account]
       parameters:
-        - {name: asset, in: query, schema: {type: string}}
+        - {name: asset, in: query, schema: {type: string}, description: "Only this asset, such as USD"}
         - {$ref: "#/components/parameters/from"}
         - {$ref: "#/components/parameters/to"}
         - {$ref: "#/components/parameters/before"}
@@ -655,8 +683,8 @@ paths:
       operationId: listWithdrawals
       tags: [Funds]
       parameters:
-        - {name: asset, in: query, schema: {type: string}}
-        - {name: status, in: query, schema: {type: string, enum: [pending, sent, completed, failed]}}
+        - {name: asset, in: query, schema: {type: string}, description: "Only this asset, such as DEC"}
+        - {name: status, in: query, schema: {type: string, enum: [pending, sent, completed, failed]}, description: "Only withdrawals with this status"}
         - {$ref: "#/components/parameters/limit"}
         - {$ref: "#/components/parameters/before"}
         - {$ref: "#/components/parameters/minSequence"}
@@ -674,11 +702,11 @@ paths:
               type: object
               required: [asset, amount, address]
               properties:
-                asset: {type: string}
-                amount: {$ref: "#/components/schemas/Amount"}
-                address: {type: string}
+                asset: {type: string, description: "The asset, such as DEC"}
+                amount: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "How much of the asset arrives at the address; the fee is charged on top"}
+                address: {type: string, description: "The recipient's address on the network; a payment cannot be reversed"}
                 network: {type: string, description: "Needed only for an asset that has several; GET /api/v1/market/assets names them"}
-                max_fee: {$ref: "#/components/schemas/Amount"}
+                max_fee: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "Reject the withdrawal if its fee, in the same asset, is above this"}
       responses: {"201": {$ref: "#/components/responses/Withdrawal"}, default: {$ref: "#/components/responses/Error"}}
   /api/v1/account/withdrawals/{id}:
     get:
@@ -703,7 +731,7 @@ paths:
       operationId: getDepositAddress
       tags: [Funds]
       parameters:
-        - {name: asset, in: query, required: true, schema: {type: string}}
+        - {name: asset, in: query, required: true, schema: {type: string}, description: "The asset, such as DEC"}
         - {name: network, in: query, schema: {type: string}, description: "Needed only for an asset that has several; GET /api/v1/market/assets names them"}
         - {name: qr, in: query, schema: {type: boolean, default: false}, description: "Adds a QR code of the address"}
         - {$ref: "#/components/parameters/minSequence"}
@@ -731,7 +759,7 @@ paths:
       summary: Get the proof that a trade was settled on the DeCoin chain
       operationId: getSettlement
       tags: [Funds]
-      parameters: [{name: trade_id, in: path, required: true, schema: {type: string}}]
+      parameters: [{name: trade_id, in: path, required: true, schema: {type: string}, description: "The trade_id of one of your fills"}]
       responses: {"200": {$ref: "#/components/responses/Settlement"}, default: {$ref: "#/components/responses/Error"}}
 
   /api/v1/market/assets:
@@ -767,7 +795,7 @@ paths:
       security: []
       parameters:
         - {$ref: "#/components/parameters/symbol"}
-        - {name: depth, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 20}}
+        - {name: depth, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 20}, description: "Number of price levels on each side"}
       responses:
         "200":
           description: Both sides as [price, quantity]
@@ -838,7 +866,7 @@ paths:
       operationId: listBestPrices
       tags: [Market]
       security: []
-      parameters: [{name: symbol, in: query, schema: {type: string}}]
+      parameters: [{name: symbol, in: query, schema: {type: string}, description: "Only in this market, such as DEC/USD"}]
       responses:
         "200":
           description: One entry per symbol
@@ -1198,13 +1226,13 @@ components:
     sessionAccount: {type: apiKey, in: header, name: X-Session-Account, description: "The session's account"}
 
   parameters:
-    id: {name: id, in: path, required: true, schema: {type: string}}
-    symbol: {name: symbol, in: path, required: true, schema: {type: string}, example: DEC-USD}
-    limit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 500}}
+    id: {name: id, in: path, required: true, schema: {type: string}, description: "The id that the exchange gave it, such as an order's order_id"}
+    symbol: {name: symbol, in: path, required: true, schema: {type: string}, example: DEC-USD, description: "The market as BASE-QUOTE, such as DEC-USD"}
+    limit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 500}, description: Maximum number of rows in a page}
     before: {name: before, in: query, schema: {type: string}, description: Only ids below this one; pass next_before of the previous page}
     after: {name: after, in: query, schema: {type: string}, description: "Only ids above this one, oldest first; start with 0, then pass next_after of the previous page"}
     zone: {name: zone, in: query, schema: {type: string, default: UTC}, example: Europe/Berlin, description: Time zone of dates in from and to and of the time column}
-    manyRows: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000}}
+    manyRows: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000}, description: Maximum number of rows in a page}
     from: {name: from, in: query, schema: {type: string}, description: "Start time, inclusive: ISO 8601, a date in UTC, or milliseconds since 1970"}
     to: {name: to, in: query, schema: {type: string}, description: "End time, exclusive; same formats as from"}
     minSequence: {name: min_sequence, in: query, schema: {type: integer, format: int64}, description: Wait until the gateway has processed this event}
@@ -1375,29 +1403,29 @@ components:
         message: {type: string, description: "Development mode only: the e-mail that would be sent"}
     Amount: {oneOf: [{type: string}, {type: number}], description: At most 8 decimals}
     Levels: {type: array, maxItems: 64, items: {type: array, items: {$ref: "#/components/schemas/Amount"}}, description: "[price, quantity]"}
-    Side: {type: string, enum: [buy, sell]}
-    SelfTradePrevention: {type: string, enum: [cancel_newest, cancel_oldest, cancel_both, decrement_and_cancel]}
+    Side: {type: string, enum: [buy, sell], description: Whether the base asset (DEC in DEC/USD) is bought or sold}
+    SelfTradePrevention: {type: string, enum: [cancel_newest, cancel_oldest, cancel_both, decrement_and_cancel], description: Which order is cancelled or reduced if two of your firm would trade with each other}
     NewOrder:
       type: object
       required: [symbol, side, type]
       properties:
-        symbol: {type: string, example: DEC/USD}
+        symbol: {type: string, example: DEC/USD, description: "The market as BASE/QUOTE, such as DEC/USD"}
         side: {$ref: "#/components/schemas/Side"}
-        type: {type: string, enum: [limit, market, stop, stop_limit, take_profit, take_profit_limit, trailing_stop]}
+        type: {type: string, enum: [limit, market, stop, stop_limit, take_profit, take_profit_limit, trailing_stop], description: "limit needs price; stop and take_profit need stop_price, and their _limit forms both; trailing_stop needs trailing_offset or trailing_bps"}
         order_type: {type: string, description: Alias of type}
-        quantity: {$ref: "#/components/schemas/Amount"}
-        quote_amount: {$ref: "#/components/schemas/Amount"}
-        price: {$ref: "#/components/schemas/Amount"}
-        stop_price: {$ref: "#/components/schemas/Amount"}
-        trailing_offset: {$ref: "#/components/schemas/Amount"}
-        trailing_bps: {$ref: "#/components/schemas/Amount"}
-        time_in_force: {type: string, enum: [GTC, IOC, FOK, GTD, DAY]}
-        expire_time: {type: string, format: date-time}
-        post_only: {type: boolean}
-        reduce_only: {type: boolean}
-        display_quantity: {$ref: "#/components/schemas/Amount"}
+        quantity: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "How much to buy or sell, in the base asset (DEC in DEC/USD); a multiple of lot_size"}
+        quote_amount: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "For a market buy, instead of quantity: the maximum to spend in the quote asset (USD in DEC/USD), fees included"}
+        price: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "Limit price, in the quote asset for one unit of the base asset; a multiple of tick_size"}
+        stop_price: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "The order triggers when the last trade price reaches this price, in the quote asset"}
+        trailing_offset: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "A trailing stop's distance as a price difference, in the quote asset"}
+        trailing_bps: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "A trailing stop's distance in basis points, from 0.01 to 9999.99; 100 is 1 %"}
+        time_in_force: {type: string, enum: [GTC, IOC, FOK, GTD, DAY], description: "GTC: until cancelled (default). IOC: cancel what does not fill at once (default of market orders). FOK: fill in full at once, or not at all. GTD: until expire_time. DAY: until midnight UTC"}
+        expire_time: {type: string, format: date-time, description: "When a GTD order expires: ISO 8601 with a time zone"}
+        post_only: {type: boolean, description: "Reject the order if it would trade at once"}
+        reduce_only: {type: boolean, description: "The order may only reduce your position in this market"}
+        display_quantity: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "Makes an iceberg: the part of quantity that the order book shows, in the base asset"}
         self_trade_prevention: {$ref: "#/components/schemas/SelfTradePrevention"}
-        client_order_id: {type: string, maxLength: 36}
+        client_order_id: {type: string, maxLength: 36, description: "Your own id for the order: printable ASCII, unique among your open orders"}
         reject_if_triggered: {type: boolean, description: "WOULD_TRIGGER instead of triggering at once if the last price has reached stop_price"}
         take_profit: {$ref: "#/components/schemas/Exit"}
         stop_loss: {$ref: "#/components/schemas/Exit"}
@@ -1408,15 +1436,15 @@ components:
         stop_price; a take_profit with price alone is a limit order. With stop_price and no price it becomes a market
         order. Not in a batch.
       properties:
-        price: {$ref: "#/components/schemas/Amount"}
-        stop_price: {$ref: "#/components/schemas/Amount"}
-        client_order_id: {type: string, maxLength: 36}
+        price: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "The exit's limit price, in the quote asset"}
+        stop_price: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "The exit triggers when the last trade price reaches this price, in the quote asset"}
+        client_order_id: {type: string, maxLength: 36, description: "Your own id for the exit"}
     Amendment:
       type: object
       properties:
-        price: {$ref: "#/components/schemas/Amount"}
-        quantity: {$ref: "#/components/schemas/Amount"}
-        stop_price: {$ref: "#/components/schemas/Amount"}
+        price: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "The new limit price, in the quote asset"}
+        quantity: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "The new total quantity in the base asset, including what has filled; not the remainder or a difference"}
+        stop_price: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "The new trigger price, in the quote asset"}
     Order:
       type: object
       description: Optional fields are present only where they apply to the order
@@ -1556,7 +1584,7 @@ components:
         sequence: {type: integer, format: int64}
         time: {type: string, format: date-time, nullable: true}
         stale: {$ref: "#/components/schemas/Stale"}
-    Interval: {type: string, enum: [1s, 1m, 3m, 5m, 15m, 30m, 1h, 2h, 4h, 6h, 8h, 12h, 1d, 3d, 1w, 1M], default: 1m}
+    Interval: {type: string, enum: [1s, 1m, 3m, 5m, 15m, 30m, 1h, 2h, 4h, 6h, 8h, 12h, 1d, 3d, 1w, 1M], default: 1m, description: "The length of a candle; 1m is a minute, 1M a month"}
     Candle:
       type: object
       required: [start, open, high, low, close, volume, quote_volume, taker_buy_volume, taker_buy_quote_volume, trades, closed]
@@ -1645,26 +1673,26 @@ components:
       type: object
       description: The fields of the single request that `op` stands for
       properties:
-        op: {type: string, enum: [new, oco, cancel, amend], default: new}
+        op: {type: string, enum: [new, oco, cancel, amend], default: new, description: "What the entry does"}
         order_id: {type: string, description: The order to cancel or amend}
-        client_order_id: {type: string, maxLength: 36}
-        symbol: {type: string}
+        client_order_id: {type: string, maxLength: 36, description: "Your own id for a new order, or that of the order to cancel or amend"}
+        symbol: {type: string, description: "The market as BASE/QUOTE, such as DEC/USD"}
         side: {$ref: "#/components/schemas/Side"}
-        type: {type: string, enum: [limit, market, stop, stop_limit, take_profit, take_profit_limit, trailing_stop]}
-        quantity: {$ref: "#/components/schemas/Amount"}
-        quote_amount: {$ref: "#/components/schemas/Amount"}
-        price: {$ref: "#/components/schemas/Amount"}
-        stop_price: {$ref: "#/components/schemas/Amount"}
-        stop_limit_price: {$ref: "#/components/schemas/Amount"}
-        trailing_offset: {$ref: "#/components/schemas/Amount"}
-        trailing_bps: {$ref: "#/components/schemas/Amount"}
-        time_in_force: {type: string, enum: [GTC, IOC, FOK, GTD, DAY]}
-        expire_time: {type: string, format: date-time}
-        post_only: {type: boolean}
-        reduce_only: {type: boolean}
-        display_quantity: {$ref: "#/components/schemas/Amount"}
+        type: {type: string, enum: [limit, market, stop, stop_limit, take_profit, take_profit_limit, trailing_stop], description: "limit needs price; stop and take_profit need stop_price, and their _limit forms both; trailing_stop needs trailing_offset or trailing_bps"}
+        quantity: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "In the base asset (DEC in DEC/USD); for amend, the new total, including what has filled"}
+        quote_amount: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "For a market buy, instead of quantity: the maximum to spend in the quote asset (USD in DEC/USD), fees included"}
+        price: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "Limit price, in the quote asset for one unit of the base asset; a multiple of tick_size"}
+        stop_price: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "The order triggers when the last trade price reaches this price, in the quote asset"}
+        stop_limit_price: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "Limit price of an OCO's stop order, in the quote asset; without it, the stop becomes a market order"}
+        trailing_offset: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "A trailing stop's distance as a price difference, in the quote asset"}
+        trailing_bps: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "A trailing stop's distance in basis points, from 0.01 to 9999.99; 100 is 1 %"}
+        time_in_force: {type: string, enum: [GTC, IOC, FOK, GTD, DAY], description: "GTC: until cancelled (default). IOC: cancel what does not fill at once (default of market orders). FOK: fill in full at once, or not at all. GTD: until expire_time. DAY: until midnight UTC"}
+        expire_time: {type: string, format: date-time, description: "When a GTD order expires: ISO 8601 with a time zone"}
+        post_only: {type: boolean, description: "Reject the order if it would trade at once"}
+        reduce_only: {type: boolean, description: "The order may only reduce your position in this market"}
+        display_quantity: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "Makes an iceberg: the part of quantity that the order book shows, in the base asset"}
         self_trade_prevention: {$ref: "#/components/schemas/SelfTradePrevention"}
-        stop_client_order_id: {type: string, maxLength: 36}
+        stop_client_order_id: {type: string, maxLength: 36, description: "Your own id for an OCO's stop order"}
         reject_if_triggered: {type: boolean, description: "WOULD_TRIGGER instead of triggering at once if the last price has reached stop_price"}
     OrderPair:
       type: object
@@ -1690,7 +1718,10 @@ components:
         error:
           type: object
           required: [code, message]
-          properties: {code: {type: string}, message: {type: string}}
+          properties:
+            code: {type: string}
+            message: {type: string}
+            client_order_id: {type: string, description: The SDKs add it to an entry that is in doubt}
     Cancelled:
       oneOf: [{$ref: "#/components/schemas/Order"}, {$ref: "#/components/schemas/CancelledMany"}]
     CancelledMany:
@@ -1849,8 +1880,8 @@ components:
       type: object
       required: [symbol, quantity]
       properties:
-        symbol: {type: string}
-        quantity: {$ref: "#/components/schemas/Amount"}
+        symbol: {type: string, description: "The market as BASE/QUOTE, such as DEC/USD"}
+        quantity: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "Cancel your quotes once this much of the base asset has filled within window_ms; 0 switches the protection off"}
         window_ms: {type: integer, format: int64, minimum: 1, maximum: 3600000, description: "Required unless quantity is 0, which switches the protection off"}
         freeze_ms: {type: integer, format: int64, minimum: 0, maximum: 3600000, description: "How long new quotes are rejected; 0 or absent: until it is set again"}
     MakerProtection:
@@ -1882,9 +1913,9 @@ components:
       description: A limit that is left out is lifted
       properties:
         symbol: {type: string, description: "By default, all symbols without limits of their own"}
-        max_order_quantity: {$ref: "#/components/schemas/Amount"}
-        max_order_notional: {$ref: "#/components/schemas/Amount"}
-        max_position: {$ref: "#/components/schemas/Amount"}
+        max_order_quantity: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "Maximum quantity of one order, in the base asset"}
+        max_order_notional: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "Maximum price times quantity of one order, in the quote asset"}
+        max_position: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "Maximum position, long or short and with open orders, in the base asset"}
     SubAccount:
       type: object
       description: The response to a change has only account and sequence if the gateway is behind
@@ -1908,10 +1939,10 @@ components:
       type: object
       required: [from_account, to_account, asset, amount]
       properties:
-        from_account: {type: string}
-        to_account: {type: string}
-        asset: {type: string}
-        amount: {$ref: "#/components/schemas/Amount"}
+        from_account: {type: string, description: "Id of the account that pays: the master or a sub-account"}
+        to_account: {type: string, description: "Id of the account that receives: the master or a sub-account"}
+        asset: {type: string, description: "The asset, such as DEC"}
+        amount: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "How much of the asset to move"}
     Transfer:
       type: object
       required: [transfer_id, from_account, to_account, asset, amount, time]

@@ -25,6 +25,7 @@ export function pythonFiles({ schemas, operations, flat }) {
 
     /** `list` is Sequence for arguments, which then take any list whose items fit. */
     function typeOf(node, name, list = 'list') {
+        if (node.allOf?.length === 1 && !node.properties) return typeOf(node.allOf[0], name, list);
         if (node.$ref) return flat(node).items ? typeOf(flat(node), nameOf(node), list) : named(nameOf(node));
         const schema = flat(node);
         if (schema.nullable) return `${typeOf({ ...schema, nullable: false }, name, list)} | None`;

@@ -136,6 +136,11 @@ final class ApiReference {
             final String name = reference.substring(reference.lastIndexOf('/') + 1);
             return "[" + name + "](#" + name.toLowerCase(Locale.ROOT) + "-object)";
         }
+        // OpenAPI 3.0 ignores a description beside a reference, so a described reference is wrapped.
+        final List<Object> parts = list(schema.get("allOf"));
+        if (parts.size() == 1) {
+            return type(map(parts.get(0)));
+        }
         final List<Object> variants = list(schema.get("oneOf"));
         if (!variants.isEmpty()) {
             return String.join(
