@@ -163,7 +163,7 @@ abstract class PageModuleCases extends PageCases {
                 api.once = async () => {
                   askers.push(session.name);
                   session.name = 'second';
-                  throw new module.ApiError(504, '', '');
+                  throw { status: 504 };
                 };
                 return api.post('/', {}).catch((error) => `${error.code} ${askers}`);
                 """);

@@ -3,7 +3,7 @@
 import { time } from './decimal.js';
 import { copy, h, notify } from './dom.js';
 import { field, form } from './forms.js';
-import { confirmed, dialog } from './keyboard.js';
+import { confirmed, dialog } from './dialog.js';
 import { codeField, proof } from './second-factor.js';
 import { limitFields, limitsLeft, limitsOf } from './spending-limits.js';
 import { t } from './texts.js';

@@ -1,26 +1,17 @@
 // Requests to the exchange. One that changes something has a key by which the exchange knows it again, so it is sent
 // anew until its true outcome is known: it has one effect.
 
-import { t } from './texts.js';
+import { RequestError, request } from './request.js';
 
 const IN_DOUBT_MS = 20_000;
 const REFUSED_MS = 4_000;
 const PAUSE_MS = 400;
-
-/** A signal that gives a request up. Safari has AbortSignal.timeout only from 16 on. */
-export function within(milliseconds) {
-  const controller = new AbortController();
-  setTimeout(() => controller.abort(), milliseconds);
-  return controller.signal;
-}
-
-export class ApiError extends Error {
-  constructor(status, code, message) {
-    super(message);
-    this.status = status;
-    this.code = code;
-  }
-}
+const MAX_PAUSE_MS = 1_600;
+/** Statuses after which the request may have been executed. */
+const UNKNOWN = [0, 500, 502, 504];
+/** Statuses that turn one attempt away for now, and say nothing about an earlier one. */
+const BUSY = [408, 429, 503];
+const SHUT_OUT = ['OTHER_SESSION', 'NOT_PERMITTED', 'ADDRESS_NOT_ALLOWED'];
 
 export class Api {
   constructor(session) {
@@ -49,26 +40,24 @@ export class Api {
     const started = Date.now();
     const whose = this.session.name;
     let inDoubt = false;
-    for (;;) {
+    for (let pauseMs = PAUSE_MS; ; pauseMs = Math.min(1.5 * pauseMs, MAX_PAUSE_MS)) {
       try {
         return await this.once(method, path, content, key);
       } catch (error) {
-        inDoubt ||= error.status === 0 || error.status === 504 || error.status === 502;
+        inDoubt ||= UNKNOWN.includes(error.status);
         const timeoutMs = inDoubt ? IN_DOUBT_MS : REFUSED_MS;
         if (!inDoubt && error.status !== 503) {
           throw error;
         }
         // Being turned away says nothing of the attempt before.
-        const isShutOut = error.status === 401 || error.code === 'OTHER_SESSION';
-        if (error.status !== 0 && error.status < 500 && !isShutOut) {
+        const isShutOut = error.status === 401 || SHUT_OUT.includes(error.code);
+        if (error.status !== 0 && error.status < 500 && !BUSY.includes(error.status) && !isShutOut) {
           throw error;
         }
-        await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+        await new Promise((resolve) => setTimeout(resolve, pauseMs));
         // Whoever has come in the meantime did not ask for this.
         if (isShutOut || Date.now() - started > timeoutMs || this.session.name !== whose) {
-          throw inDoubt
-            ? new ApiError(504, 'IN_DOUBT', t`The exchange did not respond in time. It may have executed your request: check your orders before you try again.`)
-            : error;
+          throw inDoubt ? new RequestError(504, 'IN_DOUBT') : error;
         }
       }
     }
@@ -76,23 +65,9 @@ export class Api {
 
   async once(method, path, content, idempotencyKey) {
     const headers = await this.session.headers(method, path, content, idempotencyKey);
-    if (content) {
-      headers['Content-Type'] = 'application/json';
-    }
     if (idempotencyKey) {
       headers['Idempotency-Key'] = idempotencyKey;
     }
-    let response;
-    let json;
-    try {
-      response = await fetch(path, { method, headers, body: content || undefined, signal: within(12_000) });
-      json = await response.json();
-    } catch {
-      throw new ApiError(0, 'NO_ANSWER', t`The exchange is not responding.`);
-    }
-    if (!response.ok) {
-      throw new ApiError(response.status, json.error?.code ?? 'UNKNOWN', json.error?.message ?? `HTTP ${response.status}`);
-    }
-    return json;
+    return request(path, { method, headers, body: content });
   }
 }

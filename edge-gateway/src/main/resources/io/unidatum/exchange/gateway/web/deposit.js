@@ -2,7 +2,7 @@
 
 import { show as amount } from './decimal.js';
 import { copy, h, notify, picture } from './dom.js';
-import { dialog } from './keyboard.js';
+import { dialog } from './dialog.js';
 import { t } from './texts.js';
 
 export async function deposit(asset, api) {

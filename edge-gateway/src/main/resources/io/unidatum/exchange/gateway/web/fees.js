@@ -3,10 +3,10 @@
 import { words } from './columns.js';
 import { money, show, units } from './decimal.js';
 import { h, notify } from './dom.js';
-import { dialog } from './keyboard.js';
+import { dialog } from './dialog.js';
 import { Table } from './table.js';
 import { t } from './texts.js';
-import { plainly, rateOf } from './ticket-words.js';
+import { rateOf } from './ticket-words.js';
 
 const STEPS = 1_000n;
 
@@ -25,7 +25,7 @@ export async function showFees({ api, account, session }) {
       schedule.volume_asset && h('p', { class: 'hint' }, t`Tiers are set each day at midnight UTC, by the volume of an account and its sub-accounts together.`),
       hasRebates && h('p', { class: 'hint' }, t`A rebate is paid to you. It is never more than the fee that the taker of the trade pays.`)).classList.add('wide');
   } catch (error) {
-    notify(plainly(error), 'error');
+    notify(error.message, 'error');
   }
 }
 

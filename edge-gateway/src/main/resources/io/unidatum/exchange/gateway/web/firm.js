@@ -4,10 +4,9 @@ import { money, read, show, text, time, units } from './decimal.js';
 import { h, notify, write } from './dom.js';
 import { yearFiles } from './download.js';
 import { field, form, list } from './forms.js';
-import { dialog } from './keyboard.js';
+import { dialog } from './dialog.js';
 import { nameField, showSubAccount } from './sub-account.js';
 import { t } from './texts.js';
-import { inWords, plainly } from './ticket-words.js';
 
 const BASE = '/api/v1/account';
 const LATEST = 10;
@@ -20,7 +19,7 @@ export async function showFirm(page) {
   const nameOf = (id) => accounts.find(({ account }) => account === id)?.name ?? id;
   /** Shows how things are after the change with this sequence. */
   const draw = async ({ sequence = 0 } = {}) => {
-    const ask = (path) => inWords(api.get(`${BASE}/${path}min_sequence=${sequence}`));
+    const ask = (path) => api.get(`${BASE}/${path}min_sequence=${sequence}`);
     const [firm, { balances }] = await Promise.all([ask('sub-accounts?'), ask('balance?')]);
     accounts = [{ account: firm.account, name: t`Master account`, balances }, ...firm.sub_accounts];
     members.replaceChildren(...accounts.map((each, index) => member(each, index > 0 && (() => showSubAccount(page, each, draw)))));
@@ -31,7 +30,7 @@ export async function showFirm(page) {
       () => latest.replaceChildren(h('p', { class: 'hint' }, t`The history cannot be loaded right now.`)));
   };
   const create = async (values, fields) => {
-    const made = await inWords(api.post(`${BASE}/sub-accounts`, { name: values['sub-name'].trim() }));
+    const made = await api.post(`${BASE}/sub-accounts`, { name: values['sub-name'].trim() });
     fields.reset();
     await draw(made);
   };
@@ -70,7 +69,7 @@ function transferForm(api, assets, nameOf, draw) {
   const follow = () => write(hint, `${t`Available`}: ${show(available())} ${asset.value}`);
   const fail = (error) => {
     if (error.code !== 'IN_DOUBT') {
-      throw new Error(plainly(error));
+      throw error;
     }
     // Another click would be another transfer.
     amount.value = '';

@@ -3,9 +3,8 @@
 import { editable, read, text, time } from './decimal.js';
 import { h, notify } from './dom.js';
 import { field, form } from './forms.js';
-import { dialog } from './keyboard.js';
+import { dialog } from './dialog.js';
 import { t } from './texts.js';
-import { inWords, plainly } from './ticket-words.js';
 
 const PATH = '/api/v1/account/maker-protection';
 const HOUR_MS = 3_600_000;
@@ -16,11 +15,11 @@ export async function showProtection({ api, market: { terms: { symbol, base } } 
   try {
     now = (await api.get(PATH)).protections.find((each) => each.symbol === symbol);
   } catch (error) {
-    notify(plainly(error), 'error');
+    notify(error.message, 'error');
     return;
   }
   const set = async (terms, said) => {
-    await inWords(api.put(PATH, { symbol, ...terms }));
+    await api.put(PATH, { symbol, ...terms });
     box.close();
     notify(said, 'done');
   };

@@ -4,7 +4,7 @@ import { addressBook } from './address-book.js';
 import { keyList, newKey } from './api-keys.js';
 import { h, notify } from './dom.js';
 import { field, form } from './forms.js';
-import { confirmed, dialog } from './keyboard.js';
+import { confirmed, dialog } from './dialog.js';
 import { mailNote, people } from './people.js';
 import { authenticatorApp, codeField, passkeys, proof } from './second-factor.js';
 import { t } from './texts.js';

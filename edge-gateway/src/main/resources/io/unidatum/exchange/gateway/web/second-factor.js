@@ -2,7 +2,7 @@
 
 import { h, notify, picture } from './dom.js';
 import { field, form } from './forms.js';
-import { dialog } from './keyboard.js';
+import { dialog } from './dialog.js';
 import { canUsePasskeys, made, signed } from './passkey.js';
 import { t } from './texts.js';
 

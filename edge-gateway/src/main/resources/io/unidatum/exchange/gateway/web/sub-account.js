@@ -4,10 +4,9 @@ import { keyList, newKey } from './api-keys.js';
 import { editable, read, text } from './decimal.js';
 import { h, notify } from './dom.js';
 import { field, form, list } from './forms.js';
-import { dialog } from './keyboard.js';
+import { dialog } from './dialog.js';
 import { people } from './people.js';
 import { t } from './texts.js';
-import { inWords } from './ticket-words.js';
 
 const LIMITS = { max_order_quantity: t`Largest order quantity`, max_order_notional: t`Largest order value`, max_position: t`Largest position` };
 
@@ -20,7 +19,7 @@ export const switchAccount = (session, account) => session.switchTo(account).cat
 export function showSubAccount(page, sub, changed) {
   const { api, market, session } = page;
   const put = async (part, body) => {
-    const answer = await inWords(api.put(`/api/v1/account/sub-accounts/${sub.account}${part}`, body));
+    const answer = await api.put(`/api/v1/account/sub-accounts/${sub.account}${part}`, body);
     Object.assign(sub, answer);
     box.querySelector('h2').textContent = box.ariaLabel = sub.name;
     notify(t`Saved.`, 'done');

@@ -4,10 +4,10 @@
 export const LANGUAGES = { en: 'English', es: 'Español', pt: 'Português', tr: 'Türkçe', zh: '中文', ar: 'العربية' };
 
 const YEAR_S = 365 * 86_400;
-const texts = new Map(Object.entries(JSON.parse(document.querySelector('#texts')?.textContent ?? '{}')));
+const texts = new Map(Object.entries(JSON.parse(globalThis.document?.querySelector('#texts')?.textContent ?? '{}')));
 
-export const language = document.documentElement.lang;
-export const isRightToLeft = document.dir === 'rtl';
+export const language = globalThis.document?.documentElement.lang ?? 'en';
+export const isRightToLeft = globalThis.document?.dir === 'rtl';
 
 /** How numbers and dates are written: as in the person's country. English is read everywhere, so it says nothing of that. */
 export const locale = language === 'en' ? undefined : navigator.languages.find((tag) => tag.startsWith(`${language}-`)) ?? language;
@@ -15,10 +15,13 @@ export const locale = language === 'en' ? undefined : navigator.languages.find((
 /** Among words that run from right to left, a number keeps its sign and its neighbours their order. */
 export const isolated = (value) => (isRightToLeft ? `\u2068${value}\u2069` : value);
 
-/** The tag of a template that people read. In texts.tsv its values are {0}, {1} and so on. */
+/**
+ * The tag of a template that people read. In texts.tsv its values are {0}, {1} and so on. Where one English text needs
+ * two translations, a prefix such as "noun|" tells them apart; it is not shown.
+ */
 export function t(parts, ...values) {
   const english = parts.reduce((before, part, index) => `${before}{${index - 1}}${part}`);
-  return (texts.get(english) ?? english).replace(/\{(\d)\}/g, (_gap, index) => isolated(values[index]));
+  return (texts.get(english) ?? english.replace(/^[a-z]+\|/, '')).replace(/\{(\d)\}/g, (_gap, index) => isolated(values[index]));
 }
 
 export function chooseLanguage(chosen) {

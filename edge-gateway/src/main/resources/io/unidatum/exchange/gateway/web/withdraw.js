@@ -3,10 +3,9 @@
 import { allowedAddresses } from './address-book.js';
 import { DECIMALS, editable, read, show, text, units } from './decimal.js';
 import { h, notify, write } from './dom.js';
-import { confirmed, dialog } from './keyboard.js';
+import { confirmed, dialog } from './dialog.js';
 import { people } from './people.js';
 import { t } from './texts.js';
-import { plainly } from './ticket-words.js';
 
 /** Whoever has an address book chooses from it. Without an answer one types: what may be paid is decided elsewhere. */
 const allowedFor = (person, asset) => (person
@@ -88,7 +87,7 @@ export async function withdraw(asset, { api, account, session, news }) {
         account.askFunds();
       }
     } catch (error) {
-      write(problem, plainly(error));
+      write(problem, error.message);
     }
     submit.disabled = false;
   };

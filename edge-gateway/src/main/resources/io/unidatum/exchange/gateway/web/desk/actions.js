@@ -2,7 +2,7 @@
 
 import { h, notify } from '../dom.js';
 import { field as textField, form } from '../forms.js';
-import { dialog } from '../keyboard.js';
+import { dialog } from '../dialog.js';
 import { ask } from './ask.js';
 import { control } from './fields.js';
 import { refresh } from './live.js';

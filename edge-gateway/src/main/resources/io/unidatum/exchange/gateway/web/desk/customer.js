@@ -2,7 +2,7 @@
 
 import { h } from '../dom.js';
 import { field, form } from '../forms.js';
-import { dialog } from '../keyboard.js';
+import { dialog } from '../dialog.js';
 import { offer } from './actions.js';
 import { ask, seesCustomers } from './ask.js';
 import { accountActions } from './customers.js';

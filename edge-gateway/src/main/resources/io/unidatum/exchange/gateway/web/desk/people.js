@@ -1,7 +1,7 @@
 // Who may use this page, and who is logged in.
 
 import { notify } from '../dom.js';
-import { confirmed } from '../keyboard.js';
+import { confirmed } from '../dialog.js';
 import { offer } from './actions.js';
 import { ask, me } from './ask.js';
 import { live, refresh } from './live.js';

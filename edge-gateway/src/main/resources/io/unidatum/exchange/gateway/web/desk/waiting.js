@@ -2,7 +2,7 @@
 
 import { h, notify } from '../dom.js';
 import { form } from '../forms.js';
-import { dialog } from '../keyboard.js';
+import { dialog } from '../dialog.js';
 import { complete, offer } from './actions.js';
 import { ask, me, seesCustomers } from './ask.js';
 import { live, refresh } from './live.js';
