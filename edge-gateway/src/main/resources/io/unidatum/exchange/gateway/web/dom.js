@@ -83,6 +83,18 @@ export class Source extends EventTarget {
 
 /** A part of the page: builds itself once, then draws at most once a frame however much happens. */
 export class Part extends HTMLElement {
+  constructor({ session, api, stream, market, account, holdings, news, alerts }) {
+    super();
+    this.session = session;
+    this.api = api;
+    this.stream = stream;
+    this.market = market;
+    this.account = account;
+    this.holdings = holdings;
+    this.news = news;
+    this.alerts = alerts;
+  }
+
   connectedCallback() {
     if (!this.built) {
       this.built = true;
@@ -118,16 +130,33 @@ export function raise() {
   ([...document.querySelectorAll('dialog[open]')].at(-1) ?? document.body).append(notices);
 }
 
+const MAX_NOTICES = 4;
+
+function addNotice(message, kind, role) {
+  const notice = h('div', { class: `notice ${kind}`, role }, h('span', {}, message),
+    h('button', { class: 'plain', type: 'button', 'aria-label': t`Dismiss`, onclick: () => notice.remove() }, '×'));
+  if (notices.childElementCount >= MAX_NOTICES) {
+    (notices.querySelector('.notice:not(.lasting)') ?? notices.firstChild).remove();
+  }
+  return notices.appendChild(notice);
+}
+
 /** Says something in a corner of the page, and to screen readers. */
 export function notify(message, kind = 'info') {
-  const close = () => notice.remove();
-  const notice = h('div', { class: `notice ${kind}`, role: kind === 'error' ? 'alert' : 'status' }, h('span', {}, message),
-    h('button', { class: 'plain', type: 'button', 'aria-label': t`Dismiss`, onclick: close }, '×'));
-  notices.append(notice);
-  while (notices.childElementCount > 4) {
-    notices.firstChild.remove();
-  }
-  setTimeout(close, kind === 'error' || kind === 'warn' ? 12_000 : 5_000);
+  const notice = addNotice(message, kind, kind === 'error' ? 'alert' : 'status');
+  setTimeout(() => notice.remove(), kind === 'error' || kind === 'warn' ? 12_000 : 5_000);
+}
+
+/** Shows a warning without a time limit. It replaces an earlier one about the same subject. */
+export function warnUntilDismissed(subject, message) {
+  dismissWarnings(subject);
+  addNotice(message, 'warn lasting', 'alert').dataset.subject = subject;
+}
+
+/** Removes the lasting warning about a subject, or all of them. */
+export function dismissWarnings(subject) {
+  [...notices.querySelectorAll('.lasting')].filter(({ dataset }) => !subject || dataset.subject === subject)
+    .forEach((notice) => notice.remove());
 }
 
 /** Copies a text that is shown. Without https there is no clipboard, but a selection can be copied. */

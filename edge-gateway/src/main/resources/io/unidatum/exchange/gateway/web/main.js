@@ -3,7 +3,6 @@
 import { Account } from './account.js';
 import { Alerts } from './alerts.js';
 import { Api } from './api.js';
-import { Part } from './dom.js';
 import { Holdings } from './holdings.js';
 import { icon } from './icons.js';
 import { useKeys } from './keyboard.js';
@@ -11,6 +10,7 @@ import { useLayout } from './layout.js';
 import { Market } from './market.js';
 import { News } from './news.js';
 import { followStopLink } from './profile.js';
+import { ignoreRepeatedInput } from './repeated-input.js';
 import { Session } from './session.js';
 import { Stream } from './stream.js';
 import { AccountMenu } from './parts/account-menu.js';
@@ -36,16 +36,22 @@ const account = new Account(session, api, stream);
 const news = new News(account, session, market);
 const holdings = new Holdings(session, api, market, account);
 const alerts = new Alerts(market, news);
-Object.assign(Part.prototype, { session, api, stream, market, account, holdings, news, alerts });
+const services = { session, api, stream, market, account, holdings, news, alerts };
 
 useLayout();
+ignoreRepeatedInput();
 
 const parts = {
   'log-in': LogIn, 'sign-in': SignIn, 'order-ticket': OrderTicket, 'market-list': MarketList, 'market-table': MarketTable, 'status-line': StatusLine, 'order-book': OrderBook,
   'trade-list': TradeList, 'price-chart': PriceChart, 'history-panel': HistoryPanel, 'funds-panel': FundsPanel, 'portfolio-panel': PortfolioPanel,
   'news-bell': NewsBell, 'order-lists': OrderLists, 'account-menu': AccountMenu,
 };
-Object.entries(parts).forEach(([name, part]) => customElements.define(name, part));
+// The browser constructs custom elements without arguments.
+Object.entries(parts).forEach(([name, part]) => customElements.define(name, class extends part {
+  constructor() {
+    super(services);
+  }
+}));
 
 // On a phone one part is seen at a time.
 document.querySelectorAll('#views button').forEach((button) => {
@@ -57,7 +63,7 @@ function look(view) {
   document.body.dataset.view = view;
   document.querySelectorAll('#views button').forEach((button) => button.setAttribute('aria-pressed', String(button.dataset.view === view)));
 }
-market.on('take invite', () => look('trade'));
+market.on('take invite protect', () => look('trade'));
 market.on('symbol', () => document.body.dataset.view === 'markets' && look('chart'));
 
 // A dialog about an account that trades here no more could only mislead.
