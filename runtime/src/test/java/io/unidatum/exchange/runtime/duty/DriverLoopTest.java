@@ -8,6 +8,9 @@ import io.aeron.Publication;
 import io.aeron.Subscription;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.status.SystemCounterDescriptor;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -85,10 +88,11 @@ class DriverLoopTest {
                 signals.incrementAndGet();
             }
         });
+        final String channel = "aeron:udp?endpoint=127.0.0.1:" + quietPort();
         try (Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
-                Subscription subscription = aeron.addSubscription("aeron:udp?endpoint=127.0.0.1:0", STREAM);
-                Publication publication = aeron.addPublication(subscription.tryResolveChannelEndpointPort(), STREAM)) {
-            while (!publication.isConnected()) {
+                Subscription subscription = aeron.addSubscription(channel, STREAM);
+                Publication publication = aeron.addPublication(channel, STREAM)) {
+            while (!publication.isConnected() || !subscription.isConnected()) {
                 Thread.yield();
             }
             final AtomicCounter heartbeats =
@@ -102,7 +106,10 @@ class DriverLoopTest {
             }
 
             // The driver's own timers are due once a second.
-            assertThat(signals).hasValueLessThan(6);
+            final AtomicCounter bytes = driver.context().systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED);
+            assertThat(signals)
+                    .as("wake-ups after %d heartbeats and %d received bytes", heartbeats.get(), bytes.get())
+                    .hasValueLessThan(6);
         }
     }
 
@@ -172,5 +179,21 @@ class DriverLoopTest {
         CloseHelper.close(loop);
 
         assertThat(loop.call(() -> 5)).isEqualTo(5);
+    }
+
+    /**
+     * Finds a port in a range that no other test uses. An ephemeral port may have belonged to a client in another
+     * process, to which three nodes still send setup frames, and the driver rightly counts those as work.
+     */
+    private static int quietPort() {
+        SocketException failure = null;
+        for (int port = 11_900; port < 12_000; port++) {
+            try (DatagramSocket socket = new DatagramSocket(new InetSocketAddress("127.0.0.1", port))) {
+                return socket.getLocalPort();
+            } catch (final SocketException ex) {
+                failure = ex;
+            }
+        }
+        throw new IllegalStateException("no free port", failure);
     }
 }
