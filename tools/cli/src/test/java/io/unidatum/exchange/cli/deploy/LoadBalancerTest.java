@@ -84,6 +84,7 @@ class LoadBalancerTest {
                         "/metrics",
                         "/operator",
                         "/api/../metrics",
+                        "/sapi/../metrics",
                         "/api/%2e%2E/metrics",
                         "/page/.%2e/operator/x",
                         "/docs/a/../../metrics",
@@ -94,6 +95,7 @@ class LoadBalancerTest {
                         "/health",
                         "/docs",
                         "/page/main.js",
+                        "/sapi/v1/asset/tradeFee",
                         "/api/v1/market/DEC%2FUSD/orderbook",
                         "/api/v1/account/fills?from=../x"))
                 .allSatisfy(path -> assertThat(ask(path)).isEqualTo(200));
