@@ -51,10 +51,10 @@ record AccountOrders(Core core, ClientNames newNames) {
         final Parameters parameters = request.parameters();
         final Instrument instrument = parameters.market(core.instruments());
         final int limit = parameters.limit(500, TradingHistory.MAX_ROWS);
-        final long fromId = parameters.number("orderId", 0, 0);
+        final long fromId = parameters.number("orderId", -1, 0);
         final Span times = PastMarket.span(parameters, limit);
         parameters.refuseOthers();
-        return past(request.account(), instrument.instrumentId(), fromId == 0 ? times : times.startingAt(fromId))
+        return past(request.account(), instrument.instrumentId(), fromId < 0 ? times : times.startingAt(fromId))
                 .thenApply(orders -> Json.array(orders, OrderJson::found));
     }
 
@@ -62,11 +62,15 @@ record AccountOrders(Core core, ClientNames newNames) {
         final Parameters parameters = request.parameters();
         final Instrument instrument = parameters.market(core.instruments());
         final int limit = parameters.limit(500, TradingHistory.MAX_ROWS);
-        final long orderId = parameters.number("orderId", 0, 0);
+        final long orderId = parameters.number("orderId", -1, 0);
         final Span span = PastMarket.span(parameters, limit);
         parameters.refuseOthers();
+        if (orderId == 0) {
+            // No order has this id, and to the filter it means any order.
+            return CompletableFuture.completedFuture(Json.array());
+        }
         return core.history()
-                .fills(new FillFilter(request.account(), instrument.instrumentId(), orderId, span), 0)
+                .fills(new FillFilter(request.account(), instrument.instrumentId(), Math.max(0, orderId), span), 0)
                 .thenApply(page -> {
                     final ArrayNode list = Json.array();
                     whole(page).stream()

@@ -7,17 +7,24 @@ import io.unidatum.exchange.gateway.view.OrderRecord;
 
 /** Which order a client means; a client's id that is given besides, or null for none, must be its own. */
 record Target(OrderName name, String clientOrderId) {
+    /** Stands for the id 0, which no order has and which an {@link OrderName} cannot express. */
+    private static final Target NO_SUCH_ORDER = new Target(OrderName.of(Long.MAX_VALUE), null);
+
     /** Reads the exchange's id, the client's, or both. */
     static Target of(final Parameters parameters, final String idName, final String clientIdName) {
-        final long id = parameters.number(idName, 0, 0);
+        final long id = parameters.number(idName, -1, 0);
         final String clientId = parameters.text(clientIdName);
-        if (id == 0 && clientId == null) {
+        if (id < 0 && clientId == null) {
             throw ApiError.missing(idName + " or " + clientIdName);
         }
         if (clientId != null) {
             OrderParser.checkClientOrderId(clientId);
         }
-        return id == 0 ? new Target(OrderName.of(clientId), null) : new Target(OrderName.of(id), clientId);
+        if (id > 0) {
+            return new Target(OrderName.of(id), clientId);
+        }
+        // Beside a client id, 0 is the placeholder of a client that does not know the exchange's id.
+        return clientId == null ? NO_SUCH_ORDER : new Target(OrderName.of(clientId), null);
     }
 
     boolean fits(final OrderRecord order, final ClientNames newNames) {
