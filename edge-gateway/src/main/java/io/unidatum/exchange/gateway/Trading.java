@@ -45,7 +45,7 @@ record Trading(
                 new Authenticator(keys, testAccounts, System::currentTimeMillis).behindProxy(ctx.tlsByProxy);
         final OrderRateLimit rateLimit = new OrderRateLimit(
                 ctx.maxOrdersPerSecond, ctx.maxOrdersPerSecondPerAccount, views.apiKeys()::firmOf, ctx.nanoClock);
-        final Admission admission = new Admission(views.apiKeys(), rateLimit);
+        final Admission admission = new Admission(views.apiKeys(), rateLimit, ctx.nanoClock);
         final CommandSender sender = new CommandSender(
                 client, admission, limits.orderTimeout, limits.leaderTimeout, roundTrips, views.smallest());
         final AccountCommands commands = new AccountCommands(sender, views.readModel());

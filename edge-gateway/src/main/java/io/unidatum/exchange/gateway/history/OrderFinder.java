@@ -12,8 +12,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
 
 /**
  * Finds an account's orders wherever they are: in the read model, or, once that has forgotten them, in PostgreSQL. It
@@ -70,6 +72,23 @@ public final class OrderFinder {
     /** The newest order of a name, with all that has happened to it; null if there is certainly none. */
     public CompletableFuture<OrderRecord> latest(final long account, final long orderId, final String clientOrderId) {
         return readModel.journalEnd().thenCompose(end -> find(account, orderId, clientOrderId, end));
+    }
+
+    /** Given some orders of one list, returns all of them in the list's order. */
+    public CompletableFuture<List<OrderRecord>> list(final List<OrderRecord> some) {
+        final OrderRecord one = some.get(0);
+        final List<CompletableFuture<OrderRecord>> legs = LongStream.range(
+                        one.list().id(), one.list().id() + one.list().size())
+                .mapToObj(id -> some.stream()
+                        .filter(order -> order.orderId() == id)
+                        .findFirst()
+                        .map(CompletableFuture::completedFuture)
+                        .orElseGet(() -> order(one.account(), id, 0)))
+                .toList();
+        return CompletableFuture.allOf(legs.toArray(CompletableFuture[]::new)).thenApply(done -> legs.stream()
+                .map(CompletableFuture::join)
+                .filter(Objects::nonNull)
+                .toList());
     }
 
     /**

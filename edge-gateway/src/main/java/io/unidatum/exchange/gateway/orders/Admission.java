@@ -1,18 +1,22 @@
 package io.unidatum.exchange.gateway.orders;
 
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.auth.Access;
 import io.unidatum.exchange.gateway.auth.ApiKeyDirectory;
 import io.unidatum.exchange.gateway.auth.Caller;
+import org.agrona.concurrent.NanoClock;
 
 /** Decides for all protocols who may do what now, and how often. Thread safe. */
 public final class Admission {
     private final ApiKeyDirectory keys;
     private final OrderRateLimit rateLimit;
+    private final RecentRequests recent;
 
-    public Admission(final ApiKeyDirectory keys, final OrderRateLimit rateLimit) {
+    public Admission(final ApiKeyDirectory keys, final OrderRateLimit rateLimit, final NanoClock clock) {
         this.keys = keys;
         this.rateLimit = rateLimit;
+        this.recent = new RecentRequests(clock);
     }
 
     /** Why commands were not sent. */
@@ -51,6 +55,36 @@ public final class Admission {
     void admit(final Caller caller, final Access access, final int orders) {
         permit(caller, access);
         rateLimit.admit(caller.account(), orders);
+    }
+
+    /**
+     * Admits a command. The retry of an admitted one may exceed the rate limit: the cluster will not execute it again.
+     *
+     * @param fingerprint identifies the request ids of all orders that it counts as.
+     */
+    void admit(final CommandOrigin origin, final Access access, final int orders, final long fingerprint) {
+        permit(origin.caller(), access);
+        if (orders == 0) {
+            return;
+        }
+        try {
+            rateLimit.admit(origin.account(), origin.isCounted() ? 0 : orders);
+            recent.add(fingerprint);
+        } catch (final ApiException tooMany) {
+            if (!recent.tryRetry(fingerprint)) {
+                throw tooMany;
+            }
+        }
+    }
+
+    /** Counts one order if the rate limit has room for it. Throws as {@link #permit} does. */
+    boolean tryCount(final Caller caller) {
+        permit(caller, Access.TRADE);
+        return rateLimit.tryAdmit(caller.account(), 1);
+    }
+
+    boolean hasAdmitted(final RequestId requestId) {
+        return recent.contains(requestId.fingerprint());
     }
 
     /**

@@ -22,7 +22,10 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Sends commands to the cluster; what becomes of one is a result, or an error that says what to do. Thread safe. */
+/**
+ * Sends every write of every protocol to the cluster, which executes a {@link RequestId} once and replays its outcome
+ * to retries. A write ends with an outcome, with an error that says it was not sent, or as IN_DOUBT. Thread safe.
+ */
 public final class CommandSender {
     private static final long MIN_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
@@ -63,7 +66,12 @@ public final class CommandSender {
      * @throws ApiException if its caller may not send it.
      */
     Command.Header header(final CommandOrigin origin, final Access access, final int orders) {
-        admission.admit(origin.caller(), access, origin.isCounted() ? 0 : orders);
+        return header(origin, access, orders, origin.requestId().fingerprint());
+    }
+
+    /** The same for a batch, whose fingerprint covers the request ids of its orders. */
+    Command.Header header(final CommandOrigin origin, final Access access, final int orders, final long fingerprint) {
+        admission.admit(origin, access, orders, fingerprint);
         return new Command.Header(origin, client.clusterTimeNs() + OrderEntry.REMEMBERED.toNanos());
     }
 
@@ -203,19 +211,19 @@ public final class CommandSender {
             case BACK_PRESSURED ->
                 ApiError.unavailable(
                         "OVERLOADED", "the cluster is overloaded and the request was not sent: send it again");
-            case IN_DOUBT ->
-                new ApiError(
-                                504,
-                                "IN_DOUBT",
-                                clientOrderId == null || clientOrderId.isEmpty()
-                                        ? "no response in time; the request may have taken effect: check GET "
-                                                + "/api/v1/orders before you send it again"
-                                        : "no response in time; the order may have been placed: check GET "
-                                                + "/api/v1/orders?client_order_id= before you send it again",
-                                0,
-                                clientOrderId == null || clientOrderId.isEmpty() ? null : clientOrderId)
-                        .exception();
+            case IN_DOUBT -> inDoubt(clientOrderId);
         };
+    }
+
+    /** The error for an unknown outcome. The client order id is null or empty if there is none. */
+    static ApiException inDoubt(final String clientOrderId) {
+        final boolean isNamed = clientOrderId != null && !clientOrderId.isEmpty();
+        final String message = isNamed
+                ? "no response in time; the order may have been placed: check GET /api/v1/orders?client_order_id= "
+                        + "before you send it again"
+                : "no response in time; the request may have taken effect: repeat it with its Idempotency-Key, or "
+                        + "look the order, transfer or withdrawal up before you send a new one";
+        return new ApiError(504, "IN_DOUBT", message, 0, isNamed ? clientOrderId : null).exception();
     }
 
     private static ApiException noLeader() {

@@ -19,8 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Takes requests to the cluster and answers them when they are committed: the outcome from egress, the order's terms
@@ -61,13 +61,26 @@ public final class OrderEntry {
         return send(origin, order).thenCompose(result -> placed(order, result));
     }
 
-    /**
-     * Places an order for somebody who hears elsewhere what becomes of it.
-     *
-     * @return the outcome, a reject included; fails with an {@link ApiException} if there is none.
-     */
-    public CompletableFuture<Receipt> submit(final CommandOrigin origin, final NewOrderRequest order) {
-        return send(origin, order).thenApply(Receipt::of);
+    /** Sends an order. A reject is an outcome, not a failure. */
+    CompletableFuture<Submission> submit(final CommandOrigin origin, final NewOrderRequest order) {
+        return send(origin, order)
+                .thenApply(result -> new Submission(
+                        Receipt.of(result), () -> placed(order, result).thenApply(List::of)));
+    }
+
+    /** The cluster's time as far as it is known here, ns. */
+    public long clusterTimeNs() {
+        return sender.clusterTimeNs();
+    }
+
+    /** Whether this gateway remembers having sent an order under the same request id. */
+    public boolean hasSent(final CommandOrigin origin) {
+        return admission.hasAdmitted(origin.requestId());
+    }
+
+    /** As {@link #reserve}, but returns false if the rate limit is used up. */
+    public boolean tryReserve(final Caller caller) {
+        return admission.tryCount(caller);
     }
 
     private CompletableFuture<CommandResult> send(final CommandOrigin origin, final NewOrderRequest order) {
@@ -98,22 +111,6 @@ public final class OrderEntry {
 
     private OcoRequest sendable(final OcoRequest oco) {
         return sendable(oco.stopLeg(0)).rejectIfTriggered() ? oco : oco.triggeringAtOnce();
-    }
-
-    /**
-     * Places an order under an id that may have been used for the same one before.
-     *
-     * @param onRepetition given the outcome if it is that of an earlier sending; null stands for that outcome.
-     */
-    public CompletableFuture<PlacedOrder> place(
-            final CommandOrigin origin,
-            final NewOrderRequest order,
-            final Function<Receipt, CompletableFuture<PlacedOrder>> onRepetition) {
-        return send(origin, order).thenCompose(result -> {
-            final CompletableFuture<PlacedOrder> other =
-                    result.replayed() ? onRepetition.apply(Receipt.of(result)) : null;
-            return other == null ? placed(order, result) : other;
-        });
     }
 
     /** Says as REST does what would become of an order with these exits, or fails as it would. Places nothing. */
@@ -163,12 +160,21 @@ public final class OrderEntry {
 
     /** Places two orders of which one cancels the other, and gives the limit order and the stop order. */
     public CompletableFuture<List<PlacedOrder>> place(final CommandOrigin origin, final OcoRequest oco) {
+        return submit(origin, oco).thenCompose(sent -> sent.orders().get());
+    }
+
+    private CompletableFuture<Submission> submit(final CommandOrigin origin, final OcoRequest oco) {
         return sender.send(Command.oco(sender.header(origin, Access.TRADE, 1), sendable(oco)), oco.clientOrderId())
-                .thenCompose(result -> placed(oco, result));
+                .thenApply(result -> new Submission(Receipt.of(result), () -> placed(oco, result)));
     }
 
     /** Places orders that depend on each other, and gives them in the order of the list. */
     public CompletableFuture<List<PlacedOrder>> place(final CommandOrigin origin, final OrderListRequest list) {
+        return submit(origin, list).thenCompose(sent -> sent.orders().get());
+    }
+
+    /** Sends a list. A reject is an outcome, not a failure. */
+    CompletableFuture<Submission> submit(final CommandOrigin origin, final OrderListRequest list) {
         if (!sender.knowsLists()) {
             final OcoRequest pair = list.asPair();
             if (pair == null) {
@@ -176,12 +182,12 @@ public final class OrderEntry {
                         "this exchange has not switched order lists on yet: it takes only pairs of a limit order and a "
                                 + "stop with the same terms");
             }
-            return place(origin, pair);
+            return submit(origin, pair);
         }
         return sender.send(
                         Command.list(sender.header(origin, Access.TRADE, 1), list),
                         list.first().clientOrderId())
-                .thenCompose(result -> placed(list, result));
+                .thenApply(result -> new Submission(Receipt.of(result), () -> placed(list, result)));
     }
 
     private CompletableFuture<List<PlacedOrder>> placed(final OrderListRequest list, final CommandResult result) {
@@ -189,7 +195,7 @@ public final class OrderEntry {
             return rejected(result);
         }
         final List<CompletableFuture<PlacedOrder>> each = new ArrayList<>();
-        each.add(committed(() -> AcceptedOrders.ofList(list, 0, result), result));
+        each.add(firstOfList(() -> AcceptedOrders.ofList(list, 0, result), result));
         for (int i = 1; i < list.orders().size(); i++) {
             each.add(further(AcceptedOrders.ofList(list, i, result), result));
         }
@@ -242,7 +248,12 @@ public final class OrderEntry {
     public List<CompletableFuture<List<PlacedOrder>>> batch(final CommandOrigin origin, final List<BatchEntry> asked) {
         final List<BatchEntry> entries = asked.stream().map(this::sendable).toList();
         final int count = (int) entries.stream().filter(BatchEntry::isOrder).count();
-        final Command.Header header = sender.header(origin, count == 0 ? Access.CANCEL : Access.TRADE, count);
+        final long fingerprint = IntStream.range(0, entries.size())
+                .filter(i -> entries.get(i).isOrder())
+                .mapToLong(i -> origin.requestId().part(i).fingerprint())
+                .sum();
+        final Command.Header header =
+                sender.header(origin, count == 0 ? Access.CANCEL : Access.TRADE, count, fingerprint);
         final List<Command> commands = new ArrayList<>(entries.size());
         for (int i = 0; i < entries.size(); i++) {
             final Command command = encode(header.part(i), entries.get(i));
@@ -310,7 +321,7 @@ public final class OrderEntry {
         if (!result.accepted()) {
             return rejected(result);
         }
-        return committed(() -> AcceptedOrders.ofRequest(oco.limitLeg(result.orderId() + 1), result), result)
+        return firstOfList(() -> AcceptedOrders.ofRequest(oco.limitLeg(result.orderId() + 1), result), result)
                 .thenCombine(further(AcceptedOrders.stopLegOf(oco, result), result), List::of);
     }
 
@@ -336,6 +347,16 @@ public final class OrderEntry {
                     final OrderRecord order = found == null ? known.get() : AcceptedOrders.asOf(found, result);
                     return new PlacedOrder(order, result.replayed(), found != null);
                 });
+    }
+
+    /** A replay shows every order as it is now: a remembered first order would make a closed list look open. */
+    private CompletableFuture<PlacedOrder> firstOfList(final Supplier<OrderRecord> known, final CommandResult result) {
+        if (!result.replayed()) {
+            return committed(known, result);
+        }
+        return further(known.get(), result)
+                .thenApply(
+                        first -> new PlacedOrder(first.order().until(result.lastSequence()), true, first.complete()));
     }
 
     /** The outcome tells of the first order alone. */

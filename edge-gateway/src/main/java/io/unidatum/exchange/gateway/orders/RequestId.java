@@ -55,6 +55,11 @@ public record RequestId(long high, long low) {
                 .array()));
     }
 
+    /** A 64-bit digest. The bits of an id are already uniformly distributed. */
+    long fingerprint() {
+        return high ^ low;
+    }
+
     private static RequestId ofBytes(final byte[] bytes) {
         final ByteBuffer buffer = ByteBuffer.wrap(bytes);
         return new RequestId(buffer.getLong(), buffer.getLong());

@@ -28,7 +28,10 @@ final class NewLists {
     NewLists(final Request request, final InstrumentDirectory instruments) {
         parameters = request.parameters();
         final String given = parameters.text("listClientOrderId");
-        firstName = NewOrders.name(given, request.caller());
+        final List<String> legNames = parameters.peekAll("ClientOrderId");
+        firstName = given == null && !legNames.isEmpty()
+                ? NewOrders.nameFrom(legNames)
+                : NewOrders.name(given, request.caller());
         listName = given == null ? "" : given;
         instrument = parameters.market(instruments);
         prevention = Words.prevention(parameters.word("selfTradePreventionMode"));

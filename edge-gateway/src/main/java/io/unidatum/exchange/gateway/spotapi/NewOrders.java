@@ -10,11 +10,14 @@ import io.unidatum.exchange.gateway.view.InstrumentDirectory;
 import io.unidatum.exchange.protocol.OrderTerms;
 import io.unidatum.exchange.protocol.OrderTerms.Term;
 import io.unidatum.exchange.protocol.SpecialTerms;
+import io.unidatum.exchange.runtime.Sha256;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.List;
 
 /** Reads new orders. Stateless. */
 final class NewOrders {
@@ -103,6 +106,12 @@ final class NewOrders {
             return OrderParser.checkClientOrderId(given);
         }
         return caller.isSigned() ? HexFormat.of().formatHex(caller.signature(), 0, NAME_BYTES) : "";
+    }
+
+    /** Derives an id from those of other orders in a list. Unlike a signature, they are the same in a retry. */
+    static String nameFrom(final List<String> names) {
+        final byte[] hash = Sha256.of(String.join("\n", names).getBytes(StandardCharsets.UTF_8));
+        return HexFormat.of().formatHex(hash, 0, NAME_BYTES);
     }
 
     /** Orders without a limit have none, but may say GTC. */

@@ -24,7 +24,7 @@ public final class Operations {
         final ClientNames newNames = new ClientNames();
         final OrderListJson lists = new OrderListJson(listNames);
         final AccountOrders orders = new AccountOrders(core, newNames);
-        final OrderOnce once = new OrderOnce(core.entry(), core.readModel(), core.instruments());
+        final OrderOnce once = new OrderOnce(core.entry(), core.readModel(), core.finder(), core.instruments());
         addOrders(new Trading(core, once, newNames, lists), core.entry());
         addLists(new OrderLists(core, once, orders, lists));
         addAccount(new Accounts(core), orders);
@@ -59,6 +59,8 @@ public final class Operations {
         add("GET", "exchangeInfo", "exchangeInfo", Access.PUBLIC, rules::exchangeInfo);
         add("GET", "depth", "depth", Access.PUBLIC, present::depth);
         add("GET", "trades", "trades.recent", Access.PUBLIC, past::trades);
+        // go-binance asks for recent trades under the older path.
+        routes.put("GET /api/v1/trades", routes.get("GET " + API + "trades"));
         add("GET", "historicalTrades", "trades.historical", Access.PUBLIC, past::olderTrades);
         add("GET", "aggTrades", "trades.aggregate", Access.PUBLIC, past::aggregates);
         add("GET", "klines", "klines", Access.PUBLIC, past::candles);

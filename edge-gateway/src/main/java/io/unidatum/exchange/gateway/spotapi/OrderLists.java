@@ -9,17 +9,14 @@ import io.unidatum.exchange.gateway.history.TradingHistory;
 import io.unidatum.exchange.gateway.orders.OrderListRequest;
 import io.unidatum.exchange.gateway.orders.OrderName;
 import io.unidatum.exchange.gateway.orders.OrderOnce;
-import io.unidatum.exchange.gateway.orders.PlacedOrder;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.gateway.view.Span;
 import io.unidatum.exchange.sbe.common.ListType;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.stream.LongStream;
 
 /**
  * Order lists. A list has the number of its first order, and that order's client id if the client gives it none of its
@@ -34,19 +31,19 @@ record OrderLists(Core core, OrderOnce once, AccountOrders orders, OrderListJson
         final ResponseType type = word == null ? ResponseType.RESULT : ResponseType.of(word, OrderType.LIMIT, true);
         request.parameters().refuseOthers();
         final boolean isNamed = !name.isEmpty() && !name.equals(firstName);
-        final Request counted = request.counted(core.entry());
+        final Request counted = request.countedIfPossible(core.entry());
+        final String key = firstName.isEmpty() ? null : once.keyOf(list);
         return once.checkStop(request, list)
                 .thenCompose(earlier -> {
                     if (earlier != null) {
-                        return whole(List.of(earlier));
+                        return earlier.orders();
                     }
                     if (isNamed) {
                         json.names().expect(request.account(), firstName, name);
                     }
-                    return once.place(counted, list)
+                    return once.place(counted, key, once.placement(list))
                             .exceptionallyCompose(OrderLists::refused)
-                            .thenApply(legs ->
-                                    legs.stream().map(PlacedOrder::order).toList());
+                            .thenCompose(OrderOnce.Outcome::orders);
                 })
                 .<JsonNode>thenApply(whole -> {
                     if (isNamed) {
@@ -58,7 +55,7 @@ record OrderLists(Core core, OrderOnce once, AccountOrders orders, OrderListJson
     }
 
     /** To this API, a pair whose trigger is reached has its prices on the wrong sides of the market. */
-    private static CompletableFuture<List<PlacedOrder>> refused(final Throwable failure) {
+    private static CompletableFuture<OrderOnce.Outcome> refused(final Throwable failure) {
         return CompletableFuture.failedFuture(
                 Failures.hasCode(failure, RejectReason.WOULD_TRIGGER.name())
                         ? RejectTable.of(RejectReason.INVALID_OCO).exception()
@@ -119,7 +116,7 @@ record OrderLists(Core core, OrderOnce once, AccountOrders orders, OrderListJson
                     if (one == null || one.list().id() == 0) {
                         throw AccountOrders.unknown();
                     }
-                    return whole(List.of(one));
+                    return core.finder().list(List.of(one));
                 })
                 .thenApply(whole -> {
                     if (!target.fits(whole.get(0), json.names())
@@ -143,22 +140,10 @@ record OrderLists(Core core, OrderOnce once, AccountOrders orders, OrderListJson
                 .orElse(known == 0 ? name : OrderName.of(known)));
     }
 
-    /** Finds what is missing of a list's orders. */
-    private CompletableFuture<List<OrderRecord>> whole(final List<OrderRecord> some) {
-        final OrderRecord one = some.get(0);
-        return joined(LongStream.range(
-                                one.list().id(), one.list().id() + one.list().size())
-                        .mapToObj(id -> some.stream()
-                                .filter(order -> order.orderId() == id)
-                                .findFirst()
-                                .map(CompletableFuture::completedFuture)
-                                .orElseGet(() -> orders.find(one.account(), OrderName.of(id))))
-                        .toList())
-                .thenApply(found -> found.stream().filter(Objects::nonNull).toList());
-    }
-
     private CompletableFuture<JsonNode> lists(final List<OrderRecord> found) {
-        return joined(OrderListJson.pairs(found).stream().map(this::whole).toList())
+        return joined(OrderListJson.pairs(found).stream()
+                        .map(core.finder()::list)
+                        .toList())
                 .thenApply(lists -> Json.array(lists, json::of));
     }
 

@@ -27,6 +27,9 @@ public final class Parameters {
     /** In 2001; as milliseconds it is far behind the year 9999, which some clients write for "no end". */
     private static final long LEAST_MICROSECONDS = 1_000_000_000_000_000L;
 
+    /** unicorn-binance-websocket-api spells it so in cancelReplace. */
+    private static final Map<String, String> ALIASES = Map.of("NewClientOrderId", "newClientOrderId");
+
     private final Map<String, String> values = new HashMap<>();
 
     /** Reads a query, null for none, and a form. A name that stands in both has the query's value. */
@@ -47,7 +50,7 @@ public final class Parameters {
         if (json != null) {
             json.properties().forEach(field -> {
                 if (!field.getValue().isNull()) {
-                    parameters.values.put(field.getKey(), textOf(field.getValue()));
+                    parameters.put(field.getKey(), textOf(field.getValue()));
                 }
             });
         }
@@ -71,6 +74,15 @@ public final class Parameters {
     /** Whether a parameter was sent, and not taken yet. */
     boolean has(final String name) {
         return values.containsKey(name);
+    }
+
+    /** The sorted values of all parameters whose names have a suffix, without taking them. */
+    List<String> peekAll(final String suffix) {
+        return values.keySet().stream()
+                .filter(name -> name.endsWith(suffix))
+                .map(values::get)
+                .sorted()
+                .toList();
     }
 
     /** Takes a parameter that must be there. */
@@ -218,7 +230,11 @@ public final class Parameters {
         final boolean hasValue = equals >= 0 && equals < end;
         final String name = decoded(encoded.substring(start, hasValue ? equals : end));
         final String value = hasValue ? decoded(encoded.substring(equals + 1, end)) : "";
-        if (values.put(name, value) != null) {
+        put(name, value);
+    }
+
+    private void put(final String name, final String value) {
+        if (values.put(ALIASES.getOrDefault(name, name), value) != null) {
             throw ApiError.badRequest("DUPLICATE_PARAMETER", KnownNames.shown(name) + " is given more than once");
         }
         if (values.size() > MAX_PARAMETERS) {

@@ -5,6 +5,7 @@ import io.unidatum.exchange.gateway.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.orders.OrderEntry;
 import io.unidatum.exchange.gateway.orders.OrderOnce;
 import io.unidatum.exchange.gateway.orders.RequestId;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -18,6 +19,9 @@ import java.util.function.Consumer;
 public record Request(
         Parameters parameters, Caller caller, long signedMs, int part, boolean isCounted, Consumer<RequestId> onCommand)
         implements OrderOnce.Request {
+    /** A timestamp may be a second ahead, and the clocks of the exchange's machines differ a little. */
+    private static final long CLOCK_SKEW_MS = 1_100;
+
     /** A question with one command at most, or the first one; signed is null if that does not matter. */
     public Request(final Parameters parameters, final Signatures.Signed signed, final Consumer<RequestId> onCommand) {
         this(
@@ -33,6 +37,11 @@ public record Request(
     Request counted(final OrderEntry entry) {
         entry.reserve(caller);
         return new Request(parameters, caller, signedMs, part, true, onCommand);
+    }
+
+    /** As {@link #counted}, but beyond the rate limit each command decides, because a retry may still pass. */
+    Request countedIfPossible(final OrderEntry entry) {
+        return new Request(parameters, caller, signedMs, part, entry.tryReserve(caller), onCommand);
     }
 
     /** The same for its second command: an order that is counted already, known by an id of its own. */
@@ -51,6 +60,11 @@ public record Request(
         final RequestId id = part == 0 ? whole : whole.part(part);
         onCommand.accept(id);
         return new CommandOrigin(caller, id, 0, isCounted);
+    }
+
+    @Override
+    public boolean isNewerThan(final long timeNs) {
+        return !caller.isSigned() || signedMs > TimeUnit.NANOSECONDS.toMillis(timeNs) + CLOCK_SKEW_MS;
     }
 
     long account() {

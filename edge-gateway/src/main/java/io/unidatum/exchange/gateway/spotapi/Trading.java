@@ -13,7 +13,6 @@ import io.unidatum.exchange.gateway.orders.NewOrderRequest;
 import io.unidatum.exchange.gateway.orders.OrderName;
 import io.unidatum.exchange.gateway.orders.OrderOnce;
 import io.unidatum.exchange.gateway.orders.OrderParser;
-import io.unidatum.exchange.gateway.orders.PlacedOrder;
 import io.unidatum.exchange.gateway.view.Instrument;
 import io.unidatum.exchange.gateway.view.OrderFilter;
 import io.unidatum.exchange.gateway.view.OrderRecord;
@@ -29,7 +28,7 @@ record Trading(Core core, OrderOnce once, ClientNames newNames, OrderListJson li
     CompletableFuture<JsonNode> place(final Request request) {
         final Wanted wanted = wanted(request);
         request.parameters().refuseOthers();
-        return place(request.counted(core.entry()), wanted);
+        return place(request.countedIfPossible(core.entry()), wanted);
     }
 
     /** A new order, read whole. */
@@ -45,11 +44,13 @@ record Trading(Core core, OrderOnce once, ClientNames newNames, OrderListJson li
 
     /** Places an order that has been counted. */
     CompletableFuture<JsonNode> place(final Request request, final Wanted wanted) {
+        final String key = wanted.isNamed() ? once.keyOf(wanted.order()) : null;
         return once.checkStop(request, wanted.order())
                 .thenCompose(earlier -> earlier != null
                         ? CompletableFuture.completedFuture(earlier)
-                        : once.place(request, wanted.order(), wanted.isNamed()).thenApply(PlacedOrder::order))
-                .thenApply(order -> OrderJson.placed(order, wanted.responseType()));
+                        : once.place(request, key, once.placement(wanted.order())))
+                .thenCompose(OrderOnce.Outcome::orders)
+                .thenApply(orders -> OrderJson.placed(orders.get(0), wanted.responseType()));
     }
 
     /** Fails as {@link #place} would, before another order is given up for this one. */

@@ -27,6 +27,10 @@ final class Changes {
         underWay.put(change.number(), change);
     }
 
+    boolean contains(final int number) {
+        return underWay.containsKey(number);
+    }
+
     void remove(final int number) {
         underWay.remove(number);
     }

@@ -1,7 +1,9 @@
 package io.unidatum.exchange.gateway.fix.order;
 
+import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.fix.session.FixClient;
 import io.unidatum.exchange.gateway.fix.session.FixService;
+import io.unidatum.exchange.gateway.orders.OrderOnce;
 import java.util.HashMap;
 import java.util.Map;
 import quickfix.FieldNotFound;
@@ -16,22 +18,25 @@ import quickfix.field.MsgType;
 public final class FixOrders implements FixService {
     private final Map<FixClient, OrderSession> sessions = new HashMap<>();
     private final OrderParts parts;
+    private final OrderOnce once;
     private final NewOrders orders;
     private final OrderChanges changes;
     private final OrderLists lists;
     private final OrderQuestions questions;
 
     public FixOrders(final OrderParts parts) {
+        final Core core = parts.core();
         this.parts = parts;
-        this.orders = new NewOrders(parts.core());
-        this.changes = new OrderChanges(parts.core());
-        this.lists = new OrderLists(parts.core());
-        this.questions = new OrderQuestions(parts.core());
+        this.once = new OrderOnce(core.entry(), core.readModel(), core.finder(), core.instruments());
+        this.orders = new NewOrders(core, once);
+        this.changes = new OrderChanges(core);
+        this.lists = new OrderLists(core, once);
+        this.questions = new OrderQuestions(core);
     }
 
     @Override
     public void onLogon(final FixClient client) {
-        final OrderSession session = new OrderSession(client, parts);
+        final OrderSession session = new OrderSession(client, parts, once.earlier());
         sessions.put(client, session);
         session.start();
     }

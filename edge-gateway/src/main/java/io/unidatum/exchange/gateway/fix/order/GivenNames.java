@@ -44,7 +44,7 @@ final class GivenNames {
         final String name = of(id);
         if (name != null) {
             client.note(kind + id, null);
-            ids.remove(name);
+            ids.remove(name, id);
         }
     }
 }

@@ -1,10 +1,11 @@
 package io.unidatum.exchange.gateway.fix.order;
 
 import io.unidatum.exchange.gateway.fix.session.FixClient;
+import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.protocol.OrderListing;
 import io.unidatum.exchange.sbe.common.ListType;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -19,9 +20,11 @@ final class OpenLists {
     /** Notes that a list begins with an entry. */
     private static final String ENTRY = "entry ";
 
+    private static final int MAX_EARLY_LISTS = 100_000;
+
     private final FixClient client;
     private final GivenNames names;
-    private final Map<Long, List<Long>> early = new HashMap<>();
+    private final Map<Long, List<Long>> early = new LinkedHashMap<>();
     private int unanswered;
 
     OpenLists(final FixClient client) {
@@ -44,7 +47,7 @@ final class OpenLists {
         unanswered++;
     }
 
-    void refused() {
+    void answered() {
         unanswered--;
         if (unanswered == 0) {
             early.clear();
@@ -58,24 +61,44 @@ final class OpenLists {
             client.note(ENTRY + list.id(), "Y");
         }
         final List<Long> closed = early.getOrDefault(list.id(), List.of());
-        refused();
+        answered();
         boolean hasEnded = false;
         for (final long orderId : closed) {
-            hasEnded |= onClosed(list, orderId) != null;
+            hasEnded |= close(list, orderId) != null;
+        }
+        return hasEnded;
+    }
+
+    /** As {@link #placed}, for the list of an earlier attempt: the journal may not report its closed orders again. */
+    boolean found(final List<OrderRecord> orders, final String name) {
+        final OrderListing list = orders.get(0).list();
+        boolean hasEnded = placed(list, name);
+        for (final OrderRecord order : orders) {
+            if (!order.isOpen()) {
+                hasEnded |= close(list, order.orderId()) != null;
+            }
         }
         return hasEnded;
     }
 
     /** An order of a list is closed; returns the list's name if it has ended with that, else null. */
     String onClosed(final OrderListing list, final long orderId) {
-        final String name = names.of(list.id());
-        if (name == null) {
-            if (unanswered > 0) {
-                early.computeIfAbsent(list.id(), id -> new ArrayList<>()).add(orderId);
+        if (unanswered > 0) {
+            early.computeIfAbsent(list.id(), id -> new ArrayList<>()).add(orderId);
+            if (early.size() > MAX_EARLY_LISTS) {
+                early.remove(early.keySet().iterator().next());
             }
+        }
+        return close(list, orderId);
+    }
+
+    private String close(final OrderListing list, final long orderId) {
+        final String name = names.of(list.id());
+        final String place = Long.toString(orderId - list.id());
+        if (name == null || closed(list.id()).contains(place)) {
             return null;
         }
-        final String closed = closed(list.id()) + (orderId - list.id());
+        final String closed = closed(list.id()) + place;
         if (closed.length() < list.size()) {
             client.note(CLOSED + list.id(), closed);
             return null;

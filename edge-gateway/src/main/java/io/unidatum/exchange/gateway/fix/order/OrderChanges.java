@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.fix.order;
 
 import io.unidatum.exchange.gateway.account.Execution;
+import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.MarketNames;
 import io.unidatum.exchange.gateway.core.Core;
@@ -32,6 +33,8 @@ import quickfix.field.Symbol;
 /** Cancels, replaces and amends orders. What that did to them the journal tells; here only refusals are answered. */
 record OrderChanges(Core core) {
     private static final Duration VIEW_WAIT = Duration.ofSeconds(1);
+    private static final ApiError STATE_UNKNOWN = new ApiError(
+            504, "IN_DOUBT", "this request was executed earlier, but the order's state cannot be read now");
 
     void cancel(final OrderSession session, final int number, final Message message)
             throws FieldNotFound, IncorrectTagValue {
@@ -108,6 +111,11 @@ record OrderChanges(Core core) {
         final String name = message.getString(ClOrdID.FIELD);
         final OrderName target = target(session, message);
         final AmendRequest terms = OrderReader.terms(message);
+        final long renamed = session.named(name).orderId();
+        if (renamed != 0 && Repetition.of(message) == Repetition.POSSIBLE_RESEND) {
+            reportStatus(session, number, message, type, renamed);
+            return;
+        }
         change(session, number, message, type, target, Execution.Kind.REPLACED, () -> {
             OrderParser.checkClientOrderId(name);
             return session.lookUp(requireMeant(session, message, target), known -> {
@@ -143,7 +151,7 @@ record OrderChanges(Core core) {
                                 : Answers.massCancelRejected(message, error)));
     }
 
-    private static void change(
+    private void change(
             final OrderSession session,
             final int number,
             final Message message,
@@ -159,7 +167,32 @@ record OrderChanges(Core core) {
             if (error != null) {
                 session.changes().remove(number);
                 session.answer(number, Answers.changeRejected(message, type, error));
+            } else if (placed.replayed()
+                    && Repetition.of(message) != Repetition.POSSIBLE_DUPLICATE
+                    && session.changes().contains(number)) {
+                // A replay causes no event, so the journal will not answer it.
+                reportStatus(session, number, message, type, placed.order().orderId());
             }
+        });
+    }
+
+    /** Answers a change that an earlier attempt has made with the order's present state. */
+    private void reportStatus(
+            final OrderSession session,
+            final int number,
+            final Message message,
+            final String type,
+            final long orderId) {
+        final long account = session.client().caller().account();
+        session.carryOut(number, () -> core.finder().latest(account, orderId, ""), (order, error) -> {
+            session.changes().remove(number);
+            if (order == null) {
+                session.answer(number, Answers.changeRejected(message, type, STATE_UNKNOWN));
+                return;
+            }
+            final Message status = session.statusOf(order);
+            Answers.copy(message, status, ClOrdID.FIELD, OrigClOrdID.FIELD);
+            session.answer(number, status);
         });
     }
 

@@ -2,58 +2,44 @@ package io.unidatum.exchange.gateway.fix.order;
 
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
-import io.unidatum.exchange.gateway.api.MarketNames;
+import io.unidatum.exchange.gateway.auth.Caller;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.fix.message.Tags;
 import io.unidatum.exchange.gateway.fix.message.Words;
+import io.unidatum.exchange.gateway.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.orders.NewOrderRequest;
+import io.unidatum.exchange.gateway.orders.OrderEntry;
 import io.unidatum.exchange.gateway.orders.OrderListRequest;
-import io.unidatum.exchange.gateway.orders.PlacedOrder;
+import io.unidatum.exchange.gateway.orders.OrderOnce;
+import io.unidatum.exchange.gateway.orders.Placement;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.ListType;
 import io.unidatum.exchange.sbe.common.OrderType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import quickfix.FieldNotFound;
 import quickfix.Group;
 import quickfix.IncorrectTagValue;
 import quickfix.Message;
-import quickfix.field.ClOrdID;
-import quickfix.field.ListID;
-import quickfix.field.ListOrderStatus;
-import quickfix.field.ListStatusType;
-import quickfix.field.MsgType;
 import quickfix.field.NoOrders;
-import quickfix.field.OrdRejReason;
-import quickfix.field.OrderID;
 import quickfix.field.OrderQty;
-import quickfix.field.Symbol;
-import quickfix.field.Text;
 
 /** Places order lists: a pair of which one cancels the other, or an entry that triggers an order or a pair. */
 final class OrderLists {
-    private static final String ONE_CANCELS_THE_OTHER = "1";
-    private static final String ONE_TRIGGERS_THE_OTHER = "2";
-    private static final int ALL_DONE_BY_REJECT = 7;
-    private static final int EXECUTION_STARTED = 4;
-    private static final int RESPONSE = 2;
-    private static final int ALL_DONE = 5;
+    private static final String KEY = "list";
     private static final int OPO = 25046;
     private static final String FILLED = "3";
     private static final String CANCEL = "2";
-    private static final int OTHER = 99;
-
-    /** As the dictionaries have them. */
-    private static final int[] ENTRY = {
-        ClOrdID.FIELD, Symbol.FIELD, OrderID.FIELD, OrdRejReason.FIELD, Tags.ERROR_CODE, Text.FIELD, 0
-    };
 
     private final Core core;
+    private final OrderOnce once;
     private final OrderReader reader;
 
-    OrderLists(final Core core) {
+    OrderLists(final Core core, final OrderOnce once) {
         this.core = core;
+        this.once = once;
         this.reader = new OrderReader(core.instruments());
     }
 
@@ -65,29 +51,81 @@ final class OrderLists {
         try {
             list = read(message, entries, name);
         } catch (final ApiException ex) {
-            session.answer(number, rejected(session, message, ex.error()));
+            session.answer(number, ListReports.rejected(session, message, ex.error()));
             return;
         }
         session.lists().begin();
-        session.carryOut(number, () -> core.entry().place(session.origin("list", name), list), (placed, error) -> {
-            if (error != null) {
-                session.lists().refused();
-                session.answer(number, rejected(session, message, error));
-                return;
-            }
-            final OrderRecord first = placed.get(0).order();
-            final boolean hasEnded = session.lists().placed(first.list(), name);
-            session.answer(number, started(message, name, placed));
+        final Placement placement = once.placement(list);
+        final NewList handler = new NewList(core.entry(), once, session, number, message, name, placement);
+        new PendingPlacement(session, message, placement, handler).start(number);
+    }
+
+    private record NewList(
+            OrderEntry entry,
+            OrderOnce once,
+            OrderSession session,
+            int number,
+            Message message,
+            String name,
+            Placement placement)
+            implements PendingPlacement.Handler, OrderOnce.Request {
+        @Override
+        public Caller caller() {
+            return session.client().caller();
+        }
+
+        /** Sequence numbers keep a third party from replaying a message. */
+        @Override
+        public boolean isNewerThan(final long timeNs) {
+            return true;
+        }
+
+        /** Keys derived for a reused id are kept apart from the ids that a client can choose. */
+        @Override
+        public CommandOrigin origin(final String key) {
+            return session.origin(key, name);
+        }
+
+        @Override
+        public CompletableFuture<OrderOnce.Outcome> send() {
+            return once.place(this, KEY, placement);
+        }
+
+        @Override
+        public boolean mayBeDelayed() {
+            return entry.hasSent(origin(KEY));
+        }
+
+        @Override
+        public void onAccepted(final OrderOnce.Outcome outcome) {
+            session.withOrders(outcome, outcome.isRepeated() ? this::onResolved : this::onStarted);
+        }
+
+        private void onStarted(final List<OrderRecord> orders) {
+            final boolean hasEnded = session.lists().placed(orders.get(0).list(), name);
+            session.answer(number, ListReports.accepted(message, name, orders, false));
             if (hasEnded) {
-                session.client().send(ended(name, first), 0);
+                session.client().send(ListReports.ended(name, orders.get(0)), 0);
             }
-        });
+        }
+
+        @Override
+        public void onResolved(final List<OrderRecord> orders) {
+            final boolean hasEnded = session.lists().found(orders, name);
+            session.answer(number, ListReports.accepted(message, name, orders, hasEnded));
+        }
+
+        @Override
+        public void onRejected(final ApiError error) {
+            session.lists().answered();
+            session.answer(number, ListReports.rejected(session, message, error));
+        }
     }
 
     /** Exits without a quantity wake up with each fill of their entry; with one, once it is filled whole. */
     private OrderListRequest read(final Message message, final List<Group> entries, final String name)
             throws FieldNotFound, IncorrectTagValue {
-        final boolean isPair = message.getString(Tags.CONTINGENCY_TYPE).equals(ONE_CANCELS_THE_OTHER);
+        final boolean isPair = message.getString(Tags.CONTINGENCY_TYPE).equals(ListReports.ONE_CANCELS_THE_OTHER);
         if (Words.isYes(message, OPO) || entries.size() != 2 && (isPair || entries.size() != 3)) {
             throw ApiError.unsupported(
                     "ContingencyType (1385): a list is 2 orders of which one cancels the other (1), or an order that "
@@ -147,66 +185,5 @@ final class OrderLists {
 
     private static ApiException refused(final String message) {
         return ApiError.badRequest("INVALID_LIST", message);
-    }
-
-    /** The most common dictionary has the reason with each order, older copies of this exchange's beside them. */
-    private static Message rejected(final OrderSession session, final Message request, final ApiError error) {
-        final Message status = status(request, RESPONSE, ALL_DONE_BY_REJECT);
-        if (!session.client().logon().isSetField(Tags.MESSAGE_HANDLING)) {
-            return Answers.explained(status, error);
-        }
-        for (final Group order : request.getGroups(NoOrders.FIELD)) {
-            final Group group = new Group(NoOrders.FIELD, ClOrdID.FIELD, ENTRY);
-            Answers.copy(order, group, ClOrdID.FIELD, Symbol.FIELD);
-            group.setInt(OrdRejReason.FIELD, OTHER);
-            status.addGroup(Answers.explained(group, error));
-        }
-        return status;
-    }
-
-    /** All orders of a list are closed. */
-    static Message ended(final String name, final OrderRecord order) {
-        final Message status = status(
-                name,
-                order.list().type() == ListType.OCO ? ONE_CANCELS_THE_OTHER : ONE_TRIGGERS_THE_OTHER,
-                ALL_DONE,
-                ListOrderStatus.ALL_DONE);
-        status.setString(ListID.FIELD, Long.toUnsignedString(order.list().id()));
-        status.setString(Symbol.FIELD, MarketNames.joined(order.symbol()));
-        return status;
-    }
-
-    private static Message started(final Message request, final String name, final List<PlacedOrder> placed) {
-        final Message status = status(request, EXECUTION_STARTED, ListOrderStatus.EXECUTING);
-        status.setString(
-                ListID.FIELD, Long.toUnsignedString(placed.get(0).order().orderId()));
-        status.setString(Tags.ORIGINAL_CLIENT_LIST_ID, name);
-        for (final PlacedOrder leg : placed) {
-            final OrderRecord order = leg.order();
-            final Group group = new Group(NoOrders.FIELD, ClOrdID.FIELD);
-            group.setString(ClOrdID.FIELD, order.clientOrderId());
-            group.setString(Symbol.FIELD, MarketNames.joined(order.symbol()));
-            group.setString(OrderID.FIELD, Long.toUnsignedString(order.orderId()));
-            status.addGroup(group);
-        }
-        status.setString(Symbol.FIELD, MarketNames.joined(placed.get(0).order().symbol()));
-        return status;
-    }
-
-    private static Message status(final Message request, final int type, final int listStatus) {
-        return status(
-                request.getOptionalString(Tags.CLIENT_LIST_ID).orElse(""),
-                request.getOptionalString(Tags.CONTINGENCY_TYPE).orElse(ONE_CANCELS_THE_OTHER),
-                type,
-                listStatus);
-    }
-
-    private static Message status(final String name, final String contingency, final int type, final int listStatus) {
-        final Message status = Words.message(MsgType.LIST_STATUS);
-        status.setString(Tags.CLIENT_LIST_ID, name);
-        status.setString(Tags.CONTINGENCY_TYPE, contingency);
-        status.setInt(ListStatusType.FIELD, type);
-        status.setInt(ListOrderStatus.FIELD, listStatus);
-        return status;
     }
 }

@@ -7,14 +7,19 @@ import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.fix.message.ReportWriter;
 import io.unidatum.exchange.gateway.fix.session.FixClient;
 import io.unidatum.exchange.gateway.orders.CommandOrigin;
+import io.unidatum.exchange.gateway.orders.EarlierOrders;
 import io.unidatum.exchange.gateway.orders.OrderName;
+import io.unidatum.exchange.gateway.orders.OrderOnce;
+import io.unidatum.exchange.gateway.orders.Placement;
 import io.unidatum.exchange.gateway.orders.RequestId;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -33,6 +38,7 @@ final class OrderSession {
 
     private final FixClient client;
     private final OrderParts parts;
+    private final EarlierOrders earlier;
     private final GivenNames names;
     private final OpenLists lists;
     private final Changes changes = new Changes();
@@ -45,9 +51,10 @@ final class OrderSession {
     private Following following;
     private boolean isEnded;
 
-    OrderSession(final FixClient client, final OrderParts parts) {
+    OrderSession(final FixClient client, final OrderParts parts, final EarlierOrders earlier) {
         this.client = client;
         this.parts = parts;
+        this.earlier = earlier;
         this.names = new GivenNames(client, ORDER);
         this.lists = new OpenLists(client);
         this.watch = new ConnectionWatch(client, parts);
@@ -185,9 +192,18 @@ final class OrderSession {
         return found;
     }
 
-    /** Finds the newest order of a name, open or closed; null if there is certainly none. */
-    CompletableFuture<OrderRecord> find(final String name) {
-        return parts.core().finder().latest(client.caller().account(), 0, name);
+    /** Finds the orders with a request's client ids, open or closed; empty if there are certainly none. */
+    CompletableFuture<List<OrderRecord>> find(final Placement placement) {
+        return earlier.find(client.caller().account(), placement);
+    }
+
+    /** Passes on the orders of an accepted request, in the client's turn. */
+    void withOrders(final OrderOnce.Outcome outcome, final Consumer<List<OrderRecord>> consumer) {
+        outcome.orders().thenAccept(orders -> client.execute(() -> consumer.accept(orders)));
+    }
+
+    long clusterTimeNs() {
+        return parts.core().entry().clusterTimeNs();
     }
 
     private static ApiError errorOf(final Throwable failure) {
@@ -223,7 +239,7 @@ final class OrderSession {
         if (!order.isOpen() && order.list().id() != 0) {
             final String ended = lists.onClosed(order.list(), order.orderId());
             if (ended != null) {
-                client.send(OrderLists.ended(ended, order), 0);
+                client.send(ListReports.ended(ended, order), 0);
             }
         }
     }

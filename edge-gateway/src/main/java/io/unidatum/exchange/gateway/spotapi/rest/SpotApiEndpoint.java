@@ -35,7 +35,7 @@ public final class SpotApiEndpoint implements MountedApi {
 
     @Override
     public List<String> paths() {
-        return List.of("/api/v3/*", "/sapi/*");
+        return List.of("/api/v3/*", "/sapi/*", "/api/v1/trades");
     }
 
     @Override

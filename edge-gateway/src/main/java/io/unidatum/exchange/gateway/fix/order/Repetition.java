@@ -1,0 +1,22 @@
+package io.unidatum.exchange.gateway.fix.order;
+
+import io.unidatum.exchange.gateway.fix.message.Words;
+import quickfix.Message;
+import quickfix.field.PossDupFlag;
+import quickfix.field.PossResend;
+
+/** What a message's header says about earlier attempts. */
+enum Repetition {
+    NONE,
+    /** PossDupFlag: the gateway requested the message again, because it has not stored a response. */
+    POSSIBLE_DUPLICATE,
+    /** PossResend: the client does not know the outcome, and expects a response. */
+    POSSIBLE_RESEND;
+
+    static Repetition of(final Message message) {
+        if (Words.isYes(message.getHeader(), PossDupFlag.FIELD)) {
+            return POSSIBLE_DUPLICATE;
+        }
+        return Words.isYes(message.getHeader(), PossResend.FIELD) ? POSSIBLE_RESEND : NONE;
+    }
+}
