@@ -206,13 +206,17 @@ final class Exchange implements AutoCloseable {
     }
 
     void operate(final long account, final Consumer<CommandEncoder> encoding) {
+        operate(command(account, encoding));
+    }
+
+    static TestCommands.Command command(final long account, final Consumer<CommandEncoder> encoding) {
         final long id = new Random().nextLong();
         final CommandEncoder command = new CommandEncoder()
                 .requestId(id, id)
                 .account(account)
                 .validUntil(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) + TimeUnit.SECONDS.toNanos(25));
         encoding.accept(command);
-        operate(new TestCommands.Command(new UnsafeBuffer(command.buffer(), 0, command.length()), id, id));
+        return new TestCommands.Command(new UnsafeBuffer(command.buffer(), 0, command.length()), id, id);
     }
 
     void operate(final TestCommands.Command... commands) {

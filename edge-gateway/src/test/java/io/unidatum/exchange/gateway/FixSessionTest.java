@@ -142,6 +142,47 @@ class FixSessionTest {
     }
 
     @Test
+    void shouldRefuseAResentListThatIsTooOldUnlessItExists() {
+        try (RawFixClient client = client()) {
+            client.logOn(55005);
+            final String old = "43=Y|122=" + RawFixClient.time(-OrderEntry.REMEMBERED.toSeconds() - 1) + "|";
+            client.send("35=E|", old + pair(1));
+            assertThat(client.read("N")).contains("|431=7|", "arrived too late");
+
+            client.send("35=E|", "97=Y|" + pair(1));
+            final String listId = "|66=" + RawFixClient.field(client.read("N"), 66) + "|";
+            client.send("35=E|", old + pair(1));
+            assertThat(client.read("N")).contains("|431=3|", listId);
+
+            client.send("35=F|", "11=end|25015=pair|");
+            assertThat(client.read("N")).contains("|431=6|", listId);
+            client.send("35=E|", "97=Y|" + pair(1));
+            assertThat(client.read("N")).contains("|431=6|", listId);
+        }
+    }
+
+    @Test
+    void shouldPlaceARejectedListAgainBeforeTheNextMessage() {
+        try (RawFixClient client = client()) {
+            client.logOn(55006);
+            client.send("35=D|", "11=hold|55=DEC55USD|54=2|40=2|38=6000|44=900|");
+            client.send("35=E|", pair(6_000));
+            assertThat(client.read("N")).contains("|431=7|");
+
+            client.send("35=F|", "11=free|41=hold|");
+            client.send("35=E|", pair(6_000));
+            client.send("35=q|", "11=all|530=7|");
+
+            assertThat(client.read("r")).contains("|533=2|");
+        }
+    }
+
+    private static String pair(final int quantity) {
+        final String sell = "|55=DEC55USD|54=2|38=" + quantity;
+        return "25014=pair|1385=1|73=2|11=limit" + sell + "|40=2|44=900|11=stop" + sell + "|40=3|99=1|";
+    }
+
+    @Test
     void shouldSendAgainWhatTheClientAsksFor() {
         try (RawFixClient client = client()) {
             client.logOn(55001);

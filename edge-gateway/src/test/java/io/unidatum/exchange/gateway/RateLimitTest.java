@@ -79,6 +79,39 @@ class RateLimitTest {
         }
     }
 
+    @Test
+    void shouldTellARetryItsOutcomeBeyondTheLimit() {
+        try (EdgeGateway gateway = SANDBOX.gateway(ctx -> {
+            ctx.maxOrdersPerSecondPerAccount = 3;
+            ctx.nanoClock = nowNs::get;
+        })) {
+            final RestClient rest = SANDBOX.rest(gateway).as(29008);
+            final RestClient keyed = rest.with("Idempotency-Key", "lost");
+            final String batch = "{\"orders\":[%s]}";
+            final String spot = SpotApiClient.limit("DEC29USD", "BUY", "1", "1", "&newClientOrderId=lost");
+            final SpotApiClient signer =
+                    new SpotApiClient(gateway.restPort(), SANDBOX.exchange().createApiKey(29008, true, true));
+            final String orderId = keyed.post("/api/v1/orders", ORDER).text("order_id");
+            keyed.post("/api/v1/orders/batch", batch.formatted(ORDER));
+            final String spotId = signer.send("POST", "order", spot).text("orderId");
+            assertThat(rest.post("/api/v1/orders", ORDER).status()).isEqualTo(429);
+
+            assertThat(keyed.post("/api/v1/orders", ORDER).text("order_id")).isEqualTo(orderId);
+            assertThat(keyed.post("/api/v1/orders/batch", batch.formatted(ORDER))
+                            .json()
+                            .findValuesAsText("replayed"))
+                    .containsExactly("true");
+            assertThat(signer.send("POST", "order", spot).text("orderId")).isEqualTo(spotId);
+
+            // A known key carries no new order past the limit.
+            assertThat(keyed.post("/api/v1/orders/batch", batch.formatted(ORDER + "," + ORDER))
+                            .status())
+                    .isEqualTo(429);
+            assertThat(signer.send("POST", "order", spot + "2").status()).isEqualTo(429);
+            assertThat(rest.get("/api/v1/orders").json().get("orders")).hasSize(3);
+        }
+    }
+
     /** Uses up a limit and returns the response to one more order. */
     private static Answer exceed(final RestClient client, final int limit) {
         for (int i = 0; i < limit; i++) {

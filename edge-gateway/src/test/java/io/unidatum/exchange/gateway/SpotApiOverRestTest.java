@@ -371,6 +371,49 @@ class SpotApiOverRestTest {
         assertThat(killed.text("expiryReason")).isEqualTo("UNFILLED_FOK_ORDER_EXPIRED");
     }
 
+    @Test
+    void shouldNotTakeAnIdOfZeroForNoId() {
+        tradeAt("101");
+        trader.send("POST", "order", limit("BUY", "1", "70", "&newClientOrderId=zero"));
+
+        assertThat(trader.send("GET", "allOrders", "symbol=DEC31USD&limit=1&orderId=0")
+                        .json())
+                .containsExactly(trader.send("GET", "allOrders", "symbol=DEC31USD")
+                        .json()
+                        .get(0));
+        assertThat(trader.send("GET", "myTrades", "symbol=DEC31USD&orderId=0").json())
+                .isEmpty();
+        assertThat(code(trader.send("GET", "order", "symbol=DEC31USD&orderId=0")))
+                .isEqualTo(-2013);
+        assertThat(code(trader.send("GET", "orderList", "orderListId=0"))).isEqualTo(-2013);
+        assertThat(code(trader.send("DELETE", "order", "symbol=DEC31USD&orderId=0")))
+                .isEqualTo(-2011);
+        assertThat(trader.send("DELETE", "order", "symbol=DEC31USD&orderId=0&origClientOrderId=zero")
+                        .status())
+                .isEqualTo(200);
+    }
+
+    @Test
+    void shouldAcceptTheSpellingsOfPublishedClients() {
+        tradeAt("101");
+        await().until(() -> open.get("/api/v1/trades?symbol=DEC31USD&limit=1")
+                        .json()
+                        .at("/0/price")
+                        .asInt()
+                == 101);
+
+        final long id = idOf(trader.send("POST", "order", limit("BUY", "1", "70", "")));
+        final String replace = limit(
+                "BUY", "1", "71", "&cancelReplaceMode=STOP_ON_FAILURE&NewClientOrderId=upper&cancelOrderId=" + id);
+        assertThat(code(trader.send("POST", "order/cancelReplace", replace + "&newClientOrderId=lower")))
+                .isEqualTo(-1101);
+        assertThat(trader.send("POST", "order/cancelReplace", replace)
+                        .json()
+                        .at("/newOrderResponse/clientOrderId")
+                        .asText())
+                .isEqualTo("upper");
+    }
+
     private static void tradeAt(final String price) {
         other.send("POST", "order", limit("SELL", "1", price, ""));
         assertThat(trader.send("POST", "order", limit("BUY", "1", price, "")).text("status"))

@@ -116,6 +116,44 @@ class SpotApiRetryTest {
         assertThat(id(again)).isEqualTo(id(placed));
     }
 
+    @Test
+    void shouldTryAgainAListThatWasRefusedForLackOfFunds() {
+        final String list = "symbol=DEC22USD&side=SELL&quantity=6000&price=110&stopPrice=10&listClientOrderId=poor";
+        assertThat(trader.send("POST", "order", limit("SELL", "6000", "120", ""))
+                        .status())
+                .isEqualTo(200);
+        assertThat(trader.send("POST", "order/oco", list).text("msg")).contains("insufficient balance");
+        final long answeredMs = System.currentTimeMillis();
+        trader.send("DELETE", "openOrders", "symbol=DEC22USD");
+
+        final Answer placed = trader.sendAt(timestampAfter(answeredMs), "POST", "order/oco", list);
+
+        assertThat(placed.text("listOrderStatus")).isEqualTo("EXECUTING");
+        assertThat(trader.send("GET", "openOrders", "symbol=DEC22USD").json()).hasSize(2);
+    }
+
+    @Test
+    void shouldRecogniseAListByTheIdOfAnyOfItsOrders() {
+        final String list = "symbol=DEC22USD&side=SELL&quantity=1&price=55&stopPrice=10&stopClientOrderId=only";
+        final Answer first = trader.send("POST", "order/oco", list);
+        other.send("POST", "order", limit("BUY", "1", "55", ""));
+
+        final Answer again = trader.sendAt(System.currentTimeMillis() + AHEAD_MS, "POST", "order/oco", list);
+
+        assertThat(again.text("orderListId")).isEqualTo(first.text("orderListId"));
+        assertThat(again.text("listOrderStatus")).isEqualTo("ALL_DONE");
+    }
+
+    @Test
+    void shouldRecogniseASaleByAmountThatEmptiedTheBook() {
+        other.send("POST", "order", limit("BUY", "1", "52", ""));
+        final String sale = "symbol=DEC22USD&side=SELL&type=MARKET&quoteOrderQty=52&newClientOrderId=all";
+        final Answer first = trader.send("POST", "order", sale);
+
+        assertThat(first.text("status")).isEqualTo("FILLED");
+        assertThat(id(trader.send("POST", "order", sale))).isEqualTo(id(first));
+    }
+
     private static long id(final Answer answer) {
         return answer.json().path("orderId").asLong();
     }
