@@ -99,6 +99,10 @@
         <choice name="massQuote" description="Placed by MassQuote; not accepted in a command">2</choice>
         <choice name="rejectIfTriggered" description="WOULD_TRIGGER instead of triggering at once; needs encoding version 7">3</choice>
         <choice name="pending" description="Waits for the entry of its list to fill; not accepted in a command">4</choice>
+        <choice name="persistent" description="Of a stop: it lasts until it is filled, and shrinks as its take profit fills; needs encoding version 9">5</choice>
+        <choice name="keepOnDisconnect" description="Cancel-on-disconnect leaves it open; needs encoding version 9">6</choice>
+        <choice name="interrupted" description="Triggered, then stopped by the price collar; only in snapshots">7</choice>
+        <choice name="standby" description="A triggered stop-loss that stays out of the order book; only in snapshots">8</choice>
     </set>
     <enum name="OrderStatus" encodingType="uint8">
         <validValue name="NEW">1</validValue>
@@ -172,6 +176,7 @@
         <validValue name="WAITING" description="For its trigger">2</validValue>
         <validValue name="TRIGGERED" description="In the queue of those whose turn comes next">3</validValue>
         <validValue name="PENDING" description="Waits for the entry of its list to fill">4</validValue>
+        <validValue name="STANDBY" description="A triggered stop-loss that waits for liquidity within its price">5</validValue>
     </enum>
     <enum name="ListType" encodingType="uint8" description="How the orders of a list depend on each other">
         <validValue name="OCO" description="A pair: one cancels the other">1</validValue>

@@ -344,7 +344,8 @@
     <sbe:message name="OrderAmended" id="44" description="oldLeaves leave the level oldPrice. If the priority was kept,
         newLeaves are at that level in its stead, in the same place of the queue; if not, the order is out of the book and
         Trade, OrderRested or OrderCancelled follow. The exchange itself amends the exits of a list as their entry fills: the first
-        amendment of a pending order wakes it up.">
+        amendment of a pending order that does not keep its priority wakes it up. It also shrinks a persistent stop as its take
+        profit fills, and takes a stop-loss out of the book to wait for liquidity: then nothing follows.">
         <field name="origin" id="1" type="origin"/>
         <field name="orderId" id="2" type="uint64"/>
         <field name="account" id="3" type="uint64"/>
@@ -385,7 +386,7 @@
         <field name="clientListId" id="14" type="clientOrderId" sinceVersion="4"/>
     </sbe:message>
     <sbe:message name="OrderTriggered" id="47" sinceVersion="1" description="A waiting order enters the market: Trade, OrderRested
-        or OrderCancelled follow, as after OrderAccepted">
+        or OrderCancelled follow, as after OrderAccepted, unless it has to wait for liquidity or for the end of a halt">
         <field name="orderId" id="1" type="uint64"/>
         <field name="account" id="2" type="uint64"/>
         <field name="accountSequence" id="3" type="int64"/>

@@ -194,7 +194,7 @@
         <field name="side" id="3" type="Side"/>
         <field name="timeInForce" id="4" type="TimeInForce" description="Of both: GTC, GTD or DAY"/>
         <field name="selfTradePrevention" id="5" type="SelfTradePrevention" description="Of both; null: cancel newest"/>
-        <field name="flags" id="6" type="OrderFlags" description="postOnly: of the limit order; reduceOnly: of both; rejectIfTriggered: of the stop"/>
+        <field name="flags" id="6" type="OrderFlags" description="postOnly: of the limit order; reduceOnly, keepOnDisconnect: of both; rejectIfTriggered, persistent: of the stop"/>
         <field name="quantity" id="7" type="int64"/>
         <field name="limitPrice" id="8" type="int64" description="Sell: above stopPrice; buy: below"/>
         <field name="stopPrice" id="9" type="int64"/>

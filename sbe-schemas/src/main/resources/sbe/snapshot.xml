@@ -5,7 +5,8 @@
   Order of messages: SnapshotHeader; then in this order and each sorted as stated: FeeTierState, AssetState,
   InstrumentState (by id), PrincipalState (by key), AccountState (by id), ApiKeyState (by id), BalanceState (by account,
   asset), OrderState (by instrument: bids then asks, best price first, then queue order; then those that wait for their
-  trigger by order id; then the triggered in the order of their queue; then the pending by order id), DepositState (by id), RequestState (by the
+  trigger by order id; then the triggered in the order of their queue; then those on standby, and the pending, each by
+  order id), DepositState (by id), RequestState (by the
   tick of 2^20 ns that validUntil lies in; within one in the order of the machine's list, which restoring them in this order
   makes anew), PositionState (by account, instrument), OpenConnectionState (by account, id), WithdrawalRulesState (by asset),
   WithdrawalCounterState, OpenWithdrawalState (by id), WithdrawalDayState (by account, asset), RetentionState, ConsumerState
@@ -15,12 +16,12 @@
   MakerFillState (by account, instrument, slot); SnapshotEnd. One message is one Aeron
   fragment; all are fixed blocks.
   Until encoding version 3 is switched on, snapshots are written as version 2: without what schema version 2 added. Version 4,
-  with what schema version 3 added, comes with encoding version 5; version 5 with encoding version 7, and 6 with 8.
+  with what schema version 3 added, comes with encoding version 5; version 5 with encoding version 7, 6 with 8, and 7 with 9.
   The state hash, algorithm 1, is ChainHash over all messages from SnapshotHeader up to SnapshotEnd, not included, starting
   from 0; SnapshotEnd carries it as the checksum.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.unidatum.exchange.sbe.snapshot" id="4" version="5" semanticVersion="1.5"
+                   package="io.unidatum.exchange.sbe.snapshot" id="4" version="6" semanticVersion="1.6"
                    description="Snapshot" byteOrder="littleEndian" headerType="messageHeader">
     <xi:include href="common-types.xml"/>
 
@@ -236,6 +237,8 @@
         <field name="listType" id="4" type="ListType"/>
         <field name="listSize" id="5" type="uint8"/>
         <field name="clientListId" id="6" type="clientOrderId"/>
+        <field name="exemptKey" id="7" type="uint64" sinceVersion="6" presence="optional"
+               description="Of an exit that its entry pays for: the API key that placed it; 0 for none"/>
     </sbe:message>
     <sbe:message name="VolumeTierState" id="26" sinceVersion="5" description="One for each tier, once volumes are counted">
         <field name="minVolume" id="1" type="int64" description="0: not earned by volume"/>

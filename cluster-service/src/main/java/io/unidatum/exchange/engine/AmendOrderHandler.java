@@ -1,14 +1,15 @@
 package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.protocol.OrderTerms;
+import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.OrderPlace;
-import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.order.AmendOrderDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /**
  * AmendOrder: a smaller quantity at the same price in place; anything else out of the book and in again. An order that
- * waits for its trigger goes on waiting, unless its new trigger has been reached.
+ * waits for its trigger goes on waiting, unless its new trigger has been reached. An exit that is tied to other
+ * orders can change its prices, but not its quantity.
  */
 final class AmendOrderHandler implements CommandHandler {
     private final AmendOrderDecoder decoder = new AmendOrderDecoder();
@@ -40,10 +41,12 @@ final class AmendOrderHandler implements CommandHandler {
         final EngineOrder order = decoder.orderId() != 0
                 ? state.openOrders.get(account, decoder.orderId())
                 : state.openOrders.get(account, clientOrderId.read(decoder.buffer(), idOffset));
-        if (order == null || order.waitingPlace == OrderPlace.TRIGGERED) {
+        if (order == null
+                || order.waitingPlace == OrderPlace.TRIGGERED
+                        && !execution.stopLosses().isStopLoss(order)) {
             return RejectReason.UNKNOWN_ORDER;
         }
-        if (order.isTied() || newStopPrice() != 0 && !state.knowsVersion2()) {
+        if (order.isTied() && !isMove(order) || newStopPrice() != 0 && !state.knowsVersion2()) {
             return RejectReason.UNSUPPORTED;
         }
         if (state.retention.isOrderEntrySuspended() && !isReductionInPlace(order)) {
@@ -57,6 +60,12 @@ final class AmendOrderHandler implements CommandHandler {
             reason = checkAccess(order, command.now());
         }
         return reason == RejectReason.NONE ? amend(order, command, outcome) : reason;
+    }
+
+    private boolean isMove(final EngineOrder order) {
+        return state.knowsVersion9()
+                && OrderListRules.mayMove(order)
+                && (decoder.newQuantity() == 0 || decoder.newQuantity() == order.quantity());
     }
 
     private RejectReason checkValues(final EngineOrder order) {
@@ -79,11 +88,21 @@ final class AmendOrderHandler implements CommandHandler {
             }
         }
         final long stopPrice = newStopPrice();
-        final boolean mayHaveStopPrice =
-                order.waitingPlace != null && order.type != OrderType.TRAILING_STOP && stopPrice > 0;
+        final boolean mayHaveStopPrice = order.waitingPlace != null
+                && OrderTypes.hasStopPrice(order.type)
+                && stopPrice > 0
+                && !wouldUndoTrigger(order);
         return stopPrice == 0 || mayHaveStopPrice && stopPrice % instrument.tickSize == 0
                 ? RejectReason.NONE
                 : RejectReason.INVALID_STOP_PRICE;
+    }
+
+    /** A trigger is final: afterwards, a new stop price only moves the protection price, and must have been reached. */
+    private boolean wouldUndoTrigger(final EngineOrder order) {
+        final long lastPrice = order.instrument.lastPrice;
+        return order.has(OrderFlag.SUSPENDED)
+                && newStopTicks(order) != order.stopTicks
+                && (order.isBuy() ? newStopPrice() > lastPrice : newStopPrice() < lastPrice);
     }
 
     private RejectReason checkChange(final EngineOrder order) {
@@ -126,10 +145,15 @@ final class AmendOrderHandler implements CommandHandler {
         if (ticks == Money.OVERFLOW) {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
-        if (state.knowsVersion6() && !order.isMarket() && order.instrument.isTooSmall(ticks, newLots(order))) {
+        if (state.knowsVersion6()
+                && !order.isMarket()
+                && !order.isTied()
+                && order.instrument.isTooSmall(ticks, newLots(order))) {
             return RejectReason.ORDER_TOO_SMALL;
         }
-        if (newStopTicks(order) != order.stopTicks && order.wouldTriggerAt(newStopTicks(order))) {
+        if (newStopTicks(order) != order.stopTicks
+                && !order.has(OrderFlag.PENDING | OrderFlag.SUSPENDED)
+                && order.wouldTriggerAt(newStopTicks(order))) {
             return RejectReason.WOULD_TRIGGER;
         }
         final boolean inPlace = isReductionInPlace(order);
@@ -139,17 +163,16 @@ final class AmendOrderHandler implements CommandHandler {
                 && MarketAccess.wouldTake(order.instrument, order.side(), ticks)) {
             return RejectReason.POST_ONLY_WOULD_TAKE;
         }
-        if (leaves > oldLeaves || ticks > order.price()) {
-            final RejectReason reason = riskRules.checkAmended(order, ticks, newLots(order), leaves);
-            if (reason != RejectReason.NONE) {
-                return reason;
-            }
+        final RejectReason reason = checkLimits(order, ticks, leaves);
+        if (reason != RejectReason.NONE) {
+            return reason;
         }
-        final long hold = order.holdFor(ticks, leaves);
+        final EngineOrder holder = order.holder();
+        final long hold = order.isTied() ? order.tiedHoldAt(ticks) : order.holdFor(ticks, leaves);
         if (hold == Money.OVERFLOW) {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
-        if (hold - order.hold > account.available(order.heldAsset())) {
+        if (hold - holder.hold > account.available(order.heldAsset())) {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
         if (leaves > oldLeaves && order.mayRest && !order.instrument.hasRoomFor(order, leaves - oldLeaves)) {
@@ -157,14 +180,24 @@ final class AmendOrderHandler implements CommandHandler {
         }
 
         // Whoever does more than reduce an order answers for all of it: else a key could spend through others' orders.
-        final Budget budget = inPlace ? order.budget : state.budgets.of(account, command.actor(), order.heldAsset());
-        if (!Budget.covers(budget, budget == order.budget ? hold - order.hold : hold, command.now())) {
+        final boolean keepsBudget = inPlace || isExempt(order, command);
+        final Budget budget =
+                keepsBudget ? order.budget : state.budgets.of(account, command.actor(), order.heldAsset());
+        // The hold of such an exit can still grow with its entry, which another key's limit could not refuse.
+        final boolean isUnbounded = budget != null && budget != order.budget && order.openEntry() != null;
+        if (isUnbounded || !Budget.covers(budget, budget == order.budget ? hold - holder.hold : hold, command.now())) {
             return RejectReason.SPENDING_LIMIT;
         }
-        account.hold(order.heldAsset(), hold - order.hold);
+        account.hold(order.heldAsset(), hold - holder.hold);
         account.countOrder(command.now());
-        order.hold(hold);
+        holder.hold(hold);
         order.chargeTo(budget);
+        if (order.linked != null) {
+            order.linked.chargeTo(budget);
+        }
+        if (order.list != null && leaves > oldLeaves) {
+            order.list.exemptKey = 0;
+        }
         order.quantityLots += leaves - oldLeaves;
         if (order.waitingPlace != null) {
             change(order, ticks, leaves, outcome);
@@ -174,6 +207,30 @@ final class AmendOrderHandler implements CommandHandler {
             replace(order, ticks, leaves, outcome);
         }
         return RejectReason.NONE;
+    }
+
+    private RejectReason checkLimits(final EngineOrder order, final long ticks, final long leaves) {
+        if (!order.isTied()) {
+            return leaves > order.leaves() || ticks > order.price()
+                    ? riskRules.checkAmended(order, ticks, newLots(order), leaves)
+                    : RejectReason.NONE;
+        }
+        final RejectReason reason = OrderListRules.checkMove(order, ticks, newStopTicks(order));
+        if (reason != RejectReason.NONE || ticks <= order.price()) {
+            return reason;
+        }
+        // An exit is judged at the size that its entry can still give it.
+        final EngineOrder entry = order.has(OrderFlag.PENDING) ? null : order.openEntry();
+        final long lots = order.quantityLots + (entry == null ? 0 : entry.leaves());
+        return riskRules.checkOrder(order.account, order.instrument, lots, order.instrument.notional(ticks, lots));
+    }
+
+    /** Whether the order is an exit that this key's entry has paid for, and that does not grow. */
+    private boolean isExempt(final EngineOrder order, final Command command) {
+        return order.list != null
+                && order.list.exemptKey != 0
+                && order.list.exemptKey == command.actor()
+                && newLots(order) <= order.quantityLots;
     }
 
     private void reduce(final EngineOrder order, final long leaves, final Outcome outcome) {
@@ -195,20 +252,33 @@ final class AmendOrderHandler implements CommandHandler {
         execution.execute(order, outcome);
     }
 
-    /** Changes an order that waits for its trigger. */
+    /** Changes an order outside the book. */
     private void change(final EngineOrder order, final long ticks, final long leaves, final Outcome outcome) {
         final long oldTicks = order.price();
         final long oldLeaves = order.leaves();
         final TriggerBook triggers = order.instrument.triggers;
         final long stopTicks = newStopTicks(order);
-        triggers.remove(order);
+        final boolean isOnStandby = order.waitingPlace == OrderPlace.STANDBY;
+        final boolean awaitsTrigger = order.waitingPlace == OrderPlace.WAITING
+                || stopTicks != order.stopTicks && !order.has(OrderFlag.PENDING | OrderFlag.SUSPENDED);
+        if (awaitsTrigger || isOnStandby) {
+            triggers.remove(order);
+        } else {
+            triggers.resize(order, leaves);
+        }
         order.stopTicks = stopTicks;
         order.reopen(ticks, leaves);
-        triggers.add(order);
+        if (awaitsTrigger) {
+            triggers.add(order);
+            execution.cascade().electIfReached(order);
+        } else if (isOnStandby) {
+            triggers.addStandby(order);
+            execution.cascade().resume(order.instrument);
+        }
         state.openQuantities.recount(order);
-        events.amended(order, oldTicks, oldLeaves, oldLeaves, false);
+        // Readers take an amendment that loses priority as the sign that a pending order has woken up.
+        events.amended(order, oldTicks, oldLeaves, oldLeaves, order.has(OrderFlag.PENDING));
         outcome.order(order, order.openStatus());
-        execution.cascade().electIfReached(order);
     }
 
     /** The new price in ticks; a market order's follows its trigger. OVERFLOW if that is no price. */

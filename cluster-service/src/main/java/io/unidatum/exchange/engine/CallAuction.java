@@ -11,10 +11,16 @@ final class CallAuction {
     private final MarketEvents events;
     private final TradeSettlement settlement;
     private final ExchangeState state;
+    private final AuctionEntrants entrants;
     private long lowest;
     private long highest;
 
-    CallAuction(final MarketEvents events, final TradeSettlement settlement, final ExchangeState state) {
+    CallAuction(
+            final MarketEvents events,
+            final TradeSettlement settlement,
+            final ExchangeState state,
+            final OrderExecution execution) {
+        entrants = new AuctionEntrants(state, execution);
         this.state = state;
         this.events = events;
         this.settlement = settlement;
@@ -22,6 +28,7 @@ final class CallAuction {
 
     /** Trades everything that crosses, and returns whether anything was traded. */
     boolean uncross(final Instrument instrument) {
+        entrants.enter(instrument);
         final long tradesBefore = state.nextTradeId;
         lowest = Long.MAX_VALUE;
         highest = 0;
@@ -39,6 +46,7 @@ final class CallAuction {
                 }
             }
         } while (instrument.book.isCrossed());
+        entrants.leave(instrument);
         return state.nextTradeId != tradesBefore;
     }
 

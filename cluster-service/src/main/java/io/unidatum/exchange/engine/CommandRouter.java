@@ -88,7 +88,7 @@ final class CommandRouter {
         final MassCancellation cancellation = new MassCancellation(state, execution);
         final RecordStateHashHandler stateHash = new RecordStateHashHandler(snapshotWriter, admin);
         final MarketStatus market =
-                new MarketStatus(state, markets, new CallAuction(markets, settlement, state), execution);
+                new MarketStatus(state, markets, new CallAuction(markets, settlement, state, execution), execution);
         execution.market(market);
         genesis = new GenesisHandler(state, admin, accounts);
         connectionWatch = new ConnectionWatch(state, protection, cancellation);

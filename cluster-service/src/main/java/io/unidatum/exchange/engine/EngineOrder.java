@@ -3,6 +3,7 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.book.Prevention;
 import io.unidatum.exchange.protocol.OrderTypes;
+import io.unidatum.exchange.sbe.common.ListType;
 import io.unidatum.exchange.sbe.common.OrderPlace;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.OrderType;
@@ -93,6 +94,21 @@ final class EngineOrder extends TradingOrder implements Timed {
         return linked != null && linked.id < id;
     }
 
+    /** The order that holds the funds for this one: itself, or the first leg of its pair. */
+    EngineOrder holder() {
+        return isSecondLeg() ? linked : this;
+    }
+
+    /** Whether this accepted order waits, or has waited, for the entry of its list. */
+    boolean isExit() {
+        return list != null && list.type != ListType.OCO && id != list.listId;
+    }
+
+    /** The open entry that can still enlarge this exit; null if there is none. */
+    EngineOrder openEntry() {
+        return list == null ? null : holder().list.entry;
+    }
+
     /** Whether market-maker protection counts and cancels it: a level of a mass quote, or a lone post-only order. */
     boolean isQuote() {
         return has(OrderFlag.MASS_QUOTE | OrderFlag.POST_ONLY)
@@ -108,7 +124,11 @@ final class EngineOrder extends TradingOrder implements Timed {
 
     /** Whether it would rather be rejected than triggered at once, and the last price has reached this trigger. */
     boolean wouldTriggerAt(final long ticks) {
-        final long last = instrument.lastPrice / instrument.tickSize;
+        return wouldTriggerAt(ticks, instrument.lastPrice / instrument.tickSize);
+    }
+
+    /** As above, for another last price in ticks. */
+    boolean wouldTriggerAt(final long ticks, final long last) {
         return has(OrderFlag.REJECT_IF_TRIGGERED)
                 && isConditional()
                 && last != 0
@@ -209,13 +229,30 @@ final class EngineOrder extends TradingOrder implements Timed {
             return leaves() == 0 ? 0 : quoteAmount - makerNotional - takerNotional - fee;
         }
         final long promised = list == null ? 0 : list.promisedLots;
-        final long own = needWith(promised);
-        return linked == null || isSecondLeg() ? own : Math.max(own, linked.needWith(promised));
+        final long own = needWith(price(), promised);
+        return linked == null || isSecondLeg() ? own : Math.max(own, linked.needWith(linked.price(), promised));
     }
 
-    private long needWith(final long promisedLots) {
+    /** What the {@link #holder} of a tied order must hold if this one moves to a price; OVERFLOW beyond 63 bits. */
+    long tiedHoldAt(final long ticks) {
+        final long promised = list == null ? 0 : holder().list.promisedLots;
+        final long own = needWith(ticks, promised);
+        if (own == Money.OVERFLOW || holdFor(ticks, leaves()) == Money.OVERFLOW) {
+            return Money.OVERFLOW;
+        }
+        return linked == null ? own : Math.max(own, linked.needWith(linked.price(), promised));
+    }
+
+    /** Takes or releases funds so that the order holds exactly its worst case. */
+    void rehold() {
+        final long needed = worstHold();
+        account.hold(heldAsset(), needed - hold);
+        hold(needed);
+    }
+
+    private long needWith(final long ticks, final long promisedLots) {
         final long lots = (has(OrderFlag.PENDING) ? 0 : leaves()) + promisedLots;
-        return isBuy() ? holdFor(price(), lots) : instrument.quantity(lots);
+        return isBuy() ? holdFor(ticks, lots) : instrument.quantity(lots);
     }
 
     /**

@@ -39,7 +39,7 @@ final class Exits {
         if (order.isBuy() && !exit.isBuy()) {
             final long bought = grows ? lots : Math.min(lots, exit.quantityLots - part.promisedLots);
             part.promisedLots += bought;
-            rehold(exit);
+            exit.rehold();
         }
         if (grows || order.leaves() == 0) {
             part.dueLots = grows ? part.dueLots + lots : part.promisedLots;
@@ -71,6 +71,19 @@ final class Exits {
             noted.offerLong(part.entry.id);
             part.entry = null;
         }
+    }
+
+    /** Makes a stop-loss the first exit, in place of a take profit that is about to end. */
+    void promote(final EngineOrder stop, final EngineOrder takeProfit) {
+        final ListPart former = takeProfit.list;
+        stop.list.entry = former.entry;
+        stop.list.promisedLots = former.promisedLots;
+        stop.list.dueLots = former.dueLots;
+        if (former.entry != null) {
+            former.entry.list.exit = stop;
+            former.entry = null;
+        }
+        noted.offerLong(stop.id);
     }
 
     /** Does what follows from all that was noted. The outcome takes it if it ends the command's own order. */
@@ -111,7 +124,7 @@ final class Exits {
         if (second != null) {
             grow(second, lots);
         }
-        rehold(exit);
+        exit.rehold();
         announce(exit, oldLeaves);
         if (second != null) {
             announce(second, oldLeavesOfSecond);
@@ -157,13 +170,7 @@ final class Exits {
 
     /** Frees what an exit held for more than is awake. Its terms stay: the event is for the balance. */
     private void release(final EngineOrder exit) {
-        rehold(exit);
+        exit.rehold();
         events.amended(exit, exit.price(), exit.leaves(), exit.leaves(), exit.isResting());
-    }
-
-    private static void rehold(final EngineOrder exit) {
-        final long hold = exit.worstHold();
-        exit.account.hold(exit.heldAsset(), hold - exit.hold);
-        exit.hold(hold);
     }
 }

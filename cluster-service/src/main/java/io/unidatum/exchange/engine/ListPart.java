@@ -24,5 +24,8 @@ final class ListPart {
     /** Of them, those that wake up before the command ends. */
     long dueLots;
 
+    /** The API key whose entry paid for this exit, and which can therefore move it outside its limits; 0 for none. */
+    long exemptKey;
+
     ListPart nextInPool;
 }

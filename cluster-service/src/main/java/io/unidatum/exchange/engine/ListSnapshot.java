@@ -1,6 +1,5 @@
 package io.unidatum.exchange.engine;
 
-import io.unidatum.exchange.sbe.common.ListType;
 import io.unidatum.exchange.sbe.snapshot.ListedOrderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ListedOrderStateEncoder;
 import java.util.ArrayList;
@@ -37,10 +36,14 @@ final class ListSnapshot {
                 .listId(part.listId)
                 .promisedQuantity(order.instrument.quantity(part.promisedLots))
                 .listType(part.type)
-                .listSize((short) part.size);
+                .listSize((short) part.size)
+                .exemptKey(part.exemptKey);
         part.clientListId.write(
                 output.buffer(), encoder.offset() + ListedOrderStateEncoder.clientListIdEncodingOffset());
-        output.emit(ListedOrderStateEncoder.BLOCK_LENGTH);
+        output.emit(
+                output.version() < SnapshotWriter.WITH_LASTING_STOPS
+                        ? ListedOrderStateEncoder.exemptKeyEncodingOffset()
+                        : ListedOrderStateEncoder.BLOCK_LENGTH);
     }
 
     void read(final DirectBuffer buffer, final int block, final int blockLength, final int version) {
@@ -49,11 +52,12 @@ final class ListSnapshot {
         SnapshotReader.check(order != null, "a list has an unknown order");
         final ListPart part = state.orderPool.enlist(order, decoder.listType(), decoder.listSize());
         part.listId = decoder.listId();
+        part.exemptKey = version < ListedOrderStateDecoder.exemptKeySinceVersion() ? 0 : decoder.exemptKey();
         part.promisedLots = decoder.promisedQuantity() / order.instrument.lotSize;
         part.clientListId.read(buffer, block + ListedOrderStateDecoder.clientListIdEncodingOffset());
         // An entry never outlasts the command that parts it from its exit.
         final EngineOrder entry = state.openOrders.get(part.listId);
-        if (part.type != ListType.OCO && order.id == part.listId + 1 && entry != null) {
+        if (order.isExit() && !order.isSecondLeg() && entry != null) {
             SnapshotReader.check(entry.list != null, "an exit's entry is in no list");
             entry.list.exit = order;
             part.entry = entry;

@@ -61,6 +61,12 @@ final class MarketStatus {
             final long durationNs,
             final FixedText reason,
             final boolean byCommand) {
+        if (status == InstrumentStatus.OPEN
+                && instrument.status != InstrumentStatus.AUCTION
+                && instrument.triggers.isInterrupted()) {
+            // Only an auction moves the collar. Without one, the same order would halt the instrument again.
+            change(instrument, InstrumentStatus.AUCTION, 0, reason, byCommand);
+        }
         final boolean uncrosses = instrument.status == InstrumentStatus.AUCTION && trades(status);
         final boolean hasTraded = uncrosses && auction.uncross(instrument);
         final long until = durationNs == 0 ? Deadlines.NEVER : state.time + durationNs;

@@ -61,7 +61,7 @@ final class NewOcoHandler implements CommandHandler {
                 instrument,
                 OrderType.LIMIT,
                 decoder.limitPrice(),
-                decoder.flags().getRaw() & ~OrderFlag.REJECT_IF_TRIGGERED,
+                decoder.flags().getRaw() & ~(OrderFlag.REJECT_IF_TRIGGERED | OrderFlag.PERSISTENT),
                 command);
         final OrderType stopType = decoder.stopLimitPrice() == 0 ? OrderType.STOP : OrderType.STOP_LIMIT;
         final int stopFlags = decoder.flags().getRaw() & ~OrderFlag.POST_ONLY;
@@ -98,7 +98,10 @@ final class NewOcoHandler implements CommandHandler {
                 decoder.quantity() / instrument.lotSize);
         order.special = true;
         order.flags = flags;
-        order.prevention(SelfTrades.prevention(decoder.selfTradePrevention()));
+        order.prevention(
+                order.has(OrderFlag.PERSISTENT)
+                        ? SelfTrades.ofStopLoss(decoder.selfTradePrevention())
+                        : SelfTrades.prevention(decoder.selfTradePrevention()));
         order.guarded(order.has(OrderFlag.REDUCE_ONLY));
         order.expireTime = OrderDraft.expireTime(decoder.timeInForce(), decoder.expireTime(), command.now());
         return order;
@@ -160,6 +163,9 @@ final class NewOcoHandler implements CommandHandler {
                 return RejectReason.NOTIONAL_OVERFLOW;
             }
             stopLeg.reopen(ticks, stopLeg.leaves());
+        }
+        if (!OrderListRules.staysFunded(stopLeg, stopLeg.price(), limitLeg.price())) {
+            return RejectReason.INVALID_OCO;
         }
         RejectReason reason = riskRules.check(limitLeg);
         if (reason == RejectReason.NONE) {

@@ -123,6 +123,9 @@ final class NewOrderListHandler implements CommandHandler {
                         && !(OrderListRules.mayBePending(lead) && OrderListRules.mayBePending(orders[size - 1]))) {
             return RejectReason.UNSUPPORTED;
         }
+        if (entry != null && entry.has(OrderFlag.PERSISTENT)) {
+            return RejectReason.UNSUPPORTED;
+        }
         RejectReason reason = drafts[0].check(orders[0], command.now());
         for (int i = 1; i < size && reason == RejectReason.NONE; i++) {
             reason = entry == null ? drafts[i].check(stop, command.now()) : checkExit(i);
@@ -223,6 +226,8 @@ final class NewOrderListHandler implements CommandHandler {
             }
             if (i == 0 || !isPaidByEntry()) {
                 acceptance.charge(orders[i], command);
+            } else if (state.knowsVersion9()) {
+                orders[i].list.exemptKey = command.actor();
             }
         }
         for (int i = 0; i < size; i++) {

@@ -31,7 +31,8 @@ final class NewOrderRules {
     static int knownFlags(final ExchangeState state) {
         return OrderFlag.POST_ONLY
                 | OrderFlag.REDUCE_ONLY
-                | (state.knowsVersion7() ? OrderFlag.REJECT_IF_TRIGGERED : 0);
+                | (state.knowsVersion7() ? OrderFlag.REJECT_IF_TRIGGERED : 0)
+                | (state.knowsVersion9() ? OrderFlag.PERSISTENT | OrderFlag.KEEP_ON_DISCONNECT : 0);
     }
 
     /** Every enumeration holds a value that there is. */
@@ -88,6 +89,9 @@ final class NewOrderRules {
 
     /** Whether type, time in force and flags go together. */
     static boolean isSupported(final NewOrderDecoder order) {
+        if (order.flags().persistent() && !OrderTypes.stopsLoss(order.orderType())) {
+            return false;
+        }
         return OrderTerms.isSupported(
                 order.orderType(),
                 order.timeInForce(),

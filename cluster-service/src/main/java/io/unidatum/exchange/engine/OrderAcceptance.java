@@ -36,7 +36,9 @@ final class OrderAcceptance {
     void identify(final EngineOrder order, final Command command, final ClientOrderId clientOrderId) {
         order.id = state.nextOrderId++;
         order.acceptedTime = command.now();
-        order.connectionId = state.connections.known(order.account, command.connectionId());
+        order.connectionId = order.has(OrderFlag.KEEP_ON_DISCONNECT)
+                ? 0
+                : state.connections.known(order.account, command.connectionId());
         order.clientOrderId.copy(clientOrderId);
     }
 

@@ -2,6 +2,7 @@ package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.book.PriceLevel;
+import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
@@ -116,6 +117,12 @@ final class OrderDraft {
         if (state.openOrders.get(order.account, clientOrderId) != null) {
             return RejectReason.DUPLICATE_CLIENT_ORDER_ID;
         }
+        if (state.knowsVersion9() && order.wouldTriggerAt(order.stopTicks, immediateTicks(entry))) {
+            return RejectReason.WOULD_TRIGGER;
+        }
+        if (state.knowsVersion9() && OrderTypes.stopsLoss(order.type)) {
+            order.prevention(SelfTrades.ofStopLoss(decoder.selfTradePrevention()));
+        }
         if (order.isMarket()) {
             final long ticks = Protection.ticks(
                     order.instrument, order.side(), order.isConditional() ? order.stopTicks : entry.price());
@@ -128,10 +135,20 @@ final class OrderDraft {
         return riskRules.checkAmended(order, order.price(), order.leaves(), openLots);
     }
 
+    /** The price of an entry's first trade if it trades on arrival, otherwise 0. */
+    private static long immediateTicks(final EngineOrder entry) {
+        return !entry.isConditional() && MarketAccess.wouldTake(entry.instrument, entry.side(), entry.price())
+                ? entry.instrument.book.best(entry.side().opposite()).price()
+                : 0;
+    }
+
     private void addTerms(final EngineOrder order, final long now) {
         order.special = true;
         order.flags = decoder.flags().getRaw();
-        order.prevention(SelfTrades.prevention(decoder.selfTradePrevention()));
+        order.prevention(
+                order.has(OrderFlag.PERSISTENT)
+                        ? SelfTrades.ofStopLoss(decoder.selfTradePrevention())
+                        : SelfTrades.prevention(decoder.selfTradePrevention()));
         order.guarded(order.has(OrderFlag.REDUCE_ONLY));
         order.iceberg(decoder.displayQuantity() / order.instrument.lotSize);
         order.stopTicks = decoder.stopPrice() / order.instrument.tickSize;

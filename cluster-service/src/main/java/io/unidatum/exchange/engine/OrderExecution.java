@@ -14,6 +14,7 @@ final class OrderExecution implements MarketResumption {
     private final SpecialOrderEvents specialEvents;
     private final TriggerCascade cascade;
     private final Exits exits;
+    private final StopLosses stopLosses;
     private final MakerProtections protections;
     private MarketStatus market;
     /** What the last self-trade took off the order in hand. */
@@ -29,7 +30,8 @@ final class OrderExecution implements MarketResumption {
         this.specialEvents = specialEvents;
         exits = new Exits(state, events, this);
         protections = new MakerProtections(state, firmEvents, new MassCancellation(state, this));
-        cascade = new TriggerCascade(specialEvents, this, exits);
+        stopLosses = new StopLosses(state, events, exits);
+        cascade = new TriggerCascade(state, events, specialEvents, this, exits);
     }
 
     TriggerCascade cascade() {
@@ -38,6 +40,10 @@ final class OrderExecution implements MarketResumption {
 
     MakerProtections protections() {
         return protections;
+    }
+
+    StopLosses stopLosses() {
+        return stopLosses;
     }
 
     Exits exits() {
@@ -127,13 +133,38 @@ final class OrderExecution implements MarketResumption {
         } else if (placement == Placement.SELF_TRADE) {
             cancelSelfTrade(order, outcome);
         } else if (PriceCollar.hasStopped(order, worstTicks)) {
-            cancel(order, CancelReason.PRICE_COLLAR, outcome);
-            market.haltByCollar(instrument);
+            stopAtCollar(order, outcome);
+        } else if (order.special && stopLosses.needsStandby(order)) {
+            stopLosses.standBy(order);
+            outcome.order(order, order.openStatus());
         } else if (order.mayRest) {
             rest(order, outcome);
         } else {
-            cancel(order, remainderReason(order, placement), outcome);
+            cancelRemainder(order, outcome);
         }
+    }
+
+    /** Halts the instrument. A triggered order waits for the auction that reopens it; any other is cancelled. */
+    private void stopAtCollar(final EngineOrder order, final Outcome outcome) {
+        final Instrument instrument = order.instrument;
+        // In the auction, the rest of a partly filled market entry could trade with its own take profit.
+        final boolean hasWokenExits = order.isMarket()
+                && order.list != null
+                && order.list.exit != null
+                && order.leaves() != order.quantityLots;
+        if (state.knowsVersion9() && order.isConditional() && !hasWokenExits) {
+            instrument.triggers.addInterrupted(order);
+            state.openQuantities.recount(order);
+            outcome.order(order, order.openStatus());
+        } else {
+            cancel(order, CancelReason.PRICE_COLLAR, outcome);
+        }
+        market.haltByCollar(instrument);
+    }
+
+    /** Cancels what could not be matched of an order that cannot rest. */
+    void cancelRemainder(final EngineOrder order, final Outcome outcome) {
+        cancel(order, remainderReason(order), outcome);
     }
 
     /**
@@ -167,9 +198,7 @@ final class OrderExecution implements MarketResumption {
     /** Takes a quantity off an order that stays open, which the book has done already if it rests. */
     void reduced(final EngineOrder order, final CancelReason reason, final long lots, final long displayedLots) {
         order.quantityLots -= lots;
-        final long hold = order.worstHold();
-        order.account.hold(order.heldAsset(), hold - order.hold);
-        order.hold(hold);
+        order.rehold();
         if (order.registered) {
             state.openQuantities.recount(order);
         }
@@ -208,6 +237,9 @@ final class OrderExecution implements MarketResumption {
             final long lots,
             final long displayedLots,
             final Outcome outcome) {
+        if (order.linked != null && stopLosses.outlivesCancel(order.linked, reason)) {
+            stopLosses.detach(order);
+        }
         order.account.hold(order.heldAsset(), -order.hold);
         order.hold(0);
         events.cancelled(order, reason, wasResting, lots, displayedLots);
@@ -286,6 +318,9 @@ final class OrderExecution implements MarketResumption {
         }
         events.rested(order);
         outcome.order(order, order.openStatus());
+        if (order.instrument.triggers.hasStandby() && order.instrument.status == InstrumentStatus.OPEN) {
+            cascade.resume(order.instrument);
+        }
     }
 
     private void register(final EngineOrder order) {
@@ -295,10 +330,12 @@ final class OrderExecution implements MarketResumption {
         }
     }
 
-    private static CancelReason remainderReason(final EngineOrder order, final Placement placement) {
+    private static CancelReason remainderReason(final EngineOrder order) {
         if (!order.isMarket()) {
             return CancelReason.IOC_REMAINDER;
         }
-        return placement == Placement.NO_LIQUIDITY ? CancelReason.NO_LIQUIDITY : CancelReason.PROTECTION_PRICE;
+        return order.instrument.book.best(order.side().opposite()) == null
+                ? CancelReason.NO_LIQUIDITY
+                : CancelReason.PROTECTION_PRICE;
     }
 }

@@ -16,5 +16,17 @@ final class OrderFlag {
     /** Waits for the entry of its list to fill; not accepted in a command. */
     static final int PENDING = OrderFlagsEncoder.pending(NONE, true);
 
+    static final int PERSISTENT = OrderFlagsEncoder.persistent(NONE, true);
+    static final int KEEP_ON_DISCONNECT = OrderFlagsEncoder.keepOnDisconnect(NONE, true);
+
+    /** Triggered, and back at the head of the queue because the collar stopped it; not accepted in a command. */
+    static final int INTERRUPTED = OrderFlagsEncoder.interrupted(NONE, true);
+
+    /** A triggered stop-loss that waits for liquidity outside the order book; not accepted in a command. */
+    static final int STANDBY = OrderFlagsEncoder.standby(NONE, true);
+
+    /** Either bit marks an order outside the book whose trigger has already been reported. */
+    static final int SUSPENDED = INTERRUPTED | STANDBY;
+
     private OrderFlag() {}
 }

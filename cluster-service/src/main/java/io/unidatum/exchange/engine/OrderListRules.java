@@ -1,7 +1,9 @@
 package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.protocol.OrderTypes;
+import io.unidatum.exchange.sbe.common.ListType;
 import io.unidatum.exchange.sbe.common.OrderType;
+import io.unidatum.exchange.sbe.order.RejectReason;
 
 /** Which orders go together in a list. Of two that cancel each other, the stop comes second; without one it is null. */
 final class OrderListRules {
@@ -30,20 +32,58 @@ final class OrderListRules {
 
     /** Whether a pair's prices are on the right sides of each other. */
     static boolean areApart(final EngineOrder first, final EngineOrder stop) {
-        return isBetter(first, level(first), stop.stopTicks);
+        return isBetter(first, level(first), stop.stopTicks) && staysFunded(stop, stop.price(), first.price());
+    }
+
+    /** A pair of buys shares one hold, so the take profit must cost less than the part of the stop that it replaces. */
+    static boolean staysFunded(final EngineOrder stop, final long ticks, final long takeProfitTicks) {
+        return !stop.has(OrderFlag.PERSISTENT) || !stop.isBuy() || ticks > takeProfitTicks;
+    }
+
+    /** Whether the prices of a tied order can be amended: those of exits, and of a pair with a persistent stop. */
+    static boolean mayMove(final EngineOrder order) {
+        return order.isExit()
+                || order.has(OrderFlag.PERSISTENT)
+                || order.linked != null && order.linked.has(OrderFlag.PERSISTENT);
+    }
+
+    /** Checks the new prices of a tied order, in ticks, against its entry and its other leg. */
+    static RejectReason checkMove(final EngineOrder order, final long ticks, final long stopTicks) {
+        final long level = order.isConditional() ? stopTicks : ticks;
+        final EngineOrder entry = order.openEntry();
+        // A stop-loss that is awake may pass its entry's price, to lock in a profit.
+        final boolean isBoundByEntry = entry != null
+                && order.list.type == ListType.BRACKET
+                && (order.has(OrderFlag.PENDING) || takesProfit(order));
+        if (isBoundByEntry && !isExitOf(order, level, entry)) {
+            return RejectReason.INVALID_EXIT;
+        }
+
+        final EngineOrder other = order.linked;
+        if (other == null) {
+            return RejectReason.NONE;
+        }
+        final boolean apart = order.isSecondLeg()
+                ? isBetter(order, level(other), level) && staysFunded(order, ticks, other.price())
+                : isBetter(order, level, level(other)) && staysFunded(other, other.price(), ticks);
+        return apart ? RejectReason.NONE : RejectReason.INVALID_OCO;
     }
 
     /** Whether an order closes what an entry opens: with a profit if it waits for a better price, else with a loss. */
     static boolean isExitOf(final EngineOrder exit, final EngineOrder entry) {
+        return isExitOf(exit, level(exit), entry);
+    }
+
+    private static boolean isExitOf(final EngineOrder exit, final long level, final EngineOrder entry) {
         final long opened = entry.type == OrderType.MARKET
                 ? entry.instrument.book.best(entry.side().opposite()).price()
                 : level(entry);
         return exit.side() != entry.side()
                 && (OrderTypes.stopsLoss(exit.type)
-                        ? isBetter(exit, opened, exit.stopTicks)
+                        ? isBetter(exit, opened, level)
                         : takesProfit(exit)
-                                && isBetter(exit, level(exit), opened)
-                                && (entry.isMarket() || isBetter(exit, level(exit), entry.price())));
+                                && isBetter(exit, level, opened)
+                                && (entry.isMarket() || isBetter(exit, level, entry.price())));
     }
 
     /** The price that an order waits for, in ticks. */

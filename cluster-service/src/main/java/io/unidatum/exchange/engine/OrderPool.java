@@ -42,6 +42,7 @@ final class OrderPool {
         part.entry = null;
         part.promisedLots = 0;
         part.dueLots = 0;
+        part.exemptKey = 0;
         order.special = true;
         order.list = part;
         return part;

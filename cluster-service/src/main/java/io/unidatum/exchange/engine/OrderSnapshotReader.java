@@ -124,6 +124,7 @@ final class OrderSnapshotReader {
                 instrument.triggers.add(order);
             }
             case TRIGGERED -> instrument.triggers.addElected(order);
+            case STANDBY -> instrument.triggers.addStandby(order);
             case PENDING -> instrument.triggers.addPending(order);
             default -> check(false, "an order is neither in a book nor waiting");
         }

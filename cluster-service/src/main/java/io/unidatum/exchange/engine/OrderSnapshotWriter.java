@@ -8,7 +8,8 @@ import java.util.List;
 
 /**
  * Writes the open orders of an instrument: bids then asks, best price first, then in the order of the queue; then those
- * that wait for their trigger by id; then the triggered in the order of their queue; then the pending.
+ * that wait for their trigger by id; then the triggered in the order of their queue; then those on standby; then
+ * the pending.
  */
 final class OrderSnapshotWriter {
     private final OrderStateEncoder encoder = new OrderStateEncoder();
@@ -27,6 +28,7 @@ final class OrderSnapshotWriter {
             order(elected);
             elected = TriggerBook.behind(elected);
         }
+        instrument.triggers.standby().forEach(this::order);
         pending.forEach(this::order);
     }
 

@@ -27,4 +27,9 @@ final class SelfTrades {
             case SBE_UNKNOWN -> null;
         };
     }
+
+    /** As above for a stop-loss, which by default does not give way to the orders of its own firm. */
+    static Prevention ofStopLoss(final SelfTradePrevention value) {
+        return value == SelfTradePrevention.NULL_VAL ? Prevention.CANCEL_OLDEST : prevention(value);
+    }
 }

@@ -94,7 +94,7 @@ final class SnapshotReader {
             case DepositStateDecoder.TEMPLATE_ID -> DepositStateDecoder.BLOCK_LENGTH;
             case SpendingLimitStateDecoder.TEMPLATE_ID -> SpendingLimitStateDecoder.BLOCK_LENGTH;
             case ChargedOrderStateDecoder.TEMPLATE_ID -> ChargedOrderStateDecoder.BLOCK_LENGTH;
-            case ListedOrderStateDecoder.TEMPLATE_ID -> ListedOrderStateDecoder.BLOCK_LENGTH;
+            case ListedOrderStateDecoder.TEMPLATE_ID -> ListedOrderStateDecoder.exemptKeyEncodingOffset();
             case VolumeTierStateDecoder.TEMPLATE_ID -> VolumeTierStateDecoder.BLOCK_LENGTH;
             case MarketFeesStateDecoder.TEMPLATE_ID -> MarketFeesStateDecoder.BLOCK_LENGTH;
             case FirmVolumeStateDecoder.TEMPLATE_ID -> FirmVolumeStateDecoder.BLOCK_LENGTH;

@@ -19,6 +19,8 @@ final class SnapshotWriter {
     /** The first with sub-accounts. */
     static final int WITH_FIRMS = 6;
 
+    static final int WITH_LASTING_STOPS = 7;
+
     private static final int WITH_LISTS_AND_LIMITS = 5;
 
     private final ExchangeState state;
@@ -82,10 +84,13 @@ final class SnapshotWriter {
 
     /**
      * Each is written once an encoding version is switched on: the first three with that of the same number, the fourth
-     * with the fifth, the fifth with the seventh, the sixth with the eighth. So an older log still gives the same
-     * state hashes.
+     * with the fifth, the fifth with the seventh, the sixth with the eighth, the seventh with the ninth. So an older
+     * log still gives the same state hashes.
      */
     private int version() {
+        if (state.knowsVersion9()) {
+            return WITH_LASTING_STOPS;
+        }
         if (state.knowsVersion8()) {
             return WITH_FIRMS;
         }

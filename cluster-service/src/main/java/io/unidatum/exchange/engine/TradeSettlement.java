@@ -69,6 +69,9 @@ final class TradeSettlement implements MatchListener<EngineOrder>, AuctionListen
         if (taker.special && taker.list != null) {
             execution.exits().onFill(taker, lots);
         }
+        final StopLosses stopLosses = execution.stopLosses();
+        final EngineOrder makersStop = maker.special ? stopLosses.shrinkStopOf(maker, lots) : null;
+        final EngineOrder takersStop = taker.special ? stopLosses.shrinkStopOf(taker, lots) : null;
         state.feeAccount().addAvailable(instrument.quote, makerFee + takerFee);
         instrument.traded(ticks);
         if (state.knowsVersion2()) {
@@ -90,10 +93,16 @@ final class TradeSettlement implements MatchListener<EngineOrder>, AuctionListen
                 takerFee,
                 auction,
                 state.fees.volumeAsset() == 0 ? 0 : volumes.count(maker, taker, quantity, notional));
-        if (maker.special && maker.linked != null) {
+        if (makersStop != null) {
+            stopLosses.reportShrunk(makersStop, lots);
+        }
+        if (takersStop != null) {
+            stopLosses.reportShrunk(takersStop, lots);
+        }
+        if (maker.special && maker.linked != null && makersStop == null) {
             cancelOtherLeg(maker, taker);
         }
-        if (taker.special && taker.linked != null) {
+        if (taker.special && taker.linked != null && takersStop == null) {
             cancelOtherLeg(taker, maker);
         }
     }
@@ -133,7 +142,11 @@ final class TradeSettlement implements MatchListener<EngineOrder>, AuctionListen
     public void onSelfTrade(
             final EngineOrder maker, final EngineOrder taker, final long makerQuantity, final long takerQuantity) {
         if (takerQuantity == 0) {
-            execution.end(maker, CancelReason.SELF_TRADE, true, null);
+            if (execution.stopLosses().outlivesSelfTrade(maker, taker)) {
+                execution.stopLosses().withdraw(maker);
+            } else {
+                execution.end(maker, CancelReason.SELF_TRADE, true, null);
+            }
             return;
         }
         final long displayed = maker.instrument.book.withdrawn(maker.side());

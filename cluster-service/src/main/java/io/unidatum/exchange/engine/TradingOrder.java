@@ -62,7 +62,7 @@ abstract class TradingOrder extends BookOrder {
 
     EngineOrder nextOfAccount;
     EngineOrder nextInPool;
-    /** WAITING, TRIGGERED or PENDING; null otherwise: see {@link EngineOrder#place()}. */
+    /** WAITING, TRIGGERED, STANDBY or PENDING; null otherwise: see {@link EngineOrder#place()}. */
     OrderPlace waitingPlace;
 
     /** The other leg, while one cancels the other. */

@@ -1,16 +1,19 @@
 package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.book.BookSide;
+import io.unidatum.exchange.book.MatchingBook;
+import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.OrderPlace;
 import io.unidatum.exchange.sbe.common.OrderType;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.agrona.collections.LongArrayList;
 
 /**
  * The orders of one instrument that wait for their trigger, and the queue of those that have been elected and whose
- * turn has not come. Prices are in ticks.
+ * turn has not come, and the stop-losses on standby. Prices are in ticks.
  *
  * <p>Rising orders (stops to buy, take-profits to sell) wait for the last price to be at their trigger or above,
  * falling ones (stops to sell, take-profits to buy) for it to be there or below.
@@ -20,6 +23,11 @@ final class TriggerBook {
     private final TriggerHeap falling = new TriggerHeap(false);
     private final TrailingStops trailingSells = new TrailingStops(true, falling);
     private final TrailingStops trailingBuys = new TrailingStops(false, rising);
+    private final TriggerHeap standbySells = new TriggerHeap(true);
+    private final TriggerHeap standbyBuys = new TriggerHeap(false);
+    /** Kept here because every order that comes to rest reads it. */
+    private int standbyCount;
+
     private EngineOrder firstElected;
     private EngineOrder lastElected;
     private long buyLotsToRest;
@@ -41,6 +49,15 @@ final class TriggerBook {
 
     boolean hasElected() {
         return firstElected != null;
+    }
+
+    boolean hasStandby() {
+        return standbyCount != 0;
+    }
+
+    /** Whether the queue begins with an order that the price collar has stopped. */
+    boolean isInterrupted() {
+        return firstElected != null && firstElected.has(OrderFlag.INTERRUPTED);
     }
 
     boolean mayTrailAnother(final Account account) {
@@ -74,18 +91,43 @@ final class TriggerBook {
         count(order, order.leaves());
     }
 
+    /** Lets a triggered stop-loss wait for liquidity. */
+    void addStandby(final EngineOrder order) {
+        order.waitingPlace = OrderPlace.STANDBY;
+        standbyHeap(order).add(order);
+        standbyCount++;
+        count(order, order.leaves());
+    }
+
+    /** Returns an order that the price collar has stopped to the head of the queue. */
+    void addInterrupted(final EngineOrder order) {
+        order.flags |= OrderFlag.INTERRUPTED;
+        order.waitingPlace = OrderPlace.TRIGGERED;
+        order.nextTriggered = firstElected;
+        if (firstElected == null) {
+            lastElected = order;
+        } else {
+            firstElected.previousTriggered = order;
+        }
+        firstElected = order;
+        count(order, order.leaves());
+    }
+
     /** Gives an order another open quantity where it stands. */
     void resize(final EngineOrder order, final long lots) {
         count(order, lots - order.leaves());
         order.reopen(order.price(), lots);
     }
 
-    /** Takes an order out, whether it waits, is pending or has been elected. */
+    /** Takes an order out, whether it waits, is pending, has been elected or is on standby. */
     void remove(final EngineOrder order) {
         if (order.waitingPlace == OrderPlace.WAITING) {
             stopWaiting(order);
         } else if (order.waitingPlace == OrderPlace.TRIGGERED) {
             unlink(order);
+        } else if (order.waitingPlace == OrderPlace.STANDBY) {
+            standbyHeap(order).remove(order);
+            standbyCount--;
         }
         order.waitingPlace = null;
         count(order, -order.leaves());
@@ -138,6 +180,24 @@ final class TriggerBook {
         return firstElected;
     }
 
+    /** The order to execute next: one on standby that the book can serve, else the first elected; null for none. */
+    EngineOrder next(final MatchingBook<EngineOrder> book) {
+        EngineOrder order = served(standbySells, book.best(BookSide.BUY));
+        if (order == null) {
+            order = served(standbyBuys, book.best(BookSide.SELL));
+        }
+        return order == null ? firstElected : order;
+    }
+
+    /** Adds the ids of the orders on standby, by priority, and then those of the queue. */
+    void collectTriggered(final LongArrayList ids) {
+        collect(standbySells, ids);
+        collect(standbyBuys, ids);
+        for (EngineOrder order = firstElected; order != null; order = order.nextTriggered) {
+            ids.addLong(order.id);
+        }
+    }
+
     /** The elected order behind another; null if that is the last. */
     static EngineOrder behind(final EngineOrder order) {
         return order.nextTriggered;
@@ -145,15 +205,49 @@ final class TriggerBook {
 
     /** All that wait, by id, in a new list. */
     List<EngineOrder> waiting() {
-        final List<EngineOrder> waiting = new ArrayList<>(rising.size() + falling.size());
-        for (int i = 0; i < rising.size(); i++) {
-            waiting.add(rising.get(i));
+        return byId(rising, falling);
+    }
+
+    /** All that are on standby, by id, in a new list. */
+    List<EngineOrder> standby() {
+        return byId(standbySells, standbyBuys);
+    }
+
+    private static List<EngineOrder> byId(final TriggerHeap... heaps) {
+        final List<EngineOrder> orders = new ArrayList<>();
+        for (final TriggerHeap heap : heaps) {
+            for (int i = 0; i < heap.size(); i++) {
+                orders.add(heap.get(i));
+            }
         }
-        for (int i = 0; i < falling.size(); i++) {
-            waiting.add(falling.get(i));
+        orders.sort(Comparator.comparingLong(order -> order.id));
+        return orders;
+    }
+
+    /** Empties and refills the heap, since its layout is not the same on a node that has loaded a snapshot. */
+    private static void collect(final TriggerHeap heap, final LongArrayList ids) {
+        EngineOrder taken = null;
+        while (heap.size() != 0) {
+            final EngineOrder order = heap.get(0);
+            heap.remove(order);
+            ids.addLong(order.id);
+            order.nextTriggered = taken;
+            taken = order;
         }
-        waiting.sort(Comparator.comparingLong(order -> order.id));
-        return waiting;
+        while (taken != null) {
+            final EngineOrder order = taken;
+            taken = order.nextTriggered;
+            order.nextTriggered = null;
+            heap.add(order);
+        }
+    }
+
+    private static EngineOrder served(final TriggerHeap standby, final PriceLevel bestOpposite) {
+        return bestOpposite == null ? null : standby.peek(bestOpposite.price());
+    }
+
+    private TriggerHeap standbyHeap(final EngineOrder order) {
+        return order.isBuy() ? standbyBuys : standbySells;
     }
 
     private void stopWaiting(final EngineOrder order) {

@@ -1,6 +1,8 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.sbe.common.CancelReason;
+import io.unidatum.exchange.sbe.common.InstrumentStatus;
 
 /**
  * Lets orders wait for their trigger, elects them when the last price reaches it, and works their queues off at the end
@@ -8,6 +10,8 @@ import io.unidatum.exchange.sbe.common.CancelReason;
  * more stack than a single one.
  */
 final class TriggerCascade {
+    private final ExchangeState state;
+    private final OrderEvents orderEvents;
     private final SpecialOrderEvents events;
     private final OrderExecution execution;
     private final Exits exits;
@@ -19,7 +23,14 @@ final class TriggerCascade {
 
     private Instrument last;
 
-    TriggerCascade(final SpecialOrderEvents events, final OrderExecution execution, final Exits exits) {
+    TriggerCascade(
+            final ExchangeState state,
+            final OrderEvents orderEvents,
+            final SpecialOrderEvents events,
+            final OrderExecution execution,
+            final Exits exits) {
+        this.state = state;
+        this.orderEvents = orderEvents;
         this.events = events;
         this.execution = execution;
         this.exits = exits;
@@ -47,7 +58,7 @@ final class TriggerCascade {
 
     /** Marks an instrument whose queue may go on. */
     void resume(final Instrument instrument) {
-        if (instrument.inCascade || !instrument.triggers.hasElected()) {
+        if (instrument.inCascade || !(instrument.triggers.hasElected() || instrument.triggers.hasStandby())) {
             return;
         }
         instrument.inCascade = true;
@@ -69,11 +80,11 @@ final class TriggerCascade {
         exits.catchUp(outcome);
         while (first != null) {
             final Instrument instrument = first;
-            EngineOrder order = instrument.triggers.firstElected();
-            while (order != null && OrderRules.letsTriggeredIn(instrument)) {
+            EngineOrder order = instrument.triggers.next(instrument.book);
+            while (order != null && mayRun(instrument)) {
                 fire(order, outcome);
                 exits.catchUp(outcome);
-                order = instrument.triggers.firstElected();
+                order = instrument.triggers.next(instrument.book);
             }
             first = instrument.nextInCascade;
             last = first == null ? null : last;
@@ -82,34 +93,62 @@ final class TriggerCascade {
         }
     }
 
-    private void fire(final EngineOrder order, final Outcome outcome) {
-        final Instrument instrument = order.instrument;
-        instrument.triggers.remove(order);
+    /** Executes an order from the queue or from standby. */
+    void fire(final EngineOrder order, final Outcome outcome) {
+        if (!order.isConditional() && order.isMarket() && state.knowsVersion9()) {
+            measureBand(order);
+        }
+        order.instrument.triggers.remove(order);
         if (!order.isConditional()) {
             execution.execute(order, unasked);
             return;
         }
-        exits.onExit(order.isSecondLeg() ? order.linked : order);
-        long ticks = order.price();
-        if (order.isMarket()) {
-            ticks = Protection.ticks(instrument, order.side(), order.stopTicks);
-            if (order.isBuy()) {
-                // Its hold was for the price that it had from the beginning.
-                ticks = ticks == Money.OVERFLOW ? order.price() : Math.min(ticks, order.price());
-            }
+        if (!order.has(OrderFlag.SUSPENDED)) {
+            trigger(order, outcome);
         }
-        order.reopen(ticks, order.leaves());
-        if (order.linked != null) {
+        order.flags &= ~OrderFlag.INTERRUPTED;
+        execution.execute(order, order.id == outcome.orderId ? outcome : unasked);
+    }
+
+    /** A post-only instrument would cancel most triggered orders, so from encoding version 9 on they wait. */
+    private boolean mayRun(final Instrument instrument) {
+        return state.knowsVersion9()
+                ? instrument.status == InstrumentStatus.OPEN
+                : OrderRules.letsTriggeredIn(instrument);
+    }
+
+    private void trigger(final EngineOrder order, final Outcome outcome) {
+        exits.onExit(order.holder());
+        order.reopen(order.isMarket() ? protectionFrom(order, order.stopTicks) : order.price(), order.leaves());
+        if (order.linked != null && !execution.stopLosses().outlivesTrigger(order.linked)) {
             takeOver(order, outcome);
         } else {
-            final long hold = order.worstHold();
-            order.account.hold(order.heldAsset(), hold - order.hold);
-            order.hold(hold);
+            order.rehold();
         }
         events.triggered(order);
         // An exit would otherwise meet the rest of its own entry in the order book.
         exits.catchUp(outcome);
-        execution.execute(order, order.id == outcome.orderId ? outcome : unasked);
+    }
+
+    /** Gives a market order that has waited for its entry the protection price of the present order book. */
+    private void measureBand(final EngineOrder order) {
+        final PriceLevel best = order.instrument.book.best(order.side().opposite());
+        final long oldTicks = order.price();
+        final long ticks = best == null ? oldTicks : protectionFrom(order, best.price());
+        if (ticks != oldTicks) {
+            order.reopen(ticks, order.leaves());
+            order.rehold();
+            orderEvents.amended(order, oldTicks, order.leaves(), order.leaves(), true);
+        }
+    }
+
+    /** A buy never gets a higher price than the one that it holds funds for. */
+    private static long protectionFrom(final EngineOrder order, final long referenceTicks) {
+        final long ticks = Protection.ticks(order.instrument, order.side(), referenceTicks);
+        if (!order.isBuy()) {
+            return ticks;
+        }
+        return ticks == Money.OVERFLOW ? order.price() : Math.min(ticks, order.price());
     }
 
     /** The triggered leg takes what it needs out of the pair's hold; the other leg ends, and releases the rest. */

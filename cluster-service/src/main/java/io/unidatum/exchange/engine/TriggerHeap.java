@@ -55,16 +55,20 @@ final class TriggerHeap {
 
     /** Removes and returns the first order if a price reaches its trigger; null if there is none. */
     EngineOrder take(final long ticks) {
-        if (size == 0 || !isReached(orders[0], ticks)) {
-            return null;
+        final EngineOrder first = peek(ticks);
+        if (first != null) {
+            remove(first);
         }
-        final EngineOrder first = orders[0];
-        remove(first);
         return first;
     }
 
+    /** As {@link #take}, but leaves the order in the heap. */
+    EngineOrder peek(final long ticks) {
+        return size != 0 && isReached(orders[0], ticks) ? orders[0] : null;
+    }
+
     boolean isReached(final EngineOrder order, final long ticks) {
-        return rising ? order.stopTicks <= ticks : order.stopTicks >= ticks;
+        return rising ? level(order) <= ticks : level(order) >= ticks;
     }
 
     private void place(final int index, final EngineOrder order) {
@@ -112,9 +116,14 @@ final class TriggerHeap {
     }
 
     private boolean isBefore(final EngineOrder a, final EngineOrder b) {
-        if (a.stopTicks != b.stopTicks) {
-            return rising == a.stopTicks < b.stopTicks;
+        if (level(a) != level(b)) {
+            return rising == level(a) < level(b);
         }
         return a.id < b.id;
+    }
+
+    /** An order on standby waits for the other side of the book to reach its own price. */
+    private static long level(final EngineOrder order) {
+        return order.has(OrderFlag.STANDBY) ? order.price() : order.stopTicks;
     }
 }

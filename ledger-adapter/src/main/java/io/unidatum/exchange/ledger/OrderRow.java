@@ -19,10 +19,13 @@ final class OrderRow {
     long stopPrice;
     long triggeredAtNs;
 
-    /** Whether it was amended, which an order that waits for its entry is only when it wakes up. */
+    /** Whether an amendment cost it its priority, which is how an order that waits for its entry wakes up. */
     boolean isAwake;
 
     boolean hasRested;
+
+    /** Whether it was triggered or left the order book, and has not rested since. */
+    boolean awaitsBook;
 
     long filledQuantity;
     long filledNotional;
@@ -65,6 +68,11 @@ final class OrderRow {
         lastSequence = sequence;
         updatedAtNs = timeNs;
         return this;
+    }
+
+    void rest() {
+        hasRested = true;
+        awaitsBook = false;
     }
 
     /** Replaces the total quantity. */

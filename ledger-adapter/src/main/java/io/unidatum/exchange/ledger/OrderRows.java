@@ -28,16 +28,16 @@ final class OrderRows {
           status = CASE WHEN d.status = 0 THEN o.status ELSE d.status::smallint END,
           cancel_reason = CASE WHEN d.cancel_reason = 0 THEN o.cancel_reason ELSE d.cancel_reason::smallint END,
           flags = o.flags & ~d.cleared_flags::integer,
-          awaits_book = o.awaits_book AND d.has_rested = 0,
+          awaits_book = d.awaits_book = 1 OR o.awaits_book AND d.has_rested = 0,
           last_sequence = d.sequence,
           updated_at = time_of_micros(d.updated_at)
-        FROM unnest(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) AS d
+        FROM unnest(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) AS d
           (order_id, price, quantity, taken_off, reduced_quantity, stop_price, triggered_at, filled_quantity,
-           filled_notional, fee, status, cancel_reason, sequence, updated_at, cleared_flags, has_rested)
+           filled_notional, fee, status, cancel_reason, sequence, updated_at, cleared_flags, has_rested, awaits_book)
         WHERE o.order_id = d.order_id AND o.created_at >= time_of_micros(?) AND o.created_at < time_of_micros(?)
         """;
 
-    private static final int CHANGED_COLUMNS = 16;
+    private static final int CHANGED_COLUMNS = 17;
     private static final int PENDING = OrderFlagsEncoder.pending((short) 0, true);
 
     private final Long2ObjectHashMap<OrderRow> rowByOrderId = new Long2ObjectHashMap<>();
@@ -172,7 +172,8 @@ final class OrderRows {
                         row.lastSequence,
                         TimeUnit.NANOSECONDS.toMicros(row.updatedAtNs),
                         row.isAwake ? PENDING : 0,
-                        row.hasRested ? 1 : 0);
+                        row.hasRested ? 1 : 0,
+                        row.awaitsBook ? 1 : 0);
     }
 
     private void encodeCreated(final OrderRow row) {
@@ -211,7 +212,7 @@ final class OrderRows {
         }
         encodeTerms(row);
         encodeList(row.list);
-        created.putBoolean((row.flags & PENDING) != 0 && !row.hasRested);
+        created.putBoolean(row.awaitsBook || (row.flags & PENDING) != 0 && !row.hasRested);
     }
 
     private void encodeList(final OrderListing list) {

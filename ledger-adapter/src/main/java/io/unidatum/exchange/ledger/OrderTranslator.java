@@ -71,7 +71,10 @@ final class OrderTranslator {
         final OrderRow row = batch.orders.change(event.orderId()).touch(sequence, time);
         row.price = event.newPrice();
         row.amendQuantity(event.newQuantity());
-        row.isAwake = true;
+        if (event.priorityKept() != BooleanType.TRUE) {
+            row.isAwake = true;
+            row.awaitsBook |= event.instrumentSequence() != 0;
+        }
         final long newStopPrice = event.newStopPrice();
         if (newStopPrice != OrderAmendedDecoder.newStopPriceNullValue()) {
             row.stopPrice = newStopPrice;
@@ -126,6 +129,7 @@ final class OrderTranslator {
         row.stopPrice = event.stopPrice();
         row.price = event.price();
         row.triggeredAtNs = time;
+        row.awaitsBook = true;
         addStatusChange(batch, sequence, time, event.account(), event.orderId(), OrderStatus.NEW.value());
         setHeldAsset(
                 batch,

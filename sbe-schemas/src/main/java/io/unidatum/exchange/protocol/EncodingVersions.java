@@ -30,7 +30,7 @@ public final class EncodingVersions {
     public static final int LASTING_STOPS = 9;
 
     /** The last version of snapshots; each begins with the switch to a version of the events' encoding. */
-    public static final int LAST_SNAPSHOT = 6;
+    public static final int LAST_SNAPSHOT = 7;
 
     private EncodingVersions() {}
 }

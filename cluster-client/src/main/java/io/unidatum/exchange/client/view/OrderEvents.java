@@ -112,18 +112,16 @@ final class OrderEvents {
         changes.accountChanged(amended.account(), amended.accountSequence());
         final OrderView order = state.orders.get(amended.orderId());
         if (order != null) {
-            if (amended.priorityKept() == BooleanType.TRUE) {
+            final boolean keepsPriority = amended.priorityKept() == BooleanType.TRUE;
+            if (!keepsPriority) {
+                state.restingOrders(order).remove(order);
+                chargeAmended(order, amended);
+            } else if (amended.instrumentSequence() != 0) {
                 final long displayed = amended.newDisplayed();
                 order.displayed(
                         displayed == OrderAmendedDecoder.newDisplayedNullValue() ? amended.newLeaves() : displayed);
-            } else {
-                state.restingOrders(order).remove(order);
             }
-            if (amended.priorityKept() != BooleanType.TRUE
-                    && !order.specialTerms().list().isExit(order.orderId())) {
-                charge(order, amended.origin().actor());
-            }
-            if (order.isPending()) {
+            if (order.isPending() && !keepsPriority) {
                 order.wake(changes.sequence);
             }
             order.terms(amended.newPrice(), amended.newQuantity(), amended.newLeaves());
@@ -164,6 +162,20 @@ final class OrderEvents {
         }
         changes.setHeldAsset(
                 reduced.account(), reduced.instrumentId(), reduced.side(), reduced.available(), reduced.held());
+    }
+
+    private void chargeAmended(final OrderView order, final OrderAmendedDecoder amended) {
+        final boolean goesOnStandby = amended.instrumentSequence() != 0
+                && amended.newPrice() == amended.oldPrice()
+                && amended.newLeaves() == amended.oldLeaves();
+        if (goesOnStandby || order.specialTerms().list().isExit(order.orderId())) {
+            return;
+        }
+        charge(order, amended.origin().actor());
+        final OrderView otherLeg = state.orders.get(order.specialTerms().linkedOrderId());
+        if (otherLeg != null && otherLeg.isOpen()) {
+            charge(otherLeg, amended.origin().actor());
+        }
     }
 
     private void charge(final OrderView order, final long apiKeyId) {

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.client.view;
 
+import io.unidatum.exchange.protocol.ExitOptions;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.protocol.SpecialTerms;
 import io.unidatum.exchange.sbe.common.CancelReason;
@@ -38,6 +39,7 @@ public final class OrderView {
     private boolean reduceOnly;
     private boolean massQuote;
     private boolean rejectIfTriggered;
+    private ExitOptions exitOptions = ExitOptions.NONE;
     private SpecialTerms specialTerms = SpecialTerms.NONE;
     private boolean waiting;
     private boolean pending;
@@ -167,6 +169,10 @@ public final class OrderView {
         return reduceOnly;
     }
 
+    public ExitOptions exitOptions() {
+        return exitOptions;
+    }
+
     public boolean massQuote() {
         return massQuote;
     }
@@ -253,6 +259,7 @@ public final class OrderView {
         this.massQuote = flags.massQuote();
         this.rejectIfTriggered = flags.rejectIfTriggered();
         this.pending = flags.pending();
+        this.exitOptions = ExitOptions.of(flags.getRaw());
     }
 
     void wake(final long sequence) {

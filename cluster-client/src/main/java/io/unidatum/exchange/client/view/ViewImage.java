@@ -235,7 +235,9 @@ final class ViewImage {
                 given(order.trailingOffset()),
                 given(order.trailingRate()),
                 given(order.linkedOrderId())));
-        if (order.place() == OrderPlace.BOOK) {
+        if (order.place() == OrderPlace.BOOK
+                || order.flags().interrupted()
+                || order.flags().standby()) {
             view.triggeredBefore();
         }
         view.touched(state.time, state.sequence);

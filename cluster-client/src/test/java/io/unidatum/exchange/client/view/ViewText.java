@@ -85,7 +85,8 @@ public final class ViewText {
                 + " notional " + order.filledNotional() + " fee " + order.fee() + " " + order.status()
                 + " accepted at " + order.acceptedTime() + " " + order.selfTradePrevention() + " post "
                 + order.postOnly() + " reduce " + order.reduceOnly() + " quote " + order.massQuote() + " waiting "
-                + order.isWaiting() + " pending " + order.isPending() + " charged " + chargedKey(order) + " "
+                + order.isWaiting() + " pending " + order.isPending() + " " + order.exitOptions() + " charged "
+                + chargedKey(order) + " "
                 + terms(view, order);
     }
 

@@ -34,7 +34,7 @@ final class OrderAsOf {
         notional = row.getLong("begin_notional");
         fee = row.getLong("begin_fee");
         isPending =
-                latest.details().pending() || latest.list().isExit(latest.orderId()) && !row.getBoolean("was_amended");
+                latest.details().pending() || latest.list().isExit(latest.orderId()) && !row.getBoolean("was_woken");
     }
 
     /** Applies the next step, and returns what happened, with the order as the step left it. */
@@ -66,8 +66,8 @@ final class OrderAsOf {
                         step.sequence());
             }
             case 4 -> {
-                kind = isPending ? Kind.TRIGGERED : Kind.REPLACED;
-                isPending = false;
+                kind = isPending && !step.flag() ? Kind.TRIGGERED : Kind.REPLACED;
+                isPending &= step.flag();
                 price = step.price();
                 quantity = step.quantity();
             }

@@ -28,7 +28,7 @@ record OrderSteps(List<Step> steps, long until) {
                 FROM trades WHERE taker_account = a.account_id AND trade_id >= ? ORDER BY trade_id LIMIT ?)
               UNION ALL
               (SELECT 4, sequence, order_id, amended_at, 0, new_price, new_quantity, coalesce(new_stop_price, 0), 0,
-                  false
+                  priority_kept
                 FROM order_amendments WHERE account_id = a.account_id AND sequence > ? ORDER BY sequence LIMIT ?)
               UNION ALL
               (SELECT 5, sequence, order_id, reduced_at, 0, 0, quantity, 0, 0, false
@@ -51,7 +51,7 @@ record OrderSteps(List<Step> steps, long until) {
      * @param price of a fill, or the new one.
      * @param quantity filled, the new total, or taken off.
      * @param notional of a fill; the new trigger price of an amendment, 0 if it has none.
-     * @param flag of a fill: in an auction; of the last kind: triggered.
+     * @param flag of a fill: in an auction; of an amendment: priority kept; of the last kind: triggered.
      */
     record Step(
             int kind,

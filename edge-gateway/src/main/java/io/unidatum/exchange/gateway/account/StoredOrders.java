@@ -22,7 +22,9 @@ final class StoredOrders {
               CASE WHEN before.sequence IS NOT NULL THEN before.quantity - reduced.since_amended
                 WHEN after.sequence IS NOT NULL THEN after.quantity + reduced.until_amended
                 ELSE o.quantity + reduced.until_amended END AS begin_quantity,
-              coalesce(before.price, after.price, o.price) AS begin_price, before.sequence IS NOT NULL AS was_amended,
+              coalesce(before.price, after.price, o.price) AS begin_price,
+              EXISTS (SELECT FROM order_amendments
+                WHERE order_id = o.order_id AND sequence <= before.sequence AND NOT priority_kept) AS was_woken,
               filled.quantity AS begin_filled, filled.notional AS begin_notional, filled.fee AS begin_fee
             FROM (SELECT $columns, accepted_sequence FROM orders WHERE order_id = ANY (?)) o
             LEFT JOIN LATERAL (

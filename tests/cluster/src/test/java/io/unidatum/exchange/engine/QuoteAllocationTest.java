@@ -106,7 +106,9 @@ class QuoteAllocationTest {
                 List.of(
                         OrderMessage.limit(Side.BUY, "0.1", "100.05").apply(c),
                         OrderMessage.limit(Side.SELL, "0", "100.1").apply(c),
-                        OrderMessage.stop(Side.SELL, "0", "99.99").apply(c)));
+                        OrderMessage.stop(Side.SELL, "0", "99.99")
+                                .flags(random.nextBoolean() ? OrderFlag.PERSISTENT : 0)
+                                .apply(c)));
     }
 
     private static byte[] quote(final Commands c, final Random random) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.book.BookOrder;
 import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.book.PriceLevel;
+import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.OrderPlace;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -24,6 +25,9 @@ final class Invariants {
         final Set<Long> ids = new HashSet<>();
         for (final Instrument instrument : state.instruments.sorted()) {
             checkNotCrossed(instrument, context);
+            assertThat(instrument.status == InstrumentStatus.OPEN && instrument.triggers.next(instrument.book) != null)
+                    .as("%s: a triggered order waits although it could trade", context)
+                    .isFalse();
             final List<EngineOrder> open = openOrders(instrument);
             state.openOrders.forEach(order -> {
                 if (order.instrument == instrument && order.place() == OrderPlace.PENDING) {
@@ -93,6 +97,7 @@ final class Invariants {
             assertThat(order.place()).isEqualTo(OrderPlace.TRIGGERED);
             orders.add(order);
         }
+        orders.addAll(instrument.triggers.standby());
         return orders;
     }
 
@@ -100,6 +105,7 @@ final class Invariants {
         final String name = context + ": order " + order.id;
         assertThat(order.leaves()).as(name).isPositive();
         assertThat(order.registered).as(name).isTrue();
+        assertThat(order.isResting() && !order.mayRest).as("%s: rests", name).isFalse();
         assertThat(state.openOrders.get(order.id)).as(name).isSameAs(order);
         final boolean coveredByLimitLeg = order.isSecondLeg();
         assertThat(order.hold).as("%s: hold", name).isEqualTo(coveredByLimitLeg ? 0 : order.worstHold());

@@ -24,6 +24,7 @@ final class ModelledExchange {
     final Map<String, Long> seen = new TreeMap<>();
 
     private final JournalInvariants journalInvariants = new JournalInvariants();
+    private final StopLossInvariant stopLosses = new StopLossInvariant(what -> seen.merge(what, 1L, Long::sum));
     private final StepWriter writer;
     private final int setUp;
 
@@ -120,7 +121,7 @@ final class ModelledExchange {
             throw new AssertionError(describe(
                     "answers differ\n  model:  " + CommandText.of(expected) + "\n  engine: " + CommandText.of(answer)));
         }
-        compareStates(events);
+        compareStates(events, answer);
         events.forEach(event -> seen.merge(event.kind(), 1L, Long::sum));
         CommandText.outcomes(answer).forEach(outcome -> seen.merge(outcome, 1L, Long::sum));
     }
@@ -137,7 +138,7 @@ final class ModelledExchange {
         return new byte[0];
     }
 
-    private void compareStates(final List<ModelEvent> events) {
+    private void compareStates(final List<ModelEvent> events, final byte[] answer) {
         final List<ModelMessage> expected = model.snapshot();
         final List<ModelMessage> state = engine.snapshot().stream()
                 .map(ModelMessage::new)
@@ -159,6 +160,7 @@ final class ModelledExchange {
             journalInvariants.onEvents(events);
             journalInvariants.state.check(state);
             Invariants.check(engine.machine.state(), "");
+            stopLosses.check(events, answer, engine.machine);
         } catch (final AssertionError e) {
             throw new AssertionError(describe("an invariant is broken: " + e.getMessage()), e);
         }

@@ -2,6 +2,7 @@ package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.engine.Step.Kind;
 import io.unidatum.exchange.engine.model.ModelExchange;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.CommandHeaderEncoder;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 import io.unidatum.exchange.sbe.common.ListType;
@@ -86,7 +87,22 @@ final class StepOrders {
         if (step.a() % 7 == 3 && step.kind() != Kind.LIMIT) {
             e.flags().rejectIfTriggered(true);
         }
+        if (usesExitOptions(step)) {
+            final boolean isStop =
+                    List.of(Kind.STOP, Kind.STOP_LIMIT, Kind.TRAILING_STOP).contains(step.kind());
+            e.flags()
+                    .persistent(isStop && step.d() % 13 < 6 || step.d() == 77)
+                    .keepOnDisconnect(step.a() % 13 < (isStop ? 6 : 3));
+            if (isStop && step.b() % 3 != 0) {
+                e.selfTradePrevention(SelfTradePrevention.NULL_VAL);
+            }
+        }
         return writer.message(e);
+    }
+
+    /** Older encoding versions reject these options, so their histories have few of them. */
+    private boolean usesExitOptions(final Step step) {
+        return writer.model.encodingVersion() >= EncodingVersions.LASTING_STOPS || step.b() % 31 == 30;
     }
 
     /** An entry of any kind with exits around its price, or a pair; now and then orders that do not go together. */
@@ -100,6 +116,7 @@ final class StepOrders {
             Kind.MARKET,
             Kind.MARKET_QUOTE,
             Kind.GTD,
+            Kind.STOP,
             Kind.STOP_LIMIT
         };
         final ListType type = List.of(ListType.BRACKET, ListType.BRACKET, ListType.OTO, ListType.OCO)
@@ -257,7 +274,9 @@ final class StepOrders {
                 .clear()
                 .postOnly(step.d() % 6 == 5)
                 .reduceOnly(step.d() % 10 == 9)
-                .rejectIfTriggered(step.a() % 7 == 3);
+                .rejectIfTriggered(step.a() % 7 == 3)
+                .persistent(usesExitOptions(step) && step.d() % 13 < 6)
+                .keepOnDisconnect(usesExitOptions(step) && step.a() % 13 < 4);
         return writer.message(e);
     }
 

@@ -39,6 +39,7 @@ final class HistoryCommands {
         SelfTradePrevention prevention = SelfTradePrevention.CANCEL_NEWEST;
         boolean postOnly;
         boolean reduceOnly;
+        boolean persistent;
         long price;
         long quantity;
         long stopPrice;
@@ -256,7 +257,7 @@ final class HistoryCommands {
                 .quoteAmount(order.quoteAmount)
                 .trailingOffset(order.trailingOffset)
                 .trailingRate(order.trailingRate);
-        encoder.flags().postOnly(order.postOnly).reduceOnly(order.reduceOnly);
+        encoder.flags().postOnly(order.postOnly).reduceOnly(order.reduceOnly).persistent(order.persistent);
     }
 
     /** The order's price is the limit leg's; a stop leg with a limit has its display quantity for that limit. */
@@ -272,7 +273,7 @@ final class HistoryCommands {
                 .stopPrice(order.stopPrice)
                 .stopLimitPrice(stopLimitPrice)
                 .expireTime(order.expireTime);
-        encoder.flags().postOnly(order.postOnly).reduceOnly(order.reduceOnly);
+        encoder.flags().postOnly(order.postOnly).reduceOnly(order.reduceOnly).persistent(order.persistent);
         return length();
     }
 

@@ -64,7 +64,8 @@ public final class RandomHistory {
      *
      * @param seed of the history.
      * @param encodingVersion 1; 2 for all kinds of orders; 3 for withdrawals, too; 7 for lists and spending limits;
-     *     8 for a sub-account of the first account, transfers, rebates, earned tiers and maker protection.
+     *     8 for a sub-account of the first account, transfers, rebates, earned tiers and maker protection;
+     *     9 for persistent stops and amended exits.
      * @param journal takes the frames.
      */
     public RandomHistory(final long seed, final int encodingVersion, final JournalSink journal) {
@@ -339,6 +340,13 @@ public final class RandomHistory {
         final HistoryCommands.Order entry = anyOrder();
         final HistoryCommands.Order profit = exit(entry, type, OrderType.LIMIT, 1);
         final HistoryCommands.Order loss = exit(entry, type, OrderType.STOP, -1);
+        if (encodingVersion >= EncodingVersions.LASTING_STOPS) {
+            loss.prevention = SelfTradePrevention.NULL_VAL;
+            loss.persistent = random.nextBoolean();
+            // Later steps cancel and amend the exits too.
+            remember(machine.acceptedOrderCount() + 2, account);
+            remember(machine.acceptedOrderCount() + 3, account);
+        }
         trade(
                 type.name(),
                 account,

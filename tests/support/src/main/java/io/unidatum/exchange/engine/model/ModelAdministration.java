@@ -16,7 +16,7 @@ import io.unidatum.exchange.sbe.order.SetPrincipalDecoder;
 /** What sets an exchange up. Histories use it only as it should be used: rejects of it have tests of their own. */
 final class ModelAdministration {
 
-    private static final int NEWEST_ENCODING = 8;
+    private static final int NEWEST_ENCODING = 9;
 
     private final ModelExchange exchange;
     private final ModelState state;

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.engine.model;
 
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
+import io.unidatum.exchange.sbe.common.ListType;
 import io.unidatum.exchange.sbe.common.OrderPlace;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.order.AmendOrderDecoder;
@@ -24,9 +25,12 @@ final class ModelAmendments {
         final long newStop = d.newStopPrice() == AmendOrderDecoder.newStopPriceNullValue() ? 0 : d.newStopPrice();
         final ModelAccount account = rules.account(command.account);
         final ModelOrder order = state.findOpen(account, d.orderId(), d.clientOrderId());
-        Rejected.when(order == null || order.place == OrderPlace.TRIGGERED, RejectReason.UNKNOWN_ORDER);
         Rejected.when(
-                exchange.lists.isTied(order) || state.encodingVersion < 2 && newStop != 0, RejectReason.UNSUPPORTED);
+                order == null || order.place == OrderPlace.TRIGGERED && !state.isStopLoss(order),
+                RejectReason.UNKNOWN_ORDER);
+        Rejected.when(
+                exchange.lists.isTied(order) && !isMove(order, d) || state.encodingVersion < 2 && newStop != 0,
+                RejectReason.UNSUPPORTED);
         if (!isSmallerInPlace(order, d)) {
             exchange.retention.checkNotSuspended();
         }
@@ -49,14 +53,23 @@ final class ModelAmendments {
         final BigInteger need;
         try {
             check(order, change);
-            need = order.need();
+            need = order.firstLeg().hold();
         } finally {
             change.undo();
         }
-        final long key = change.keepsPlace ? order.key : exchange.spending.keyOf(command);
+        final boolean grows = quantity > order.quantity;
+        final boolean isExempt = order.exemptKey != 0 && order.exemptKey == command.actor && !grows;
+        final long key = change.keepsPlace || isExempt ? order.key : exchange.spending.keyOf(command);
+        Rejected.when(key != 0 && key != order.key && order.firstLeg().entry != null, RejectReason.SPENDING_LIMIT);
         exchange.spending.check(key, order.heldAsset(), key == order.key ? need.subtract(change.oldNeed) : need);
         change.redo();
         order.key = key;
+        if (order.partner != null) {
+            order.partner.key = key;
+        }
+        if (grows) {
+            order.exemptKey = 0;
+        }
         account.countOrder(state.time);
         exchange.outcome.about(order);
         carryOut(order, change);
@@ -77,7 +90,7 @@ final class ModelAmendments {
             before = OrderEventWriter.Before.of(order);
             oldQuantity = order.quantity;
             oldStop = order.stop;
-            oldNeed = order.need();
+            oldNeed = order.firstLeg().hold();
         }
 
         void redo() {
@@ -120,14 +133,19 @@ final class ModelAmendments {
                     RejectReason.INVALID_DISPLAY_QUANTITY);
         }
         if (newStop != 0) {
-            final boolean may = order.place == OrderPlace.WAITING && order.type != OrderType.TRAILING_STOP;
+            final long last = order.instrument.lastPrice;
+            final boolean staysTriggered = newStop == order.stop || (order.isBuy() ? newStop <= last : newStop >= last);
+            final boolean may = !order.rests()
+                    && order.isWaitingType()
+                    && order.type != OrderType.TRAILING_STOP
+                    && (!order.isSuspended() || staysTriggered);
             Rejected.when(!may, RejectReason.INVALID_STOP_PRICE);
             ModelOrderRules.checkStop(order.instrument, newStop);
         }
     }
 
     private void check(final ModelOrder order, final Change change) {
-        final boolean waits = order.place == OrderPlace.WAITING;
+        final boolean waits = !order.rests();
         change.keepsPlace = !waits && order.price == change.before.price() && order.leaves < change.before.leaves();
         checkAccess(order, change.keepsPlace);
         if (waits && order.isMarketType() && order.stop != change.oldStop) {
@@ -135,16 +153,18 @@ final class ModelAmendments {
             Rejected.when(Exact.exceeds63Bits(protection), RejectReason.NOTIONAL_OVERFLOW);
             order.price = protection.longValueExact();
         }
-        if (!order.isMarketType()) {
+        if (!order.isMarketType() && !exchange.lists.isTied(order)) {
             rules.checkWorth(order, order.price);
         }
-        if (waits && order.stop != change.oldStop) {
+        if (waits && order.stop != change.oldStop && !order.isPending() && !order.isSuspended()) {
             rules.checkTrigger(order);
         }
         if (!change.keepsPlace) {
             rules.checkPostOnly(order);
         }
-        if (order.quantity > change.oldQuantity || order.price > change.before.price()) {
+        if (exchange.lists.isTied(order)) {
+            checkMove(order, change);
+        } else if (order.quantity > change.oldQuantity || order.price > change.before.price()) {
             rules.checkLimits(order);
         }
         Rejected.when(order.isTooLarge(), RejectReason.NOTIONAL_OVERFLOW);
@@ -152,6 +172,30 @@ final class ModelAmendments {
         Rejected.when(available.signum() < 0, RejectReason.INSUFFICIENT_BALANCE);
         if (order.leaves > change.before.leaves()) {
             rules.checkRoomInBook(order, BigInteger.ZERO);
+        }
+    }
+
+    private boolean isMove(final ModelOrder order, final AmendOrderDecoder d) {
+        final boolean protects =
+                order.isExit() || order.persistent || order.partner != null && order.partner.persistent;
+        return state.encodingVersion >= 9 && protects && (d.newQuantity() == 0 || d.newQuantity() == order.quantity);
+    }
+
+    private void checkMove(final ModelOrder order, final Change change) {
+        final ModelOrder first = order.firstLeg();
+        if (first.entry != null && order.listType == ListType.BRACKET && (order.isPending() || !order.isStop())) {
+            ModelNewLists.checkCloses(state, order, first.entry);
+        }
+        if (order.partner != null) {
+            ModelNewLists.checkApart(first, first.partner);
+        }
+        if (order.price > change.before.price()) {
+            final ModelOrder grown = new ModelOrder();
+            grown.account = order.account;
+            grown.instrument = order.instrument;
+            grown.price = order.price;
+            grown.quantity = order.quantity + (first.entry == null || order.isPending() ? 0 : first.entry.leaves);
+            rules.checkOrderLimits(grown);
         }
     }
 
@@ -171,9 +215,12 @@ final class ModelAmendments {
     }
 
     private void carryOut(final ModelOrder order, final Change change) {
-        if (order.place == OrderPlace.WAITING) {
-            exchange.orderEvents.amendedWaiting(order, change.before);
-            exchange.triggers.await(order);
+        if (!order.rests()) {
+            exchange.orderEvents.amendedWaiting(order, change.before, order.isPending());
+            if (order.place == OrderPlace.WAITING
+                    || order.stop != change.oldStop && !order.isPending() && !order.isSuspended()) {
+                exchange.triggers.await(order);
+            }
         } else if (change.keepsPlace) {
             order.visible = Math.min(order.visible, order.leaves);
             exchange.orderEvents.amended(order, change.before, true);

@@ -20,11 +20,18 @@ final class ModelAuction {
     /** Trades what crosses and returns the prices of the trades. */
     ModelPrices uncross(final ModelInstrument instrument) {
         final ModelPrices prices = new ModelPrices();
+        final List<ModelOrder> entrants =
+                state.encodingVersion < 9 ? List.of() : exchange.triggers.enterAuction(instrument);
         do {
             final Price found = find(instrument);
             exchange.orderEvents.uncrossed(instrument, found.price, found.volume, found.surplus);
             tradeAt(instrument, found.price, prices);
         } while (state.isCrossed(instrument));
+        for (final ModelOrder order : entrants) {
+            if (state.orders.contains(order) && order.rests()) {
+                exchange.matching.leave(order, state.best(instrument, ModelState.opposite(order.side)) == null);
+            }
+        }
         exchange.collars.auctioned(instrument);
         return prices;
     }

@@ -133,6 +133,10 @@ public final class ModelExchange {
         return writer.endPosition();
     }
 
+    public int encodingVersion() {
+        return state.encodingVersion;
+    }
+
     public boolean hasAccount(final long id) {
         return state.accounts.containsKey(id);
     }

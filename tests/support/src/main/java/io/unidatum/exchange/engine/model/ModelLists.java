@@ -24,7 +24,7 @@ final class ModelLists {
         return order.partner != null || order.entry != null || exitOf(order) != null;
     }
 
-    private ModelOrder exitOf(final ModelOrder entry) {
+    ModelOrder exitOf(final ModelOrder entry) {
         return state.orders.stream().filter(o -> o.entry == entry).findFirst().orElse(null);
     }
 
@@ -66,6 +66,18 @@ final class ModelLists {
         order.due = 0;
     }
 
+    /** The stop goes on alone, in the place of its take profit. */
+    void detach(final ModelOrder takeProfit) {
+        final ModelOrder stop = takeProfit.partner;
+        stop.partner = null;
+        stop.entry = takeProfit.entry;
+        stop.promised = takeProfit.promised;
+        stop.due = takeProfit.due;
+        takeProfit.partner = null;
+        takeProfit.entry = null;
+        noted.add(stop);
+    }
+
     void catchUp() {
         while (!noted.isEmpty()) {
             final ModelOrder order = noted.poll();
@@ -85,12 +97,7 @@ final class ModelLists {
     }
 
     private boolean hasRoomFor(final ModelOrder exit) {
-        try {
-            exchange.rules.checkRoomInBook(exit, Exact.of(exit.due).shiftLeft(1));
-            return true;
-        } catch (final Rejected e) {
-            return false;
-        }
+        return exchange.rules.hasRoomInBook(exit, Exact.of(exit.due).shiftLeft(1));
     }
 
     private void wake(final ModelOrder exit) {
@@ -122,7 +129,7 @@ final class ModelLists {
         if (order.rests()) {
             exchange.orderEvents.amended(order, before, keepsPlace);
         } else {
-            exchange.orderEvents.amendedWaiting(order, before);
+            exchange.orderEvents.amendedWaiting(order, before, false);
         }
     }
 }

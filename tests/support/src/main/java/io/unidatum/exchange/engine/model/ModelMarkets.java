@@ -108,6 +108,11 @@ final class ModelMarkets {
     private void change(
             final ModelInstrument instrument, final InstrumentStatus status, final long until, final String reason) {
         final boolean opens = status == InstrumentStatus.OPEN || status == InstrumentStatus.POST_ONLY;
+        if (status == InstrumentStatus.OPEN
+                && instrument.status != InstrumentStatus.AUCTION
+                && state.triggered(instrument).stream().anyMatch(o -> o.interrupted)) {
+            change(instrument, InstrumentStatus.AUCTION, 0, reason);
+        }
         ModelPrices prices = new ModelPrices();
         if (opens && instrument.status == InstrumentStatus.AUCTION) {
             prices = auction.uncross(instrument);

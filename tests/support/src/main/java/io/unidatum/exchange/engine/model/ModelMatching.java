@@ -7,9 +7,17 @@ import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 import java.math.BigInteger;
+import java.util.Set;
 
 /** What happens to an order from the moment it enters the market. */
 final class ModelMatching {
+    private static final Set<CancelReason> REQUESTED = Set.of(
+            CancelReason.USER,
+            CancelReason.MASS_CANCEL,
+            CancelReason.OPERATOR,
+            CancelReason.KILL_SWITCH,
+            CancelReason.DEAD_MAN);
+
     private final ModelExchange exchange;
     private final ModelState state;
     private final OrderEventWriter events;
@@ -55,7 +63,7 @@ final class ModelMatching {
                 return;
             }
             if (exchange.collars.isOutside(taker.instrument, maker.price)) {
-                cancel(taker, CancelReason.PRICE_COLLAR);
+                stopAtCollar(taker);
                 exchange.markets.haltByCollar(taker.instrument);
                 return;
             }
@@ -69,13 +77,34 @@ final class ModelMatching {
         }
     }
 
-    /** What could not be traded. */
-    private void leave(final ModelOrder taker, final boolean usedUp) {
-        if (taker.isMarketType()) {
+    private void stopAtCollar(final ModelOrder order) {
+        final boolean isPartlyFilledEntry = exchange.lists.exitOf(order) != null && order.leaves < order.quantity;
+        if (state.encodingVersion < 9 || !order.isWaitingType() || isPartlyFilledEntry && order.isMarketType()) {
+            cancel(order, CancelReason.PRICE_COLLAR);
+        } else {
+            order.interrupted = true;
+            order.place = OrderPlace.TRIGGERED;
+            order.rank = -state.nextRank();
+        }
+    }
+
+    private void standBy(final ModelOrder order) {
+        if (order.rests()) {
+            events.amended(order, OrderEventWriter.Before.of(order), false);
+        }
+        order.standby = true;
+        order.place = OrderPlace.STANDBY;
+    }
+
+    /** What could not be traded, on arrival or in an auction. */
+    void leave(final ModelOrder taker, final boolean usedUp) {
+        if (taker.standby || taker.isMarketType() && state.isStopLoss(taker)) {
+            standBy(taker);
+        } else if (taker.isMarketType()) {
             cancel(taker, usedUp ? CancelReason.NO_LIQUIDITY : CancelReason.PROTECTION_PRICE);
         } else if (ModelOrder.endsByItself(taker.timeInForce)) {
             cancel(taker, CancelReason.IOC_REMAINDER);
-        } else {
+        } else if (!taker.rests()) {
             rest(taker);
         }
     }
@@ -94,9 +123,9 @@ final class ModelMatching {
     /** {@return whether the taker has come to its end} */
     private boolean preventSelfTrade(final ModelOrder maker, final ModelOrder taker) {
         switch (taker.prevention) {
-            case CANCEL_OLDEST -> cancel(maker, CancelReason.SELF_TRADE);
+            case CANCEL_OLDEST -> displace(maker, taker);
             case CANCEL_BOTH -> {
-                cancel(maker, CancelReason.SELF_TRADE);
+                displace(maker, taker);
                 cancelIfOpen(taker, CancelReason.SELF_TRADE);
             }
             case DECREMENT_AND_CANCEL -> {
@@ -109,6 +138,14 @@ final class ModelMatching {
             default -> cancel(taker, CancelReason.SELF_TRADE);
         }
         return !state.orders.contains(taker);
+    }
+
+    private void displace(final ModelOrder maker, final ModelOrder taker) {
+        if (state.isStopLoss(maker) && (maker.persistent || state.isStopLoss(taker))) {
+            standBy(maker);
+        } else {
+            cancel(maker, CancelReason.SELF_TRADE);
+        }
     }
 
     private void decrement(final ModelOrder order, final long quantity) {
@@ -170,8 +207,10 @@ final class ModelMatching {
         exchange.lists.onFill(taker, quantity);
         instrument.lastPrice = price;
         prices.add(price);
-        final ModelOrder makersPartner = unlink(maker);
-        final ModelOrder takersPartner = unlink(taker);
+        final ModelOrder makersStop = shrinkStop(maker, quantity);
+        final ModelOrder takersStop = shrinkStop(taker, quantity);
+        final ModelOrder makersPartner = makersStop == null ? unlink(maker) : null;
+        final ModelOrder takersPartner = takersStop == null ? unlink(taker) : null;
         endIfFilled(maker);
         endIfFilled(taker);
         events.traded(
@@ -183,10 +222,41 @@ final class ModelMatching {
                 new OrderEventWriter.Leg(taker, takerFee),
                 auction,
                 exchange.fees.count(maker, taker, quantity, notional));
+        reportShrunk(makersStop, quantity);
+        reportShrunk(takersStop, quantity);
         show(maker, quantity);
         show(taker, quantity);
         cancelPartner(makersPartner);
         cancelPartner(takersPartner);
+    }
+
+    /** Returns the persistent stop that outlasts an order's fill; null if there is none. */
+    private ModelOrder shrinkStop(final ModelOrder order, final long quantity) {
+        final ModelOrder stop = order.partner;
+        if (stop == null || !stop.persistent || stop.leaves == quantity) {
+            return null;
+        }
+        stop.quantity -= quantity;
+        stop.leaves -= quantity;
+        if (order.leaves == 0) {
+            exchange.lists.detach(order);
+        }
+        return stop;
+    }
+
+    private void reportShrunk(final ModelOrder stop, final long quantity) {
+        if (stop != null) {
+            events.amendedWaiting(stop, new OrderEventWriter.Before(stop.price, stop.leaves + quantity, 0), true);
+        }
+    }
+
+    private boolean survives(final ModelOrder leg, final CancelReason endOfPartner) {
+        if (leg == null || !state.isStopLoss(leg) || endOfPartner == CancelReason.OTO) {
+            return false;
+        }
+        return endOfPartner == CancelReason.DISCONNECT
+                ? leg.keepOnDisconnect
+                : leg.persistent || !REQUESTED.contains(endOfPartner);
     }
 
     private void settle(final ModelOrder order, final long quantity, final BigInteger notional, final BigInteger fee) {
@@ -238,6 +308,9 @@ final class ModelMatching {
 
     /** Ends an open order, wherever it stands, and right behind it the one it is linked with. */
     void cancel(final ModelOrder order, final CancelReason reason) {
+        if (survives(order.partner, reason)) {
+            exchange.lists.detach(order);
+        }
         end(order, reason);
         final ModelOrder partner = unlink(order);
         if (partner != null) {

@@ -48,7 +48,7 @@ final class ModelNewLists {
         Rejected.when(
                 stop != null
                         && !(takesProfit(lead)
-                                && stopsLoss(stop)
+                                && stop.isStop()
                                 && lead.side == stop.side
                                 && lead.quantity == stop.quantity),
                 RejectReason.UNSUPPORTED);
@@ -60,15 +60,16 @@ final class ModelNewLists {
                                         || o.isIceberg()
                                         || o.reduceOnly),
                 RejectReason.UNSUPPORTED);
+        Rejected.when(entry != null && entry.persistent, RejectReason.UNSUPPORTED);
         exchange.newOrders.check(first);
         if (entry == null) {
             exchange.newOrders.check(stop);
         } else {
             legs.forEach(exit -> checkExit(exit, entry));
         }
-        Rejected.when(
-                stop != null && Long.compare(level(lead), stop.stop) != (lead.isBuy() ? -1 : 1),
-                RejectReason.INVALID_OCO);
+        if (stop != null) {
+            checkApart(lead, stop);
+        }
         checkRoom(all);
         all.forEach(o -> Rejected.when(o.isTooLarge(), RejectReason.NOTIONAL_OVERFLOW));
         final boolean isPaid = entry != null && entry.isBuy() && !lead.isBuy() && lead.quantity <= entry.quantity;
@@ -81,6 +82,7 @@ final class ModelNewLists {
         }
         if (isPaid) {
             legs.forEach(exit -> exit.key = 0);
+            legs.forEach(exit -> exit.exemptKey = state.encodingVersion < 9 ? 0 : command.actor);
         } else {
             needs.merge(
                     lead.heldAsset(), lead.need().max(legs.get(legs.size() - 1).need()), BigInteger::add);
@@ -142,22 +144,19 @@ final class ModelNewLists {
 
     private void checkExit(final ModelOrder exit, final ModelOrder entry) {
         if (exit.listType == ListType.BRACKET) {
-            final long opened = entry.type == OrderType.MARKET
-                    ? state.best(entry.instrument, ModelState.opposite(entry.side)).price
-                    : level(entry);
-            final int gain = Long.compare(level(exit), opened) * (entry.isBuy() ? 1 : -1);
-            final boolean isBeyondLimit =
-                    entry.isMarketType() || (entry.isBuy() ? level(exit) > entry.price : level(exit) < entry.price);
-            Rejected.when(
-                    exit.side == entry.side
-                            || !(takesProfit(exit) && gain > 0 && isBeyondLimit || stopsLoss(exit) && gain < 0),
-                    RejectReason.INVALID_EXIT);
+            checkCloses(state, exit, entry);
             exit.quantity = entry.quantity;
             exit.leaves = entry.quantity;
         }
         rules.checkWorth(exit, exit.price);
         Rejected.when(
                 state.findOpen(exit.account, 0, exit.clientOrderId) != null, RejectReason.DUPLICATE_CLIENT_ORDER_ID);
+        if (state.encodingVersion >= 9) {
+            checkNotTriggeredBy(entry, exit);
+            if (exit.isStop()) {
+                exit.preventSelfTradesAsStopLoss();
+            }
+        }
         if (exit.isMarketType()) {
             final BigInteger protection =
                     Exact.protection(exit.isWaitingType() ? exit.stop : entry.price, exit.instrument, exit.side);
@@ -167,6 +166,31 @@ final class ModelNewLists {
         rules.checkOrderLimits(exit);
         rules.checkPosition(
                 exit, Exact.of(exit.leaves).add(Exact.of(exit.side == entry.side ? entry.leaves : 0)), List.of());
+    }
+
+    static void checkCloses(final ModelState state, final ModelOrder exit, final ModelOrder entry) {
+        final long opened = entry.type == OrderType.MARKET
+                ? state.best(entry.instrument, ModelState.opposite(entry.side)).price
+                : level(entry);
+        final int gain = Long.compare(level(exit), opened) * (entry.isBuy() ? 1 : -1);
+        final boolean isBeyondLimit =
+                entry.isMarketType() || (entry.isBuy() ? level(exit) > entry.price : level(exit) < entry.price);
+        Rejected.when(
+                exit.side == entry.side
+                        || !(takesProfit(exit) && gain > 0 && isBeyondLimit || exit.isStop() && gain < 0),
+                RejectReason.INVALID_EXIT);
+    }
+
+    static void checkApart(final ModelOrder lead, final ModelOrder stop) {
+        Rejected.when(Long.compare(level(lead), stop.stop) != (lead.isBuy() ? -1 : 1), RejectReason.INVALID_OCO);
+        Rejected.when(stop.persistent && stop.isBuy() && stop.price <= lead.price, RejectReason.INVALID_OCO);
+    }
+
+    private void checkNotTriggeredBy(final ModelOrder entry, final ModelOrder exit) {
+        if (!entry.isWaitingType() && entry.instrument.isTrading() && exchange.matching.wouldTake(entry)) {
+            final long price = state.best(entry.instrument, ModelState.opposite(entry.side)).price;
+            Rejected.when(exit.rejectIfTriggered && exit.isReachedBy(price), RejectReason.WOULD_TRIGGER);
+        }
     }
 
     private void checkRoom(final List<ModelOrder> all) {
@@ -186,10 +210,6 @@ final class ModelNewLists {
 
     private static boolean takesProfit(final ModelOrder o) {
         return o.isWaitingType() ? o.isRising() != o.isBuy() : o.comesToRest() && !o.isIceberg();
-    }
-
-    private static boolean stopsLoss(final ModelOrder o) {
-        return o.isWaitingType() && o.isRising() == o.isBuy();
     }
 
     private static long level(final ModelOrder o) {

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine.model;
 
+import io.unidatum.exchange.sbe.common.OrderFlagsDecoder;
 import io.unidatum.exchange.sbe.common.OrderPlace;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
@@ -80,7 +81,21 @@ final class ModelNewOrders {
         order.trailingRate = rate(d);
 
         order.rejectIfTriggered = d.flags().rejectIfTriggered();
+        readExitOptions(order, d.flags(), d.selfTradePrevention());
         return order;
+    }
+
+    static void readExitOptions(
+            final ModelOrder order, final OrderFlagsDecoder flags, final SelfTradePrevention given) {
+        order.hasChosenPrevention = given != SelfTradePrevention.NULL_VAL;
+        order.persistent = flags.persistent() && order.isStop();
+        order.keepOnDisconnect = flags.keepOnDisconnect();
+        if (order.persistent) {
+            order.preventSelfTradesAsStopLoss();
+        }
+        if (order.keepOnDisconnect) {
+            order.connectionId = 0;
+        }
     }
 
     /** All that an order must pass to enter the market now, but for its funds. */
@@ -154,6 +169,11 @@ final class ModelNewOrders {
         Rejected.when(type == OrderType.MARKET && !ends, RejectReason.UNSUPPORTED);
         Rejected.when(d.flags().postOnly() && (!limitLike || ends), RejectReason.UNSUPPORTED);
         Rejected.when(waitsForMarket && ends, RejectReason.UNSUPPORTED);
+        Rejected.when(
+                d.flags().persistent()
+                        && !Set.of(OrderType.STOP, OrderType.STOP_LIMIT, OrderType.TRAILING_STOP)
+                                .contains(type),
+                RejectReason.UNSUPPORTED);
         Rejected.when(
                 type == OrderType.MARKET && timeInForce == TimeInForce.FOK && d.quoteAmount() != 0,
                 RejectReason.UNSUPPORTED);

@@ -44,6 +44,8 @@ final class ModelOco {
         stop.stop = d.stopPrice();
         stop.rejectIfTriggered = d.flags().rejectIfTriggered();
         stop.clientOrderId = d.stopClientOrderId();
+        ModelNewOrders.readExitOptions(limit, d.flags(), d.selfTradePrevention());
+        ModelNewOrders.readExitOptions(stop, d.flags(), d.selfTradePrevention());
         check(limit, stop);
 
         account.countOrder(exchange.state.time);
@@ -104,6 +106,7 @@ final class ModelOco {
         rules.checkTrigger(stop);
         newOrders.checkReduces(limit);
         newOrders.price(stop);
+        ModelNewLists.checkApart(limit, stop);
         rules.checkLimits(limit);
         rules.checkLimits(stop);
         Rejected.when(limit.isTooLarge() || stop.isTooLarge(), RejectReason.NOTIONAL_OVERFLOW);

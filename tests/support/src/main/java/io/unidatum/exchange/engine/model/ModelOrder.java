@@ -56,6 +56,20 @@ final class ModelOrder {
     ModelOrder partner;
 
     boolean rejectIfTriggered;
+    boolean persistent;
+    boolean keepOnDisconnect;
+
+    /** Whether its command named a self-trade prevention mode. */
+    boolean hasChosenPrevention;
+
+    /** Triggered, and stopped by the collar. */
+    boolean interrupted;
+
+    /** Triggered, and kept out of the book from now on. */
+    boolean standby;
+
+    /** The API key whose entry paid for this exit; 0 for none. */
+    long exemptKey;
 
     /** Null unless it is in a list. */
     ListType listType;
@@ -76,6 +90,28 @@ final class ModelOrder {
         return place == OrderPlace.PENDING;
     }
 
+    boolean isExit() {
+        return listType != null && listType != ListType.OCO && id != listId;
+    }
+
+    boolean isStop() {
+        return isWaitingType() && isRising() == isBuy();
+    }
+
+    boolean isSuspended() {
+        return interrupted || standby;
+    }
+
+    ModelOrder firstLeg() {
+        return isSecondLeg() ? partner : this;
+    }
+
+    void preventSelfTradesAsStopLoss() {
+        if (!hasChosenPrevention) {
+            prevention = SelfTradePrevention.CANCEL_OLDEST;
+        }
+    }
+
     boolean isOfFirmOf(final ModelOrder other) {
         return account.master == other.account.master;
     }
@@ -94,7 +130,10 @@ final class ModelOrder {
 
     /** Whether the last price has reached its stop price. */
     boolean isReached() {
-        final long last = instrument.lastPrice;
+        return isReachedBy(instrument.lastPrice);
+    }
+
+    boolean isReachedBy(final long last) {
         return isWaitingType() && last != 0 && (isRising() ? stop <= last : stop >= last);
     }
 
@@ -188,7 +227,7 @@ final class ModelOrder {
         if (quoteAmount.signum() != 0) {
             return false;
         }
-        final BigInteger open = Exact.notional(price, leaves);
+        final BigInteger open = Exact.notional(price, leaves + (isBuy() && !isPending() ? firstLeg().promised : 0));
         final BigInteger before = isBuy() ? filledNotional() : BigInteger.ZERO;
         return Exact.exceeds63Bits(before.add(open).add(feeWith(open)));
     }

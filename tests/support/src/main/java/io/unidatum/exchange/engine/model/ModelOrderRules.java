@@ -55,7 +55,7 @@ final class ModelOrderRules {
                 || timeInForce == TimeInForce.NULL_VAL
                 || timeInForce == TimeInForce.SBE_UNKNOWN
                 || prevention == SelfTradePrevention.SBE_UNKNOWN
-                || (flags & ~(state.encodingVersion < 7 ? 0b11 : 0b1011)) != 0;
+                || (flags & ~(state.encodingVersion < 7 ? 0b11 : state.encodingVersion < 9 ? 0b1011 : 0b110_1011)) != 0;
         Rejected.when(unknown, RejectReason.UNKNOWN_ENUM_VALUE);
     }
 
@@ -122,7 +122,7 @@ final class ModelOrderRules {
     }
 
     void checkPostOnly(final ModelOrder order) {
-        final boolean waits = order.isWaitingType() && !order.rests();
+        final boolean waits = order.isWaitingType() && !order.rests() || order.isPending();
         final boolean matches = order.instrument.status != InstrumentStatus.AUCTION && !waits;
         Rejected.when(
                 order.postOnly && matches && exchange.matching.wouldTake(order), RejectReason.POST_ONLY_WOULD_TAKE);
@@ -216,10 +216,21 @@ final class ModelOrderRules {
     void checkRoomInBook(final ModelOrder order, final BigInteger more) {
         BigInteger sum = more;
         for (final ModelOrder other : state.orders) {
-            if (other.comesToRest() && other.instrument == order.instrument && other.side == order.side) {
+            if ((other.comesToRest() || other.rests())
+                    && other.instrument == order.instrument
+                    && other.side == order.side) {
                 sum = sum.add(Exact.of(other.leaves));
             }
         }
         Rejected.when(Exact.exceeds63Bits(sum), RejectReason.QUANTITY_TOO_LARGE);
+    }
+
+    boolean hasRoomInBook(final ModelOrder order, final BigInteger more) {
+        try {
+            checkRoomInBook(order, more);
+            return true;
+        } catch (final Rejected e) {
+            return false;
+        }
     }
 }

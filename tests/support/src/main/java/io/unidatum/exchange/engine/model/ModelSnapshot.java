@@ -94,7 +94,8 @@ final class ModelSnapshot {
                                 .promisedQuantity(o.promised)
                                 .listType(o.listType)
                                 .listSize((short) o.listSize)
-                                .clientListId(o.clientListId),
+                                .clientListId(o.clientListId)
+                                .exemptKey(o.exemptKey),
                         ListedOrderStateEncoder.BLOCK_LENGTH));
         last.forEach(message -> add(message, message.sbeBlockLength()));
         return messages;
@@ -224,6 +225,7 @@ final class ModelSnapshot {
         state.orders(o -> o.instrument == instrument && o.place == OrderPlace.WAITING)
                 .forEach(this::order);
         state.triggered(instrument).forEach(this::order);
+        state.standby(instrument).forEach(this::order);
         state.orders(o -> o.instrument == instrument && o.isPending()).forEach(this::order);
     }
 
@@ -263,7 +265,11 @@ final class ModelSnapshot {
                 .reduceOnly(o.reduceOnly)
                 .massQuote(o.massQuote)
                 .rejectIfTriggered(o.rejectIfTriggered)
-                .pending(o.isPending());
+                .pending(o.isPending())
+                .persistent(o.persistent)
+                .keepOnDisconnect(o.keepOnDisconnect)
+                .interrupted(o.interrupted)
+                .standby(o.standby);
         add(e, OrderStateEncoder.placeEncodingOffset());
     }
 
@@ -354,10 +360,7 @@ final class ModelSnapshot {
     /** Under encoding version 1 the blocks are those of schema version 0. */
     private void add(final MessageEncoderFlyweight encoder, final int length0) {
         final boolean old = state.encodingVersion == 1;
-        final int known = encoder instanceof AccountStateEncoder && state.encodingVersion < 8
-                ? AccountStateEncoder.masterAccountEncodingOffset()
-                : encoder.sbeBlockLength();
-        final int length = old ? length0 : known;
+        final int length = old ? length0 : knownLength(encoder);
         final byte[] bytes = new byte[MessageHeaderEncoder.ENCODED_LENGTH + length];
         encoder.buffer().getBytes(0, bytes);
         new MessageHeaderEncoder()
@@ -367,5 +370,15 @@ final class ModelSnapshot {
                 .schemaId(encoder.sbeSchemaId())
                 .version(snapshotVersion() - 1);
         messages.add(new ModelMessage(bytes));
+    }
+
+    private int knownLength(final MessageEncoderFlyweight encoder) {
+        if (encoder instanceof AccountStateEncoder && state.encodingVersion < 8) {
+            return AccountStateEncoder.masterAccountEncodingOffset();
+        }
+        if (encoder instanceof ListedOrderStateEncoder && state.encodingVersion < 9) {
+            return ListedOrderStateEncoder.exemptKeyEncodingOffset();
+        }
+        return encoder.sbeBlockLength();
     }
 }

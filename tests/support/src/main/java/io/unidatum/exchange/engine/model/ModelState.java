@@ -103,6 +103,15 @@ final class ModelState {
                 .toList();
     }
 
+    List<ModelOrder> standby(final ModelInstrument instrument) {
+        return orders(o -> o.place == OrderPlace.STANDBY && o.instrument == instrument)
+                .toList();
+    }
+
+    boolean isStopLoss(final ModelOrder order) {
+        return encodingVersion >= 9 && order.isStop() && (order.persistent || order.isExit());
+    }
+
     ModelOrder findOpen(final ModelAccount account, final long id, final String clientOrderId) {
         return orders.stream()
                 .filter(o -> o.account == account)

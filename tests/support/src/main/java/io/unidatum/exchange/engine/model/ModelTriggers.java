@@ -2,14 +2,22 @@ package io.unidatum.exchange.engine.model;
 
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
+import io.unidatum.exchange.sbe.common.ListType;
 import io.unidatum.exchange.sbe.common.OrderPlace;
 import io.unidatum.exchange.sbe.common.OrderType;
+import io.unidatum.exchange.sbe.common.TimeInForce;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Orders that wait for the last price, and the queue of those it has come to. */
 final class ModelTriggers {
+    private static final Comparator<ModelOrder> STANDBY_PRIORITY =
+            Comparator.comparing(ModelOrder::isBuy).thenComparingLong(o -> o.isBuy() ? -o.price : o.price);
+
     private final ModelExchange exchange;
     private final ModelState state;
     private final List<ModelInstrument> resumed = new ArrayList<>();
@@ -68,7 +76,7 @@ final class ModelTriggers {
 
     /** An instrument's queue may go on. */
     void resume(final ModelInstrument instrument) {
-        if (!state.triggered(instrument).isEmpty()) {
+        if (!state.triggered(instrument).isEmpty() || !state.standby(instrument).isEmpty()) {
             resumed.add(instrument);
         }
     }
@@ -84,35 +92,83 @@ final class ModelTriggers {
 
     /** The next of the queue enters the market, and so on, as long as the instrument trades. */
     private void workOff(final ModelInstrument instrument) {
-        while (instrument.isTrading() && !state.triggered(instrument).isEmpty()) {
-            trigger(state.triggered(instrument).get(0));
+        while (next(instrument).isPresent()) {
+            trigger(next(instrument).get());
             exchange.outcome.freeze();
             exchange.lists.catchUp();
         }
     }
 
+    private Optional<ModelOrder> next(final ModelInstrument instrument) {
+        if (!instrument.isTrading() || state.encodingVersion >= 9 && instrument.status != InstrumentStatus.OPEN) {
+            return Optional.empty();
+        }
+        final Stream<ModelOrder> served = state.standby(instrument).stream()
+                .filter(exchange.matching::wouldTake)
+                .sorted(STANDBY_PRIORITY);
+        return Stream.concat(served, state.triggered(instrument).stream()).findFirst();
+    }
+
+    /** Puts triggered orders into the book of an auction that is about to end, and returns all that were considered. */
+    List<ModelOrder> enterAuction(final ModelInstrument instrument) {
+        exchange.lists.catchUp();
+        final List<ModelOrder> entrants = new ArrayList<>(state.standby(instrument));
+        entrants.sort(STANDBY_PRIORITY);
+        entrants.addAll(state.triggered(instrument));
+        for (final ModelOrder order : entrants) {
+            final boolean mayVisit = order.isWaitingType()
+                    && order.timeInForce != TimeInForce.FOK
+                    && exchange.rules.hasRoomInBook(order, Exact.of(order.leaves));
+            if (state.orders.contains(order) && (order.comesToRest() || mayVisit)) {
+                trigger(order);
+            }
+        }
+        return entrants;
+    }
+
     private void trigger(final ModelOrder order) {
-        if (order.isWaitingType()) {
+        if (order.isSuspended()) {
+            exchange.outcome.resume(order);
+        } else if (order.isWaitingType()) {
             fire(order);
+            exchange.lists.catchUp();
+        } else if (order.isMarketType() && state.encodingVersion >= 9) {
+            measureBand(order);
         }
         order.place = null;
-        exchange.lists.catchUp();
+        order.interrupted = false;
         enter(order);
     }
 
+    private void measureBand(final ModelOrder order) {
+        final OrderEventWriter.Before before = OrderEventWriter.Before.of(order);
+        final ModelOrder best = state.best(order.instrument, ModelState.opposite(order.side));
+        if (best != null) {
+            protect(order, best.price);
+        }
+        if (order.price != before.price()) {
+            exchange.orderEvents.amendedWaiting(order, before, true);
+        }
+    }
+
+    /** A buy has no more held than it needs at the price it was accepted with. */
+    private static void protect(final ModelOrder order, final long reference) {
+        final BigInteger protection = Exact.protection(reference, order.instrument, order.side);
+        order.price = (order.isBuy() ? protection.min(Exact.of(order.price)) : protection).longValueExact();
+    }
+
     private void fire(final ModelOrder order) {
-        exchange.lists.onExit(order.isSecondLeg() ? order.partner : order);
+        order.place = null;
+        exchange.lists.onExit(order.firstLeg());
         if (state.encodingVersion >= 6) {
             exchange.outcome.resume(order);
         }
         if (order.isMarketType()) {
-            final long protection =
-                    Exact.protection(order.stop, order.instrument, order.side).longValueExact();
-            // A buy has no more held than it needs at the price it was accepted with.
-            order.price = order.isBuy() ? Math.min(protection, order.price) : protection;
+            protect(order, order.stop);
         }
         final ModelOrder limitLeg = order.partner;
-        if (limitLeg != null) {
+        if (limitLeg != null
+                && !(state.isStopLoss(limitLeg) && (limitLeg.persistent || limitLeg.listType == ListType.BRACKET))) {
             // What this one needs is taken out of the other's hold; the rest is released by the cancel.
             order.partner = null;
             limitLeg.partner = null;
@@ -130,7 +186,7 @@ final class ModelTriggers {
         }
         final boolean restricted = order.instrument.status == InstrumentStatus.POST_ONLY;
         final boolean cannotRest = order.isMarketType() || ModelOrder.endsByItself(order.timeInForce);
-        final boolean takes = exchange.matching.wouldTake(order);
+        final boolean takes = order.instrument.isTrading() && exchange.matching.wouldTake(order);
         if (restricted && (cannotRest || takes) || order.postOnly && takes) {
             exchange.matching.cancel(order, CancelReason.POST_ONLY);
             return;

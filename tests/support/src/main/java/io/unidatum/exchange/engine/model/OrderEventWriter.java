@@ -53,7 +53,9 @@ final class OrderEventWriter {
                 .reduceOnly(o.reduceOnly)
                 .massQuote(o.massQuote)
                 .rejectIfTriggered(o.rejectIfTriggered)
-                .pending(o.isPending());
+                .pending(o.isPending())
+                .persistent(o.persistent)
+                .keepOnDisconnect(o.keepOnDisconnect);
         writer.add(e, OrderAcceptedEncoder.BLOCK_LENGTH);
         terms(o);
     }
@@ -193,8 +195,8 @@ final class OrderEventWriter {
         }
     }
 
-    void amendedWaiting(final ModelOrder o, final Before before) {
-        final OrderAmendedEncoder e = amendment(o, before, false);
+    void amendedWaiting(final ModelOrder o, final Before before, final boolean kept) {
+        final OrderAmendedEncoder e = amendment(o, before, kept);
         e.oldDisplayed(OrderAmendedEncoder.oldDisplayedNullValue())
                 .newDisplayed(OrderAmendedEncoder.newDisplayedNullValue())
                 .newStopPrice(o.stop);

@@ -1,0 +1,61 @@
+package io.unidatum.exchange.engine;
+
+import io.unidatum.exchange.sbe.common.TimeInForce;
+import org.agrona.collections.LongArrayList;
+
+/**
+ * Lets triggered orders take part in a call auction. They enter the book just before it is uncrossed, and those that
+ * cannot rest leave it right afterwards, so no market order is in the book between two commands.
+ */
+final class AuctionEntrants {
+    /** Ids rather than orders, because triggering one order can end another. */
+    private final LongArrayList ids = new LongArrayList();
+
+    private final Outcome unused = new Outcome();
+    private final ExchangeState state;
+    private final OrderExecution execution;
+
+    AuctionEntrants(final ExchangeState state, final OrderExecution execution) {
+        this.state = state;
+        this.execution = execution;
+    }
+
+    void enter(final Instrument instrument) {
+        ids.clear();
+        if (!state.knowsVersion9()) {
+            return;
+        }
+        execution.exits().catchUp(unused);
+        instrument.triggers.collectTriggered(ids);
+        for (int i = 0; i < ids.size(); i++) {
+            final EngineOrder order = state.openOrders.get(ids.getLong(i));
+            if (order != null && mayEnter(order)) {
+                execution.cascade().fire(order, unused);
+            }
+        }
+    }
+
+    /** Takes the entrants that the auction has not filled out of the book again, unless they can rest. */
+    void leave(final Instrument instrument) {
+        for (int i = 0; i < ids.size(); i++) {
+            final EngineOrder order = state.openOrders.get(ids.getLong(i));
+            if (order == null || !order.isResting()) {
+                continue;
+            }
+            if (execution.stopLosses().needsStandby(order)) {
+                instrument.book.remove(order);
+                execution.stopLosses().withdraw(order);
+            } else if (!order.mayRest) {
+                execution.cancelRemainder(order, null);
+            }
+        }
+    }
+
+    /** An auction cannot promise a complete fill, nor give a best price to measure a plain market order's band from. */
+    private static boolean mayEnter(final EngineOrder order) {
+        return order.mayRest
+                || order.isConditional()
+                        && order.timeInForce != TimeInForce.FOK
+                        && order.instrument.hasRoomFor(order, order.leaves());
+    }
+}
