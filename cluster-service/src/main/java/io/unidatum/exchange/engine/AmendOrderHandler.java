@@ -15,12 +15,14 @@ final class AmendOrderHandler implements CommandHandler {
     private final AmendOrderDecoder decoder = new AmendOrderDecoder();
     private final ClientOrderId clientOrderId = new ClientOrderId();
     private final ExchangeState state;
+    private final CurrentRates rates;
     private final RiskRules riskRules;
     private final OrderEvents events;
     private final OrderExecution execution;
 
     AmendOrderHandler(final ExchangeState state, final OrderEvents events, final OrderExecution execution) {
         this.state = state;
+        this.rates = new CurrentRates(state);
         this.riskRules = new RiskRules(state);
         this.events = events;
         this.execution = execution;
@@ -168,7 +170,7 @@ final class AmendOrderHandler implements CommandHandler {
             return reason;
         }
         final EngineOrder holder = order.holder();
-        final long hold = order.isTied() ? order.tiedHoldAt(ticks) : order.holdFor(ticks, leaves);
+        final long hold = order.isTied() ? order.tiedHoldAt(ticks) : rates.holdFor(order, ticks, leaves);
         if (hold == Money.OVERFLOW) {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
@@ -198,6 +200,7 @@ final class AmendOrderHandler implements CommandHandler {
         if (order.list != null && leaves > oldLeaves) {
             order.list.exemptKey = 0;
         }
+        rates.beforeResize(order, leaves);
         order.quantityLots += leaves - oldLeaves;
         if (order.waitingPlace != null) {
             change(order, ticks, leaves, outcome);

@@ -228,7 +228,11 @@ final class EngineOrder extends TradingOrder implements Timed {
         if (quoteAmount != 0) {
             return leaves() == 0 ? 0 : quoteAmount - makerNotional - takerNotional - fee;
         }
-        final long promised = list == null ? 0 : list.promisedLots;
+        return holdWith(list == null ? 0 : list.promisedLots);
+    }
+
+    /** What the order must hold if its entry can still wake so many more lots of it. */
+    long holdWith(final long promised) {
         final long own = needWith(price(), promised);
         return linked == null || isSecondLeg() ? own : Math.max(own, linked.needWith(linked.price(), promised));
     }
@@ -282,8 +286,17 @@ final class EngineOrder extends TradingOrder implements Timed {
     /** Adds the rebate that a fill earns it as a maker, which is never more than the taker pays, and returns it. */
     long addRebate(final long notional, final long takerFee) {
         final long earned = Math.min(Money.share(notional, -makerRate), takerFee);
-        rebate = Money.addSaturating(rebate, earned);
+        feeCredit = feeCredit < 0 ? feeCredit + earned : Money.addSaturating(feeCredit, earned);
         return earned;
+    }
+
+    /** Sets the rates of its future fills. What it has paid so far stays, and setting the old rates undoes it. */
+    void changeRates(final int newMakerRate, final int newTakerRate) {
+        final long paid = netFee();
+        makerRate = newMakerRate;
+        takerRate = newTakerRate;
+        fee = feeWith(0, 0);
+        feeCredit = fee - paid;
     }
 
     /** The fee on its fills so far and a further amount, rebates apart. */
@@ -293,6 +306,6 @@ final class EngineOrder extends TradingOrder implements Timed {
 
     /** What it has cost so far, less its rebates. */
     long netFee() {
-        return fee - rebate;
+        return fee - feeCredit;
     }
 }

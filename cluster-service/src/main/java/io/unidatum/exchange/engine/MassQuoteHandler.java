@@ -15,6 +15,7 @@ final class MassQuoteHandler implements CommandHandler {
     private final Outcome unasked = new Outcome();
 
     private final ExchangeState state;
+    private final CurrentRates rates;
     private final QuoteRules rules;
     private final OrderFactory orders;
     private final OrderAcceptance acceptance;
@@ -28,6 +29,7 @@ final class MassQuoteHandler implements CommandHandler {
             final OrderEvents events,
             final OrderExecution execution) {
         this.state = state;
+        this.rates = new CurrentRates(state);
         this.rules = new QuoteRules(state, orders, levels);
         this.orders = orders;
         this.acceptance = acceptance;
@@ -169,6 +171,7 @@ final class MassQuoteHandler implements CommandHandler {
             if (lots > order.leaves()) {
                 final long oldLots = order.leaves();
                 order.instrument.book.remove(order);
+                rates.beforeResize(order, lots);
                 order.reopen(order.price(), lots);
                 resize(order, lots - oldLots);
                 events.amended(order, order.price(), oldLots, oldLots, false);

@@ -34,7 +34,7 @@ final class OrderFactory {
         order.makerNotional = 0;
         order.takerNotional = 0;
         order.fee = 0;
-        order.rebate = 0;
+        order.feeCredit = 0;
         order.quantityLots = lots;
         order.type = type;
         order.timeInForce = timeInForce;

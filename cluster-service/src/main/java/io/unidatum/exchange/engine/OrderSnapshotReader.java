@@ -55,8 +55,8 @@ final class OrderSnapshotReader {
         order.takerRate = decoder.takerRate();
         order.makerNotional = decoder.makerNotional();
         order.takerNotional = decoder.takerNotional();
-        order.fee = order.makerRate < 0 ? order.feeWith(0, 0) : decoder.fee();
-        order.rebate = order.fee - decoder.fee();
+        order.fee = order.feeWith(0, 0);
+        order.feeCredit = order.fee - decoder.fee();
         order.hold = decoder.hold();
         order.acceptedTime = decoder.acceptedTime();
         order.clientOrderId.read(buffer, block + OrderStateDecoder.clientOrderIdEncodingOffset());

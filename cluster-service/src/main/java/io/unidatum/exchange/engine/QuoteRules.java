@@ -9,6 +9,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 /** Checks a mass quote as a whole: what the account would have open and hold once it has replaced the present one. */
 final class QuoteRules {
     private final ExchangeState state;
+    private final CurrentRates rates;
     private final RiskRules riskRules;
     private final OrderFactory orders;
     private final QuoteLevels levels;
@@ -19,6 +20,7 @@ final class QuoteRules {
 
     QuoteRules(final ExchangeState state, final OrderFactory orders, final QuoteLevels levels) {
         this.state = state;
+        this.rates = new CurrentRates(state);
         this.riskRules = new RiskRules(state);
         this.orders = orders;
         this.levels = levels;
@@ -102,7 +104,7 @@ final class QuoteRules {
     private long hold(final AccountPosition position, final int index) {
         final EngineOrder kept = levels.kept(index);
         if (kept != null) {
-            return kept.holdFor(levels.ticks(index), levels.lots(index));
+            return rates.holdFor(kept, levels.ticks(index), levels.lots(index));
         }
         final EngineOrder order = levels.newOrder(index, position, orders);
         final long hold = order.holdFor(order.price(), order.leaves());

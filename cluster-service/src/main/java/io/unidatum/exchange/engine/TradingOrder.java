@@ -27,11 +27,11 @@ abstract class TradingOrder extends BookOrder {
     int takerRate;
     long makerNotional;
     long takerNotional;
-    /** Charged so far, rebates apart. */
+    /** The fee on all its fills at its present rates. It has been charged this less {@link #feeCredit}. */
     long fee;
 
-    /** Paid to it so far. */
-    long rebate;
+    /** Its rebates, and what its earlier fills cost less than at its present rates; negative if they cost more. */
+    long feeCredit;
     /** Its part of the account's held balance. Once it is accepted, changed by {@link #hold(long)} alone. */
     long hold;
 

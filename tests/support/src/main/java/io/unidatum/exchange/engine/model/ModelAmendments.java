@@ -50,12 +50,14 @@ final class ModelAmendments {
         order.quantity = quantity;
         order.leaves = quantity - filled;
         order.stop = stop;
+        final Runnable oldRates = exchange.fees.onResize(order, quantity > change.oldQuantity);
         final BigInteger need;
         try {
             check(order, change);
             need = order.firstLeg().hold();
         } finally {
             change.undo();
+            oldRates.run();
         }
         final boolean grows = quantity > order.quantity;
         final boolean isExempt = order.exemptKey != 0 && order.exemptKey == command.actor && !grows;
@@ -63,6 +65,7 @@ final class ModelAmendments {
         Rejected.when(key != 0 && key != order.key && order.firstLeg().entry != null, RejectReason.SPENDING_LIMIT);
         exchange.spending.check(key, order.heldAsset(), key == order.key ? need.subtract(change.oldNeed) : need);
         change.redo();
+        exchange.fees.onResize(order, quantity > change.oldQuantity);
         order.key = key;
         if (order.partner != null) {
             order.partner.key = key;

@@ -213,4 +213,15 @@ final class ModelFees {
     private long today() {
         return state.time / ModelState.DAY;
     }
+
+    /** Gives an order the current rates if it grows, and returns what undoes that. */
+    Runnable onResize(final ModelOrder order, final boolean grows) {
+        final int maker = order.makerRate;
+        final int taker = order.takerRate;
+        if (grows && state.encodingVersion >= 9) {
+            order.rates(
+                    rate(order.account.master, order.instrument, 0), rate(order.account.master, order.instrument, 1));
+        }
+        return () -> order.rates(maker, taker);
+    }
 }

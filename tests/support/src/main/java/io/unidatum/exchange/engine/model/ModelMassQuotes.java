@@ -157,10 +157,12 @@ final class ModelMassQuotes {
             }
             final long leaves = order.leaves;
             order.leaves = quote.leaves;
+            final Runnable oldRates = exchange.fees.onResize(order, quote.leaves > leaves);
             final boolean tooLarge = order.isTooLarge();
             more.merge(order.heldAsset(), tooLarge ? BigInteger.ZERO : order.need(), BigInteger::add);
             open.merge(order.side, Exact.of(quote.leaves), BigInteger::add);
             order.leaves = leaves;
+            oldRates.run();
             Rejected.when(tooLarge, RejectReason.NOTIONAL_OVERFLOW);
         }
         more.forEach((asset, need) ->
@@ -192,6 +194,7 @@ final class ModelMassQuotes {
 
     private void resize(final ModelOrder order, final long leaves, final boolean inPlace) {
         final OrderEventWriter.Before before = OrderEventWriter.Before.of(order);
+        exchange.fees.onResize(order, !inPlace);
         order.quantity += leaves - order.leaves;
         order.leaves = leaves;
         order.visible = leaves;

@@ -47,6 +47,10 @@ final class ModelOrder {
     BigInteger takerNotional = BigInteger.ZERO;
     BigInteger fee = BigInteger.ZERO;
     BigInteger rebate = BigInteger.ZERO;
+
+    /** What its fills under former rates have cost more than {@link #fee} counts for them. */
+    BigInteger surcharge = BigInteger.ZERO;
+
     long acceptedTime;
     /** Null while it is being executed. */
     OrderPlace place;
@@ -121,7 +125,7 @@ final class ModelOrder {
     }
 
     long netFee() {
-        return fee.subtract(rebate).longValueExact();
+        return fee.add(surcharge).subtract(rebate).longValueExact();
     }
 
     boolean isSecondLeg() {
@@ -194,6 +198,14 @@ final class ModelOrder {
                 .multiply(Exact.of(Math.max(makerRate, 0)))
                 .add(takerNotional.multiply(Exact.of(takerRate)))
                 .add(open.multiply(Exact.of(Math.max(makerRate, takerRate)))));
+    }
+
+    void rates(final int maker, final int taker) {
+        final BigInteger charged = fee.add(surcharge);
+        makerRate = maker;
+        takerRate = taker;
+        fee = feeWith(BigInteger.ZERO);
+        surcharge = charged.subtract(fee);
     }
 
     /** Its worst case by itself. */
