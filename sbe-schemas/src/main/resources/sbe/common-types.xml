@@ -60,8 +60,8 @@
     <type name="consumerName" primitiveType="char" length="16" characterEncoding="US-ASCII"
           description="A consumer of the journal: lower-case letters, digits and hyphens, zero padded: ledger"/>
 
-    <type name="accountName" primitiveType="char" length="64" characterEncoding="US-ASCII"
-          description="A sub-account's name: printable ASCII, zero padded"/>
+    <type name="accountName" primitiveType="char" length="64" characterEncoding="UTF-8"
+          description="Printable text, padded with zeros; ASCII before encoding version 9"/>
     <type name="networkList" primitiveType="char" length="64" characterEncoding="US-ASCII"
           description="Addresses and networks, separated by commas, zero padded: 203.0.113.7,2001:db8::/48; all zeros for all"/>
 

@@ -22,7 +22,7 @@
   is implied: each Trade credits makerFee + takerFee, which is never negative, to it in the quote asset.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.unidatum.exchange.sbe.event" id="2" version="5" semanticVersion="1.5"
+                   package="io.unidatum.exchange.sbe.event" id="2" version="6" semanticVersion="1.6"
                    description="Event journal" byteOrder="littleEndian" headerType="messageHeader">
     <xi:include href="common-types.xml"/>
     <types>
@@ -151,6 +151,8 @@
         <field name="accountSequence" id="3" type="int64"/>
         <field name="timeoutNs" id="4" type="int64"/>
         <field name="deadline" id="5" type="int64" description="0: off, or it has just run out (origin zeros)"/>
+        <field name="coversFirm" id="6" type="BooleanType" sinceVersion="6" presence="optional"
+               description="TRUE: it also cancels the orders of sub-accounts"/>
     </sbe:message>
 
     <sbe:message name="WithdrawalRulesChanged" id="24" sinceVersion="2">

@@ -7,8 +7,8 @@
   again (flag replayed), never a second effect; the same id with other content is REQUEST_ID_REUSED. So after a time-out or
   a failover: send the same bytes again. Outcomes for want of authority, for rate and for expiry are not remembered.
 
-  Every command but MassQuote, NewOrderList and Batch is a fixed block. Fields are only ever added at the end
-  of a block; a shorter block of an older version is accepted, what it lacks being as if it were not given.
+  Every command but MassQuote, NewOrderList, ReplaceOrder, TestOrder and Batch is a fixed block. Fields are only ever added
+  at the end of a block; a shorter block of an older version is accepted, what it lacks being as if it were not given.
 
   Once encoding version 4 is switched on, whatever makes money or changes rules proves who sent it (the class CommandProof
   says which templates do): behind the block stand 64 bytes more, the Ed25519 signature by the session's key of the text
@@ -17,10 +17,11 @@
 
   Schema version 1 needs encoding version 2 to be switched on (SetEncodingVersion): until then its commands, order types,
   times in force, flags and fields are UNSUPPORTED. Schema version 2 needs encoding version 3 in the same way, schema
-  version 4 encoding version 5, schema version 5 encoding version 7, and schema version 6 encoding version 8.
+  version 4 encoding version 5, schema version 5 encoding version 7, schema version 6 encoding version 8, and schema version 7
+  encoding version 9.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.unidatum.exchange.sbe.order" id="1" version="6" semanticVersion="1.6"
+                   package="io.unidatum.exchange.sbe.order" id="1" version="7" semanticVersion="1.7"
                    description="Order entry" byteOrder="littleEndian" headerType="messageHeader">
     <xi:include href="common-types.xml"/>
     <types>
@@ -52,6 +53,7 @@
             <validValue name="UNKNOWN_CONSUMER" description="No consumer of the journal is registered under this name">109</validValue>
             <validValue name="UNKNOWN_API_KEY" description="The account has no API key with this id">110</validValue>
             <validValue name="UNKNOWN_SUB_ACCOUNT" description="No account of the firm has this id">111</validValue>
+            <validValue name="CANCEL_RESTRICTED" description="The order to be replaced does not have the required status">112</validValue>
             <!-- 200 to 299: an order's values -->
             <validValue name="INVALID_PRICE" description="Missing, not positive, or given where there must be none">200</validValue>
             <validValue name="PRICE_NOT_ON_TICK" description="Not a multiple of the instrument's tick">201</validValue>
@@ -310,6 +312,47 @@
         <field name="subAccount" id="2" type="uint64" description="0: a new one"/>
         <field name="name" id="3" type="accountName" description="Not empty; unique within the firm"/>
     </sbe:message>
+    <sbe:message name="ReplaceOrder" id="25" sinceVersion="7" description="Cancels an open order and places a new one in the same
+        instrument, or does neither. The new order is checked as if the cancel had happened, and the outcome is the new order's.
+        The first event is the cancel. Never part of a batch.">
+        <field name="header" id="1" type="commandHeader"/>
+        <field name="orderId" id="2" type="uint64" description="The order to cancel; 0: by client order id"/>
+        <field name="clientOrderId" id="3" type="clientOrderId" description="Looked at only when orderId is 0"/>
+        <field name="requiredStatus" id="4" type="OrderStatus" presence="optional" description="Of the order to cancel; null: any"/>
+        <group name="orders" id="10" dimensionType="groupSizeEncoding" description="Exactly one, with the fields of NewOrder">
+            <field name="instrumentId" id="12" type="uint32"/>
+            <field name="side" id="13" type="Side"/>
+            <field name="orderType" id="14" type="OrderType"/>
+            <field name="timeInForce" id="15" type="TimeInForce"/>
+            <field name="selfTradePrevention" id="16" type="SelfTradePrevention"/>
+            <field name="flags" id="17" type="OrderFlags"/>
+            <field name="price" id="18" type="int64"/>
+            <field name="quantity" id="19" type="int64"/>
+            <field name="clientOrderId" id="20" type="clientOrderId"/>
+            <field name="stopPrice" id="21" type="int64"/>
+            <field name="displayQuantity" id="22" type="int64"/>
+            <field name="expireTime" id="23" type="int64"/>
+            <field name="quoteAmount" id="24" type="int64"/>
+            <field name="trailingOffset" id="25" type="int64"/>
+            <field name="trailingRate" id="26" type="int32"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="TestOrder" id="26" sinceVersion="7" description="An envelope: behind this block stands one complete NewOrder,
+        NewOrderList or ReplaceOrder, whose command header is ignored. It is checked but not executed. The response is OrderTested,
+        or CommandOutcome with the reject. It changes nothing and is not remembered, so it works under every encoding version.">
+        <field name="header" id="1" type="commandHeader"/>
+    </sbe:message>
+    <sbe:message name="FirmMassCancel" id="27" sinceVersion="7" description="MassCancel, in the same layout, for header.account
+        and then for each of its sub-accounts">
+        <field name="header" id="1" type="commandHeader"/>
+        <field name="instrumentId" id="2" type="uint32" description="0: every instrument"/>
+        <field name="side" id="3" type="Side" presence="optional" description="Null: both"/>
+    </sbe:message>
+    <sbe:message name="SetFirmDeadManTimer" id="28" sinceVersion="7" description="SetDeadManTimer, in the same layout, for a timer
+        that also cancels the orders of sub-accounts. An account has one timer, which either command replaces.">
+        <field name="header" id="1" type="commandHeader"/>
+        <field name="timeoutNs" id="2" type="int64" description="1 s to 1 day; 0 switches it off"/>
+    </sbe:message>
 
     <!-- 30 to 59: administration; role operator unless stated -->
     <sbe:message name="CreateAsset" id="30">
@@ -526,5 +569,16 @@
         <field name="requestIdLow" id="2" type="int64"/>
         <field name="time" id="3" type="int64" description="Cluster time, ns"/>
         <field name="lastSequence" id="4" type="int64" description="Last event in the journal at that time; 0 if none"/>
+    </sbe:message>
+    <sbe:message name="OrderTested" id="103" sinceVersion="7" description="The terms with which a tested order, or the first order
+        of a tested list, would be accepted">
+        <field name="requestIdHigh" id="1" type="int64"/>
+        <field name="requestIdLow" id="2" type="int64"/>
+        <field name="lastSequence" id="3" type="int64" description="Last event in the journal"/>
+        <field name="price" id="4" type="int64" description="Limit or protection price"/>
+        <field name="quantity" id="5" type="int64" description="With a quote amount: what it buys of the displayed quantities"/>
+        <field name="stopPrice" id="6" type="int64" description="First trigger; 0: none"/>
+        <field name="hold" id="7" type="int64"/>
+        <field name="exitHold" id="8" type="int64" description="What its exits would hold from the start"/>
     </sbe:message>
 </sbe:messageSchema>

@@ -275,6 +275,10 @@
         <field name="quantity" id="3" type="int64"/>
         <field name="instrumentId" id="4" type="uint32"/>
     </sbe:message>
+    <sbe:message name="FirmTimerState" id="32" sinceVersion="6" description="An account whose dead-man
+        timer covers its sub-accounts">
+        <field name="account" id="1" type="uint64"/>
+    </sbe:message>
     <sbe:message name="SnapshotEnd" id="20">
         <field name="messageCount" id="1" type="int64" description="Messages before this one"/>
         <field name="checksum" id="2" type="int64" description="The state hash, algorithm 1"/>

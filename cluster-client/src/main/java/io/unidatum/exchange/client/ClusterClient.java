@@ -201,6 +201,22 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /**
+     * Asks the state machine whether it would accept an order.
+     *
+     * @param test a TestOrder, with the command to be tested behind its block.
+     * @param timeoutNs as for {@link #submit}.
+     * @return the verdict; fails with {@link CommandFailedException} if there is none in time.
+     */
+    public CompletableFuture<OrderVerdict> test(
+            final DirectBuffer test, final int offset, final int length, final long timeoutNs) {
+        final FutureVerdict verdict = new FutureVerdict();
+        if (!submit(test, offset, length, timeoutNs, verdict)) {
+            verdict.onFailure(submissions.isClosed() ? CommandFailure.UNAVAILABLE : CommandFailure.BACK_PRESSURED);
+        }
+        return verdict.future();
+    }
+
+    /**
      * Asks how far the journal goes. The question goes through the cluster's log like a command, so all that anybody
      * was told of before this call is in the journal up to there.
      *

@@ -15,6 +15,7 @@ import io.unidatum.exchange.sbe.order.BalancesDecoder;
 import io.unidatum.exchange.sbe.order.BatchDecoder;
 import io.unidatum.exchange.sbe.order.ClusterTimeDecoder;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
+import io.unidatum.exchange.sbe.order.OrderTestedDecoder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -50,6 +51,7 @@ final class ClusterClientAgent implements Agent, EgressListener {
     private final CommandOutcomeDecoder outcome = new CommandOutcomeDecoder();
     private final BalancesDecoder balances = new BalancesDecoder();
     private final ClusterTimeDecoder clusterTime = new ClusterTimeDecoder();
+    private final OrderTestedDecoder orderTested = new OrderTestedDecoder();
     private Aeron aeron;
     private long nextAeronNs;
     private long nextTickNs;
@@ -247,6 +249,11 @@ final class ClusterClientAgent implements Agent, EgressListener {
             clock.onClusterTime(clusterTime.time(), nowNs);
             onSequence(clusterTime.lastSequence());
             window.onClusterTime(clusterTime);
+        } else if (header.templateId() == OrderTestedDecoder.TEMPLATE_ID) {
+            onHeard(nowNs);
+            orderTested.wrapAndApplyHeader(buffer, offset, header);
+            onSequence(orderTested.lastSequence());
+            window.onOrderTested(orderTested);
         }
     }
 

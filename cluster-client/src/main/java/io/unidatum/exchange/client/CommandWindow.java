@@ -5,6 +5,7 @@ import io.unidatum.exchange.protocol.RejectMemory;
 import io.unidatum.exchange.sbe.order.BalancesDecoder;
 import io.unidatum.exchange.sbe.order.ClusterTimeDecoder;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
+import io.unidatum.exchange.sbe.order.OrderTestedDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.function.Consumer;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -196,6 +197,15 @@ final class CommandWindow {
         if (command != null && command.listener instanceof FutureBalances question) {
             remove(command);
             question.onBalances(BalancesPage.of(answer));
+        }
+    }
+
+    /** Handles the response to a test of an order, as {@link #onBalances} does. */
+    void onOrderTested(final OrderTestedDecoder response) {
+        final PendingCommand command = find(response.requestIdHigh(), response.requestIdLow());
+        if (command != null && command.listener instanceof FutureVerdict test) {
+            remove(command);
+            test.onTested(response);
         }
     }
 

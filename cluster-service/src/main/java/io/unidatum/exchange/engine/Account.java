@@ -62,6 +62,9 @@ final class Account extends Balances implements Timed {
     /** Of its dead-man timer, ns; 0: off. */
     long deadManTimeoutNs;
 
+    /** Whether its dead-man timer also cancels the orders of its sub-accounts. */
+    boolean deadManCoversFirm;
+
     /** By ascending id. */
     Account[] subAccounts = NO_ACCOUNTS;
 
@@ -115,10 +118,6 @@ final class Account extends Balances implements Timed {
 
     long nextSequence() {
         return ++sequence;
-    }
-
-    boolean mayOpenAnother() {
-        return mayOpen(1);
     }
 
     /** Whether it and its firm may have so many more open orders, or fewer if that is negative. */

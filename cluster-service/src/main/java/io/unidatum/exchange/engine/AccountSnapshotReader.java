@@ -5,6 +5,7 @@ import static io.unidatum.exchange.engine.SnapshotReader.check;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.snapshot.AccountStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.BalanceStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.FirmTimerStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.OrderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.RequestStateDecoder;
 import org.agrona.DirectBuffer;
@@ -33,6 +34,7 @@ final class AccountSnapshotReader {
             case BalanceStateDecoder.TEMPLATE_ID -> BalanceStateDecoder.BLOCK_LENGTH;
             case OrderStateDecoder.TEMPLATE_ID -> OrderStateDecoder.placeEncodingOffset();
             case RequestStateDecoder.TEMPLATE_ID -> RequestStateDecoder.BLOCK_LENGTH;
+            case FirmTimerStateDecoder.TEMPLATE_ID -> FirmTimerStateDecoder.BLOCK_LENGTH;
             default -> 0;
         };
     }
@@ -57,6 +59,8 @@ final class AccountSnapshotReader {
                 request.wrap(buffer, block, blockLength, version);
                 readRequest();
             }
+            case FirmTimerStateDecoder.TEMPLATE_ID ->
+                readFirmTimer(new FirmTimerStateDecoder().wrap(buffer, block, blockLength, version));
             default -> check(false, "a message has the unknown template id " + templateId);
         }
     }
@@ -115,6 +119,12 @@ final class AccountSnapshotReader {
         if (account.deadManDeadline() != 0) {
             state.deadlines.deadManTimers.set(restored, account.deadManDeadline());
         }
+    }
+
+    private void readFirmTimer(final FirmTimerStateDecoder timer) {
+        final Account master = state.accounts.get(timer.account());
+        check(master != null, "a dead-man timer belongs to an unknown account");
+        master.deadManCoversFirm = true;
     }
 
     private void readBalance() {

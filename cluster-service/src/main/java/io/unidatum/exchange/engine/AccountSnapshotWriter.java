@@ -3,6 +3,7 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.snapshot.AccountStateEncoder;
 import io.unidatum.exchange.sbe.snapshot.BalanceStateEncoder;
+import io.unidatum.exchange.sbe.snapshot.FirmTimerStateEncoder;
 
 /** Writes accounts, and those of their balances that are not zero. */
 final class AccountSnapshotWriter {
@@ -55,5 +56,12 @@ final class AccountSnapshotWriter {
                 output.emit(BalanceStateEncoder.BLOCK_LENGTH);
             }
         }
+    }
+
+    void firmTimer(final Account account) {
+        new FirmTimerStateEncoder()
+                .wrapAndApplyHeader(output.buffer(), 0, output.header())
+                .account(account.id);
+        output.emit(FirmTimerStateEncoder.BLOCK_LENGTH);
     }
 }

@@ -40,9 +40,12 @@ final class Budget {
 
     /** Whether a budget, null for no limit, has room for so much more. Less always fits. */
     static boolean covers(final Budget budget, final long more, final long now) {
-        return budget == null
-                || more <= 0
-                || more <= budget.amount - Money.addSaturating(budget.spentAt(now), budget.reserved);
+        return budget == null || more <= 0 || more <= budget.remaining(now);
+    }
+
+    /** Negative if the limit was lowered below what is spent and reserved. */
+    long remaining(final long now) {
+        return amount - Money.addSaturating(spentAt(now), reserved);
     }
 
     void reserve(final long more) {

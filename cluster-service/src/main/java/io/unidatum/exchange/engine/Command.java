@@ -2,6 +2,7 @@ package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.protocol.ChainHash;
 import io.unidatum.exchange.protocol.CommandProof;
+import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
 import io.unidatum.exchange.sbe.common.GroupSizeEncodingDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
@@ -26,6 +27,7 @@ final class Command {
     private int blockLength;
     private int version;
     private boolean hasProof;
+    private boolean isTest;
     private long requestIdHigh;
     private long requestIdLow;
     private long account;
@@ -47,6 +49,7 @@ final class Command {
         offset = sourceOffset;
         length = sourceLength;
         hasProof = false;
+        isTest = false;
         clear(time);
         if (length < BLOCK) {
             return false;
@@ -82,6 +85,35 @@ final class Command {
         validUntil = 0;
         now = time;
         role = null;
+    }
+
+    /**
+     * Makes a TestOrder the command that it holds, which is then only to be checked. The envelope's header stays.
+     *
+     * @return false if it holds no command that can be tested.
+     */
+    boolean openTest() {
+        if (tailLength() < HEADER_END) {
+            return false;
+        }
+        messageHeader.wrap(buffer, tailOffset());
+        if (messageHeader.schemaId() != ClusterTimeQueryDecoder.SCHEMA_ID
+                || !CommandRules.mayBeTested(messageHeader.templateId())
+                || messageHeader.blockLength() > tailLength() - BLOCK) {
+            return false;
+        }
+        length = tailLength();
+        offset = tailOffset();
+        templateId = messageHeader.templateId();
+        blockLength = messageHeader.blockLength();
+        version = messageHeader.version();
+        isTest = true;
+        return true;
+    }
+
+    /** Whether the handler must stop after its checks, and change nothing. */
+    boolean isTest() {
+        return isTest;
     }
 
     /** Hash of all its bytes but validUntil, which a sender may renew when it sends a command again. */

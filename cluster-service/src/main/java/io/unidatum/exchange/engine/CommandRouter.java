@@ -12,6 +12,7 @@ import io.unidatum.exchange.sbe.order.CreateAssetDecoder;
 import io.unidatum.exchange.sbe.order.CreateInstrumentDecoder;
 import io.unidatum.exchange.sbe.order.DepositDecoder;
 import io.unidatum.exchange.sbe.order.EndWithdrawalDecoder;
+import io.unidatum.exchange.sbe.order.FirmMassCancelDecoder;
 import io.unidatum.exchange.sbe.order.GenesisDecoder;
 import io.unidatum.exchange.sbe.order.KillSwitchDecoder;
 import io.unidatum.exchange.sbe.order.MassCancelDecoder;
@@ -22,6 +23,7 @@ import io.unidatum.exchange.sbe.order.NewOrderListDecoder;
 import io.unidatum.exchange.sbe.order.RaiseIdsDecoder;
 import io.unidatum.exchange.sbe.order.RecordStateHashDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
 import io.unidatum.exchange.sbe.order.ReportJournalSpaceDecoder;
 import io.unidatum.exchange.sbe.order.RequestWithdrawalDecoder;
 import io.unidatum.exchange.sbe.order.SetAccountDecoder;
@@ -32,6 +34,7 @@ import io.unidatum.exchange.sbe.order.SetConsumerDecoder;
 import io.unidatum.exchange.sbe.order.SetDeadManTimerDecoder;
 import io.unidatum.exchange.sbe.order.SetEncodingVersionDecoder;
 import io.unidatum.exchange.sbe.order.SetFeeTierDecoder;
+import io.unidatum.exchange.sbe.order.SetFirmDeadManTimerDecoder;
 import io.unidatum.exchange.sbe.order.SetInstrumentRulesDecoder;
 import io.unidatum.exchange.sbe.order.SetInstrumentStatusDecoder;
 import io.unidatum.exchange.sbe.order.SetMakerProtectionDecoder;
@@ -111,10 +114,13 @@ final class CommandRouter {
                 GATEWAY,
                 new MassQuoteHandler(state, orders, acceptance, orderEvents, execution));
         add(new NewOrderListDecoder(), 7, GATEWAY, new NewOrderListHandler(state, orders, acceptance, execution));
+        add(new ReplaceOrderDecoder(), 9, GATEWAY, new ReplaceOrderHandler(state, orders, acceptance, execution));
         add(new MassCancelDecoder(), 2, GATEWAY | OPERATOR, new MassCancelHandler(state, cancellation));
         add(new KillSwitchDecoder(), 2, GATEWAY | OPERATOR, new KillSwitchHandler(state, accounts, cancellation));
         add(new SetConnectionDecoder(), 2, GATEWAY, new SetConnectionHandler(state, connectionWatch));
         add(new SetDeadManTimerDecoder(), 2, GATEWAY, deadManTimer);
+        add(new FirmMassCancelDecoder(), 9, GATEWAY | OPERATOR, new MassCancelHandler(state, cancellation));
+        add(new SetFirmDeadManTimerDecoder(), 9, GATEWAY, deadManTimer);
         add(new SetMakerProtectionDecoder(), 8, GATEWAY, execution.protections());
         add(new TransferDecoder(), 8, GATEWAY, firms::transfer);
         add(new SetSubAccountDecoder(), 8, GATEWAY | OPERATOR, firms::setSubAccount);
@@ -164,6 +170,9 @@ final class CommandRouter {
                         command.hasWholeGroup(MassQuoteDecoder.QuotesDecoder.sbeBlockLength());
                     case NewOrderListDecoder.TEMPLATE_ID ->
                         command.hasWholeGroup(NewOrderListDecoder.OrdersDecoder.sbeBlockLength());
+                    case ReplaceOrderDecoder.TEMPLATE_ID ->
+                        command.hasWholeGroup(ReplaceOrderDecoder.OrdersDecoder.sbeBlockLength())
+                                && command.tailWord(1) == 1;
                     default -> command.isFixed();
                 };
     }

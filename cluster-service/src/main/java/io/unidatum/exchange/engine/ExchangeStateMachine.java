@@ -5,8 +5,11 @@ import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.BalancesQueryDecoder;
 import io.unidatum.exchange.sbe.order.BatchDecoder;
 import io.unidatum.exchange.sbe.order.ClusterTimeQueryDecoder;
+import io.unidatum.exchange.sbe.order.FirmMassCancelDecoder;
 import io.unidatum.exchange.sbe.order.MassCancelDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
+import io.unidatum.exchange.sbe.order.TestOrderDecoder;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
@@ -145,6 +148,9 @@ public final class ExchangeStateMachine {
         if (command.templateId() == BalancesQueryDecoder.TEMPLATE_ID) {
             return answerBalances(principal);
         }
+        if (command.templateId() == TestOrderDecoder.TEMPLATE_ID) {
+            return answerTest(principal);
+        }
         if (state.knowsVersion4()) {
             command.takeOffProof();
         }
@@ -186,6 +192,27 @@ public final class ExchangeStateMachine {
         }
         final int length = balances.write(command, framer.lastSequence(), responses.buffer());
         return length > 0 ? length : reject(RejectReason.OVERLOADED);
+    }
+
+    /**
+     * Runs an order's own handler up to the point where it would accept the order. This leaves no trace, just as on an
+     * older build that calls it malformed, so it need not wait for an encoding version.
+     */
+    private int answerTest(final PrincipalKey principal) {
+        if (!command.openTest() || !router.isWellFormed(command)) {
+            return reject(RejectReason.MALFORMED);
+        }
+        // While ReplaceOrder is dormant, gateways test it and then send its two halves.
+        if (router.isDormant(command) && command.templateId() != ReplaceOrderDecoder.TEMPLATE_ID) {
+            return reject(RejectReason.UNSUPPORTED);
+        }
+        RejectReason reason = access.check(command, principal);
+        if (reason == RejectReason.NONE) {
+            reason = router.handler(command).onCommand(command, outcome);
+        }
+        return reason == RejectReason.NONE
+                ? responses.writeTested(command, outcome.tested, framer.lastSequence())
+                : reject(reason);
     }
 
     /** Carries out a batch's commands, each as if it had come alone. */
@@ -422,8 +449,9 @@ public final class ExchangeStateMachine {
         outcome.rejectReason = reason.value();
         outcome.firstSequence = framer.firstOfCommand();
         // Senders count the orders of a mass cancel by its events, so what it leads to in lists is left out.
-        outcome.lastSequence =
-                command.templateId() == MassCancelDecoder.TEMPLATE_ID ? lastOfHandler : framer.lastOfCommand();
+        final boolean isMassCancel = command.templateId() == MassCancelDecoder.TEMPLATE_ID
+                || command.templateId() == FirmMassCancelDecoder.TEMPLATE_ID;
+        outcome.lastSequence = isMassCancel ? lastOfHandler : framer.lastOfCommand();
         endEvents();
         if (RejectMemory.isRemembered(reason)) {
             state.requests.remember(command, contentHash, outcome);

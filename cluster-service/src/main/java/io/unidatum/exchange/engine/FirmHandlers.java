@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.protocol.AccountNames;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetSubAccountDecoder;
@@ -38,7 +39,7 @@ final class FirmHandlers {
         }
         final FixedText name =
                 new FixedText().read(naming.buffer(), naming.offset() + SetSubAccountDecoder.nameEncodingOffset());
-        if (name.isEmpty() || !name.isPrintable()) {
+        if (name.isEmpty() || !(state.knowsVersion9() ? AccountNames.isValid(name.utf8()) : name.isPrintable())) {
             return RejectReason.INVALID_NAME;
         }
         if (Arrays.stream(master.subAccounts).anyMatch(other -> other != named && other.name.matches(name))) {
@@ -78,7 +79,8 @@ final class FirmHandlers {
         if (amount <= 0 || from == to) {
             return RejectReason.INVALID_AMOUNT;
         }
-        if (from.blocked) {
+        // Funds in a blocked account could not be moved out again.
+        if (from.blocked || to.blocked && state.knowsVersion9()) {
             return RejectReason.ACCOUNT_BLOCKED;
         }
         if (from.available(asset) < amount) {

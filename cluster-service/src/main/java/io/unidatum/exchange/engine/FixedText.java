@@ -39,4 +39,13 @@ final class FixedText {
     boolean isPrintable() {
         return Ascii.isPrintable(bytes, 0, LENGTH);
     }
+
+    /** Decodes the text without its padding. Allocates. */
+    String utf8() {
+        int length = LENGTH;
+        while (length > 0 && bytes.getByte(length - 1) == 0) {
+            length--;
+        }
+        return bytes.getStringWithoutLengthUtf8(0, length);
+    }
 }

@@ -32,6 +32,9 @@ final class JournalFramer {
     /** Of events that use what schema version 5 added. */
     static final int VERSION_5 = 5;
 
+    /** Of events that use what schema version 6 added. */
+    static final int VERSION_6 = 6;
+
     private static final int VERSION_0 = 0;
     static final int FIRST_ENCODING_VERSION = 1;
     static final int LAST_ENCODING_VERSION = EncodingVersions.LAST;

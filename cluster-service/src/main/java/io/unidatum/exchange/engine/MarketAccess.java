@@ -25,14 +25,23 @@ final class MarketAccess {
             final boolean postOnly,
             final BookSide side,
             final long ticks) {
+        return check(instrument, waits, mayRest, !postOnly && wouldTake(instrument, side, ticks));
+    }
+
+    /** As above, given the best level that the order would meet, or null. */
+    static RejectReason checkNew(final EngineOrder order, final PriceLevel best) {
+        final boolean takes =
+                !order.has(OrderFlag.POST_ONLY) && wouldTake(order.instrument, best, order.side(), order.price());
+        return check(order.instrument, order.isConditional(), order.mayRest, takes);
+    }
+
+    private static RejectReason check(
+            final Instrument instrument, final boolean waits, final boolean mayRest, final boolean takes) {
         return switch (instrument.status) {
             case HALTED -> RejectReason.INSTRUMENT_HALTED;
             case CANCEL_ONLY -> RejectReason.INSTRUMENT_CANCEL_ONLY;
             case AUCTION -> waits || mayRest ? RejectReason.NONE : RejectReason.INSTRUMENT_IN_AUCTION;
-            case POST_ONLY ->
-                waits || mayRest && (postOnly || !wouldTake(instrument, side, ticks))
-                        ? RejectReason.NONE
-                        : RejectReason.INSTRUMENT_POST_ONLY;
+            case POST_ONLY -> waits || mayRest && !takes ? RejectReason.NONE : RejectReason.INSTRUMENT_POST_ONLY;
             default -> RejectReason.NONE;
         };
     }
@@ -58,10 +67,15 @@ final class MarketAccess {
 
     /** Whether an order at a price would trade at once: the other side's best is at it or within it. */
     static boolean wouldTake(final Instrument instrument, final BookSide side, final long ticks) {
+        return wouldTake(instrument, instrument.book.best(side.opposite()), side, ticks);
+    }
+
+    /** As above, given the other side's best level, or null. */
+    static boolean wouldTake(
+            final Instrument instrument, final PriceLevel best, final BookSide side, final long ticks) {
         if (instrument.status == InstrumentStatus.AUCTION) {
             return false;
         }
-        final PriceLevel best = instrument.book.best(side.opposite());
         return best != null && (side == BookSide.BUY ? best.price() <= ticks : best.price() >= ticks);
     }
 }

@@ -2,10 +2,14 @@ package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.Role;
+import io.unidatum.exchange.sbe.order.FirmMassCancelDecoder;
 import io.unidatum.exchange.sbe.order.MassCancelDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** MassCancel: accepted whatever the status of the account or the instrument, and if there is nothing to cancel. */
+/**
+ * MassCancel and FirmMassCancel, which have the same layout. They are accepted whatever the status of the account or
+ * the instrument, and if there is nothing to cancel.
+ */
 final class MassCancelHandler implements CommandHandler {
     private final MassCancelDecoder decoder = new MassCancelDecoder();
     private final ExchangeState state;
@@ -20,7 +24,8 @@ final class MassCancelHandler implements CommandHandler {
     public RejectReason onCommand(final Command command, final Outcome outcome) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
         final boolean isOperator = command.role() == Role.OPERATOR;
-        final boolean isEverybody = isOperator && command.account() == 0;
+        final boolean isFirm = command.templateId() == FirmMassCancelDecoder.TEMPLATE_ID;
+        final boolean isEverybody = isOperator && !isFirm && command.account() == 0;
         final Account account = state.accounts.get(command.account());
         if (account == null && !isEverybody) {
             return RejectReason.UNKNOWN_ACCOUNT;
@@ -38,6 +43,11 @@ final class MassCancelHandler implements CommandHandler {
             cancellation.cancelEverybodys(instrument, sides, reason);
         } else {
             cancellation.cancel(account, instrument, sides, reason);
+        }
+        if (isFirm) {
+            for (final Account subAccount : account.subAccounts) {
+                cancellation.cancel(subAccount, instrument, sides, reason);
+            }
         }
         return RejectReason.NONE;
     }

@@ -167,9 +167,9 @@ final class NewOcoHandler implements CommandHandler {
         if (!OrderListRules.staysFunded(stopLeg, stopLeg.price(), limitLeg.price())) {
             return RejectReason.INVALID_OCO;
         }
-        RejectReason reason = riskRules.check(limitLeg);
+        RejectReason reason = riskRules.check(limitLeg, 0);
         if (reason == RejectReason.NONE) {
-            reason = riskRules.check(stopLeg);
+            reason = riskRules.check(stopLeg, 0);
         }
         if (reason != RejectReason.NONE) {
             return reason;

@@ -1,12 +1,17 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** NewOrder: checks it, holds its worst case, accepts it and has it executed, or wait for its trigger. */
+/**
+ * NewOrder: checks it, holds its worst case, accepts it and has it executed, or wait for its trigger. A replacement
+ * takes the same steps: see {@link ReplaceOrderHandler}.
+ */
 final class NewOrderHandler implements CommandHandler {
+    final OrderDraft draft;
+
     private final ExchangeState state;
-    private final OrderDraft draft;
     private final OrderAcceptance acceptance;
     private final OrderExecution execution;
 
@@ -23,42 +28,62 @@ final class NewOrderHandler implements CommandHandler {
 
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
-        final NewOrderDecoder decoder = draft.decoder;
-        decoder.wrap(
+        draft.decoder.wrap(
                 command.buffer(),
                 command.blockOffset(),
                 command.blockLength(),
                 command.version(NewOrderDecoder.BLOCK_LENGTH));
         final Account account = state.accounts.customer(command.account());
+        final Instrument instrument = state.instruments.get(draft.decoder.instrumentId());
+        final RejectReason reason = checkForm(command, account, instrument);
+        return reason == RejectReason.NONE ? place(command, account, instrument, null, outcome) : reason;
+    }
+
+    /** Checks what the draft's decoder says. The account and the instrument are null if they are unknown. */
+    RejectReason checkForm(final Command command, final Account account, final Instrument instrument) {
         if (account == null) {
             return AccountRegistry.whyNoCustomer(command.account());
         }
         if (state.retention.isOrderEntrySuspended()) {
             return RejectReason.ORDER_ENTRY_SUSPENDED;
         }
-        final Instrument instrument = state.instruments.get(decoder.instrumentId());
         if (instrument == null) {
             return RejectReason.UNKNOWN_INSTRUMENT;
         }
-        RejectReason reason = draft.checkForm(instrument, command.now(), true);
-        if (reason != RejectReason.NONE) {
-            return reason;
-        }
+        return draft.checkForm(instrument, command.now(), true);
+    }
+
+    /**
+     * Makes the remaining checks, and places the order if it passes them.
+     *
+     * @param replaced the order to cancel once nothing can go wrong; null for none.
+     */
+    RejectReason place(
+            final Command command,
+            final Account account,
+            final Instrument instrument,
+            final EngineOrder replaced,
+            final Outcome outcome) {
         if (account.isBlocked()) {
             return RejectReason.ACCOUNT_BLOCKED;
         }
 
         final EngineOrder order = draft.create(account, instrument, command.now());
-        reason = draft.check(order, command.now());
+        RejectReason reason = draft.check(order, command);
         if (reason == RejectReason.NONE) {
             reason = checkCover(order);
         }
         if (reason == RejectReason.NONE) {
-            reason = acceptance.checkSpending(order, command);
+            reason = checkSpending(order, command);
         }
-        if (reason != RejectReason.NONE) {
+        if (reason != RejectReason.NONE || command.isTest()) {
+            outcome.tested.set(order, 0);
             state.orderPool.release(order);
             return reason;
+        }
+        if (replaced != null) {
+            execution.cancel(replaced, CancelReason.USER, null);
+            execution.exits().catchUp(outcome);
         }
         account.countOrder(command.now());
         acceptance.number(order, command, draft.clientOrderId);
@@ -67,16 +92,24 @@ final class NewOrderHandler implements CommandHandler {
         return RejectReason.NONE;
     }
 
-    private static RejectReason checkCover(final EngineOrder order) {
+    private RejectReason checkCover(final EngineOrder order) {
         order.hold = order.firstHold();
         if (order.hold == Money.OVERFLOW) {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
-        if (order.account.available(order.heldAsset()) < order.hold) {
+        if (order.account.available(order.heldAsset()) < order.hold - draft.replaced.released(order.heldAsset())) {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
-        return order.mayRest && !order.instrument.hasRoomFor(order, order.leaves())
+        return order.mayRest
+                        && !order.instrument.hasRoomFor(order, order.leaves() - draft.replaced.lotsToRest(order.side()))
                 ? RejectReason.QUANTITY_TOO_LARGE
                 : RejectReason.NONE;
+    }
+
+    private RejectReason checkSpending(final EngineOrder order, final Command command) {
+        final Budget budget = acceptance.budgetOf(order, command);
+        return budget == null || order.hold - draft.replaced.released(budget) <= budget.remaining(command.now())
+                ? RejectReason.NONE
+                : RejectReason.SPENDING_LIMIT;
     }
 }

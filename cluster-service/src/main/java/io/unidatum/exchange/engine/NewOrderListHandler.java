@@ -1,8 +1,6 @@
 package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.book.BookSide;
-import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
-import io.unidatum.exchange.sbe.common.GroupSizeEncodingDecoder;
 import io.unidatum.exchange.sbe.common.ListType;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderListDecoder;
@@ -12,7 +10,6 @@ import java.util.Arrays;
 /** NewOrderList: a pair of which one cancels the other, or an entry with one or two exits. All or nothing. */
 final class NewOrderListHandler implements CommandHandler {
     private static final int MAX_ORDERS = 3;
-    private static final int ORDER_LENGTH = NewOrderListDecoder.OrdersDecoder.sbeBlockLength();
 
     private final NewOrderListDecoder decoder = new NewOrderListDecoder();
     private final OrderDraft[] drafts = new OrderDraft[MAX_ORDERS];
@@ -63,9 +60,10 @@ final class NewOrderListHandler implements CommandHandler {
         }
         create(account, command.now());
         reason = check(command);
-        if (reason == RejectReason.NONE) {
+        if (reason == RejectReason.NONE && !command.isTest()) {
             start(command, outcome);
         } else {
+            outcome.tested.set(orders[0], entry == null ? 0 : lead.hold);
             for (int i = 0; i < size; i++) {
                 state.orderPool.release(orders[i]);
             }
@@ -87,13 +85,7 @@ final class NewOrderListHandler implements CommandHandler {
         }
         RejectReason reason = RejectReason.NONE;
         for (int i = 0; i < size && reason == RejectReason.NONE; i++) {
-            // An order of the group is a NewOrder without its header.
-            final int at = command.tailOffset() + GroupSizeEncodingDecoder.ENCODED_LENGTH + i * command.tailWord(0);
-            final NewOrderDecoder order = drafts[i].decoder.wrap(
-                    command.buffer(),
-                    at - CommandHeaderDecoder.ENCODED_LENGTH,
-                    CommandHeaderDecoder.ENCODED_LENGTH + ORDER_LENGTH,
-                    NewOrderDecoder.SCHEMA_VERSION);
+            final NewOrderDecoder order = drafts[i].wrapGroupEntry(command, i);
             if (order.instrumentId() != drafts[0].decoder.instrumentId()) {
                 return RejectReason.UNSUPPORTED;
             }
@@ -126,9 +118,9 @@ final class NewOrderListHandler implements CommandHandler {
         if (entry != null && entry.has(OrderFlag.PERSISTENT)) {
             return RejectReason.UNSUPPORTED;
         }
-        RejectReason reason = drafts[0].check(orders[0], command.now());
+        RejectReason reason = drafts[0].check(orders[0], command);
         for (int i = 1; i < size && reason == RejectReason.NONE; i++) {
-            reason = entry == null ? drafts[i].check(stop, command.now()) : checkExit(i);
+            reason = entry == null ? drafts[i].check(stop, command) : checkExit(i);
         }
         if (reason != RejectReason.NONE) {
             return reason;

@@ -22,10 +22,6 @@ final class OpenOrders {
         this.quantities = quantities;
     }
 
-    boolean isFull() {
-        return byId.size() >= EngineLimits.MAX_OPEN_ORDERS;
-    }
-
     /** Whether so many more orders fit in; no more, or fewer, always do. */
     boolean hasRoomFor(final int more) {
         return more <= 0 || byId.size() + more <= EngineLimits.MAX_OPEN_ORDERS;

@@ -4,10 +4,13 @@ import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.protocol.ProtocolLimits;
+import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
+import io.unidatum.exchange.sbe.common.GroupSizeEncodingDecoder;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
+import io.unidatum.exchange.sbe.order.NewOrderListDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /** A new order on its way from a command to its acceptance: all its checks but those of what it is to hold. */
@@ -16,6 +19,9 @@ final class OrderDraft {
 
     final NewOrderDecoder decoder = new NewOrderDecoder();
     final ClientOrderId clientOrderId = new ClientOrderId();
+
+    /** The orders that the checks treat as cancelled. */
+    final ReplacedOrders replaced = new ReplacedOrders();
 
     private final ExchangeState state;
     private final RiskRules riskRules;
@@ -26,6 +32,16 @@ final class OrderDraft {
         this.state = state;
         this.riskRules = new RiskRules(state);
         this.orders = orders;
+    }
+
+    /** Points the decoder at an order of a command's group, which is a NewOrder without its header. */
+    NewOrderDecoder wrapGroupEntry(final Command command, final int index) {
+        final int at = command.tailOffset() + GroupSizeEncodingDecoder.ENCODED_LENGTH + index * command.tailWord(0);
+        return decoder.wrap(
+                command.buffer(),
+                at - CommandHeaderDecoder.ENCODED_LENGTH,
+                CommandHeaderDecoder.ENCODED_LENGTH + NewOrderListDecoder.OrdersDecoder.sbeBlockLength(),
+                NewOrderDecoder.SCHEMA_VERSION);
     }
 
     /**
@@ -77,20 +93,14 @@ final class OrderDraft {
     }
 
     /** Checks an order that is to enter the market now, and gives it a price and quantity if it has none. */
-    RejectReason check(final EngineOrder order, final long now) {
+    RejectReason check(final EngineOrder order, final Command command) {
         final Account account = order.account;
         final Instrument instrument = order.instrument;
         RejectReason reason = RejectReason.NONE;
         if (instrument.isRestricted) {
-            reason = MarketAccess.checkNew(
-                    instrument,
-                    order.isConditional(),
-                    order.mayRest,
-                    order.has(OrderFlag.POST_ONLY),
-                    order.side(),
-                    order.price());
+            reason = MarketAccess.checkNew(order, replaced.bestFor(order));
         }
-        if (reason == RejectReason.NONE && !account.isWithinRate(now)) {
+        if (reason == RejectReason.NONE && !account.isWithinRate(command.now()) && !command.isTest()) {
             reason = RejectReason.RATE_LIMITED;
         }
         if (reason == RejectReason.NONE && state.knowsVersion6() && isTooSmall(order, order.price())) {
@@ -100,13 +110,13 @@ final class OrderDraft {
             reason = checkRoom(order);
         }
         if (reason == RejectReason.NONE && order.type != OrderType.LIMIT) {
-            reason = findPrice(order);
+            reason = findPrice(order, command.isTest());
         }
         if (reason == RejectReason.NONE && order.flags != 0) {
             reason = checkFlags(order);
         }
 
-        return reason == RejectReason.NONE ? riskRules.check(order) : reason;
+        return reason == RejectReason.NONE ? riskRules.check(order, replaced.countedLots(order.side())) : reason;
     }
 
     /** Checks an order that is to wait for an entry, whose price stands in for the market's. */
@@ -171,29 +181,31 @@ final class OrderDraft {
     }
 
     private RejectReason checkRoom(final EngineOrder order) {
-        if (state.openOrders.get(order.account, clientOrderId) != null) {
+        final EngineOrder namesake = state.openOrders.get(order.account, clientOrderId);
+        if (namesake != null && !replaced.contains(namesake)) {
             return RejectReason.DUPLICATE_CLIENT_ORDER_ID;
         }
         if (!order.mayRest && !order.isConditional()) {
             return RejectReason.NONE;
         }
-        if (!order.account.mayOpenAnother()) {
+        if (!order.account.mayOpen(1 - replaced.count())) {
             return RejectReason.TOO_MANY_OPEN_ORDERS;
         }
-        if (state.openOrders.isFull()) {
+        if (!state.openOrders.hasRoomFor(1 - replaced.count())) {
             return RejectReason.OVERLOADED;
         }
-        final boolean isOneTooMany =
-                order.type == OrderType.TRAILING_STOP && !order.instrument.triggers.mayTrailAnother(order.account);
+        final boolean isOneTooMany = order.type == OrderType.TRAILING_STOP
+                && !order.instrument.triggers.mayTrailAnother(order.account)
+                && !replaced.hasTrailingStop();
         return isOneTooMany ? RejectReason.TOO_MANY_TRAILING_STOPS : RejectReason.NONE;
     }
 
     /** A market order's protection price, a trailing stop's first trigger, and how much a quote amount buys. */
-    private RejectReason findPrice(final EngineOrder order) {
+    private RejectReason findPrice(final EngineOrder order, final boolean isTest) {
         final Instrument instrument = order.instrument;
         long from = order.stopTicks;
         if (order.type == OrderType.MARKET) {
-            final PriceLevel best = instrument.book.best(order.side().opposite());
+            final PriceLevel best = replaced.bestFor(order);
             if (best == null) {
                 return RejectReason.NO_LIQUIDITY;
             }
@@ -224,7 +236,7 @@ final class OrderDraft {
         }
         if (order.quoteAmount != 0) {
             final long most = instrument.maxOrderQuantity / instrument.lotSize;
-            order.quantityLots = QuoteAmount.lots(order, order.quoteAmount, ticks, most);
+            order.quantityLots = QuoteAmount.lots(order, ticks, most, replaced, isTest);
             if (order.quantityLots == 0) {
                 return RejectReason.INVALID_QUOTE_AMOUNT;
             }
@@ -240,7 +252,7 @@ final class OrderDraft {
         }
         if (order.has(OrderFlag.POST_ONLY)
                 && !order.isConditional()
-                && MarketAccess.wouldTake(order.instrument, order.side(), order.price())) {
+                && MarketAccess.wouldTake(order.instrument, replaced.bestFor(order), order.side(), order.price())) {
             return RejectReason.POST_ONLY_WOULD_TAKE;
         }
         if (order.wouldTriggerAt(order.stopTicks)) {

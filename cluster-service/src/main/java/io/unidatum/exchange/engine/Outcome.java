@@ -6,6 +6,9 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 
 /** What became of a command, of fixed size, so that it can be remembered. */
 final class Outcome {
+    /** Set only by a test of an order, which is not remembered. */
+    final TestedTerms tested = new TestedTerms();
+
     int rejectReason;
     short orderStatus;
     short cancelReason;

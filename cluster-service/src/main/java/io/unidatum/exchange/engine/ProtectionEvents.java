@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.event.AccountLimitsChangedEncoder;
@@ -56,14 +57,17 @@ final class ProtectionEvents {
     }
 
     void deadManTimerSet(final Account account, final long timeoutNs, final long deadline) {
-        timerSet.wrapAndApplyHeader(
-                        framer.buffer(),
-                        framer.next(DeadManTimerSetEncoder.BLOCK_LENGTH, JournalFramer.VERSION_1),
-                        header)
+        final int offset = account.deadManCoversFirm
+                ? framer.next(DeadManTimerSetEncoder.BLOCK_LENGTH, JournalFramer.VERSION_6)
+                : framer.next(DeadManTimerSetEncoder.coversFirmEncodingOffset(), JournalFramer.VERSION_1);
+        timerSet.wrapAndApplyHeader(framer.buffer(), offset, header)
                 .account(account.id)
                 .accountSequence(account.nextSequence())
                 .timeoutNs(timeoutNs)
                 .deadline(deadline);
+        if (account.deadManCoversFirm) {
+            timerSet.coversFirm(BooleanType.TRUE);
+        }
         origin.write(timerSet.origin());
     }
 }

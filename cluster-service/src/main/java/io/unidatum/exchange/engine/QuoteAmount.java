@@ -14,22 +14,27 @@ final class QuoteAmount {
      * Orders that may not trade when it comes to it do not count, so that what it trades never costs more: reduce-only
      * ones, and the account's own if they are to be cancelled.
      *
-     * @param order that is to be executed; it says side, owner, rate and prevention.
-     * @param amount quote units, fees included.
+     * @param order that is to be executed; it says amount, side, owner, rate and prevention.
      * @param worstTicks it may trade at.
      * @param maxLots it may have.
+     * @param displayedOnly whether to leave out what other firms hide, which a test of an order must not reveal.
      * @return 0 if not even one lot.
      */
-    static long lots(final EngineOrder order, final long amount, final long worstTicks, final long maxLots) {
+    static long lots(
+            final EngineOrder order,
+            final long worstTicks,
+            final long maxLots,
+            final ReplacedOrders replaced,
+            final boolean displayedOnly) {
         final Instrument instrument = order.instrument;
-        long rest = notional(amount, order.takerRate);
+        long rest = notional(order.quoteAmount, order.takerRate);
         long lots = 0;
         PriceLevel level = instrument.book.best(BookSide.SELL);
         while (level != null && level.price() <= worstTicks && lots < maxLots) {
             // No overflow: something rests here, so that one lot at this price is within 63 bits.
             final long lotPrice = level.price() * instrument.notionalPerTickLot;
             final long affordable = rest / lotPrice;
-            final long onOffer = onOffer(level, order, affordable);
+            final long onOffer = onOffer(level, order, affordable, replaced, displayedOnly);
             if (affordable < onOffer) {
                 return Math.min(lots + affordable, maxLots);
             }
@@ -49,12 +54,18 @@ final class QuoteAmount {
     }
 
     /** What a level offers, counted no further than to be more than what can be paid. */
-    private static long onOffer(final PriceLevel level, final EngineOrder order, final long affordable) {
+    private static long onOffer(
+            final PriceLevel level,
+            final EngineOrder order,
+            final long affordable,
+            final ReplacedOrders replaced,
+            final boolean displayedOnly) {
         final boolean withoutOwn = order.prevention() == Prevention.CANCEL_OLDEST;
         long lots = 0;
         for (BookOrder maker = level.first(); maker != null && lots <= affordable; maker = maker.behind()) {
-            if (!maker.isGuarded() && !(withoutOwn && maker.owner() == order.owner())) {
-                lots += maker.leaves();
+            final boolean isOwn = maker.owner() == order.owner();
+            if (!maker.isGuarded() && !(isOwn && (withoutOwn || replaced.contains(maker)))) {
+                lots += displayedOnly && !isOwn ? maker.visible() : maker.leaves();
             }
         }
         return lots;

@@ -8,6 +8,7 @@ import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.order.ClusterTimeEncoder;
 import io.unidatum.exchange.sbe.order.CommandOutcomeEncoder;
+import io.unidatum.exchange.sbe.order.OrderTestedEncoder;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -28,6 +29,7 @@ final class ResponseWriter {
     private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final ClusterTimeEncoder timeEncoder = new ClusterTimeEncoder();
+    private final OrderTestedEncoder testedEncoder = new OrderTestedEncoder();
     private int length;
 
     MutableDirectBuffer buffer() {
@@ -75,5 +77,19 @@ final class ResponseWriter {
                 .time(command.now())
                 .lastSequence(lastSequence);
         return MessageHeaderEncoder.ENCODED_LENGTH + ClusterTimeEncoder.BLOCK_LENGTH;
+    }
+
+    int writeTested(final Command command, final TestedTerms terms, final long lastSequence) {
+        testedEncoder
+                .wrapAndApplyHeader(buffer, 0, header)
+                .requestIdHigh(command.requestIdHigh())
+                .requestIdLow(command.requestIdLow())
+                .lastSequence(lastSequence)
+                .price(terms.price)
+                .quantity(terms.quantity)
+                .stopPrice(terms.stopPrice)
+                .hold(terms.hold)
+                .exitHold(terms.exitHold);
+        return MessageHeaderEncoder.ENCODED_LENGTH + OrderTestedEncoder.BLOCK_LENGTH;
     }
 }

@@ -14,15 +14,15 @@ final class RiskRules {
         this.state = state;
     }
 
-    /** Checks an order that has not been accepted yet, and returns the limit that it exceeds, or NONE. */
-    RejectReason check(final EngineOrder order) {
+    /** Checks a new order that replaces so many open lots, and returns the limit that it exceeds, or NONE. */
+    RejectReason check(final EngineOrder order, final long replacedLots) {
         if (!order.account.limited) {
             return RejectReason.NONE;
         }
         final long lots = order.leaves();
         final long notional =
                 order.quoteAmount == 0 ? order.instrument.notional(order.price(), lots) : order.quoteAmount;
-        return check(order, lots, lots, notional);
+        return check(order, lots, lots - replacedLots, notional);
     }
 
     /** Checks an open order as an amendment would make it, and returns the limit that it would exceed, or NONE. */

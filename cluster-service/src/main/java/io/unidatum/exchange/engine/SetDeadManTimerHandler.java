@@ -3,8 +3,9 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetDeadManTimerDecoder;
+import io.unidatum.exchange.sbe.order.SetFirmDeadManTimerDecoder;
 
-/** SetDeadManTimer, and what happens when a timer runs out. */
+/** SetDeadManTimer and SetFirmDeadManTimer, which have the same layout, and what happens when a timer runs out. */
 final class SetDeadManTimerHandler implements CommandHandler {
     private final SetDeadManTimerDecoder decoder = new SetDeadManTimerDecoder();
     private final ExchangeState state;
@@ -32,6 +33,7 @@ final class SetDeadManTimerHandler implements CommandHandler {
             return RejectReason.INVALID_DURATION;
         }
         account.deadManTimeoutNs = timeoutNs;
+        account.deadManCoversFirm = timeoutNs != 0 && command.templateId() == SetFirmDeadManTimerDecoder.TEMPLATE_ID;
         if (timeoutNs == 0) {
             state.deadlines.deadManTimers.remove(account);
             events.deadManTimerSet(account, 0, 0);
@@ -55,8 +57,15 @@ final class SetDeadManTimerHandler implements CommandHandler {
 
     /** An account's timer has run out: it is off then. */
     void onDue(final Account account, final long now) {
+        final boolean coversFirm = account.deadManCoversFirm;
+        account.deadManCoversFirm = false;
         account.deadManTimeoutNs = 0;
         events.deadManTimerSet(account, 0, 0);
         cancellation.cancel(account, CancelReason.DEAD_MAN);
+        if (coversFirm) {
+            for (final Account subAccount : account.subAccounts) {
+                cancellation.cancel(subAccount, CancelReason.DEAD_MAN);
+            }
+        }
     }
 }

@@ -79,6 +79,7 @@ final class SnapshotWriter {
         listed.forEach(order -> ListSnapshot.write(output, order));
         new FeeSnapshot(state).write(output);
         new MakerSnapshot(state).write(output, positions);
+        allAccounts.stream().filter(account -> account.deadManCoversFirm).forEach(accounts::firmTimer);
         return output;
     }
 

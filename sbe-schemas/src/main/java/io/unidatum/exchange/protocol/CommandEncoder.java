@@ -2,6 +2,7 @@ package io.unidatum.exchange.protocol;
 
 import io.unidatum.exchange.sbe.common.CommandHeaderEncoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
+import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.AcknowledgeJournalEncoder;
@@ -16,6 +17,7 @@ import io.unidatum.exchange.sbe.order.CreateAssetEncoder;
 import io.unidatum.exchange.sbe.order.CreateInstrumentEncoder;
 import io.unidatum.exchange.sbe.order.DepositEncoder;
 import io.unidatum.exchange.sbe.order.EndWithdrawalEncoder;
+import io.unidatum.exchange.sbe.order.FirmMassCancelEncoder;
 import io.unidatum.exchange.sbe.order.GenesisEncoder;
 import io.unidatum.exchange.sbe.order.KillSwitchEncoder;
 import io.unidatum.exchange.sbe.order.MassCancelEncoder;
@@ -25,6 +27,7 @@ import io.unidatum.exchange.sbe.order.NewOrderEncoder;
 import io.unidatum.exchange.sbe.order.NewOrderListEncoder;
 import io.unidatum.exchange.sbe.order.RaiseIdsEncoder;
 import io.unidatum.exchange.sbe.order.RecordStateHashEncoder;
+import io.unidatum.exchange.sbe.order.ReplaceOrderEncoder;
 import io.unidatum.exchange.sbe.order.ReportJournalSpaceEncoder;
 import io.unidatum.exchange.sbe.order.RequestWithdrawalEncoder;
 import io.unidatum.exchange.sbe.order.SetAccountEncoder;
@@ -35,6 +38,7 @@ import io.unidatum.exchange.sbe.order.SetConsumerEncoder;
 import io.unidatum.exchange.sbe.order.SetDeadManTimerEncoder;
 import io.unidatum.exchange.sbe.order.SetEncodingVersionEncoder;
 import io.unidatum.exchange.sbe.order.SetFeeTierEncoder;
+import io.unidatum.exchange.sbe.order.SetFirmDeadManTimerEncoder;
 import io.unidatum.exchange.sbe.order.SetInstrumentRulesEncoder;
 import io.unidatum.exchange.sbe.order.SetInstrumentStatusEncoder;
 import io.unidatum.exchange.sbe.order.SetMakerProtectionEncoder;
@@ -45,6 +49,7 @@ import io.unidatum.exchange.sbe.order.SetSpendingLimitEncoder;
 import io.unidatum.exchange.sbe.order.SetSubAccountEncoder;
 import io.unidatum.exchange.sbe.order.SetVolumeTierEncoder;
 import io.unidatum.exchange.sbe.order.SetWithdrawalRulesEncoder;
+import io.unidatum.exchange.sbe.order.TestOrderEncoder;
 import io.unidatum.exchange.sbe.order.TransferEncoder;
 import java.nio.ByteOrder;
 import java.util.concurrent.ThreadLocalRandom;
@@ -199,6 +204,21 @@ public final class CommandEncoder {
         return begin(new MassCancelEncoder()).side(Side.NULL_VAL);
     }
 
+    /** Of both sides and every instrument, unless you say which. */
+    public FirmMassCancelEncoder firmMassCancel() {
+        return begin(new FirmMassCancelEncoder()).side(Side.NULL_VAL);
+    }
+
+    /** Add the new order with {@code ordersCount(1)}, and give it all its fields. */
+    public ReplaceOrderEncoder replaceOrder() {
+        return begin(new ReplaceOrderEncoder()).requiredStatus(OrderStatus.NULL_VAL);
+    }
+
+    /** The envelope: the command to test goes right behind it. */
+    public TestOrderEncoder testOrder() {
+        return begin(new TestOrderEncoder());
+    }
+
     public KillSwitchEncoder killSwitch() {
         return begin(new KillSwitchEncoder());
     }
@@ -225,6 +245,10 @@ public final class CommandEncoder {
 
     public SetDeadManTimerEncoder setDeadManTimer() {
         return begin(new SetDeadManTimerEncoder());
+    }
+
+    public SetFirmDeadManTimerEncoder setFirmDeadManTimer() {
+        return begin(new SetFirmDeadManTimerEncoder());
     }
 
     public RequestWithdrawalEncoder requestWithdrawal() {
@@ -365,6 +389,10 @@ public final class CommandEncoder {
                     SetSubAccountEncoder.TEMPLATE_ID,
                     SetVolumeTierEncoder.TEMPLATE_ID,
                     SetMarketFeesEncoder.TEMPLATE_ID -> 6;
+            case ReplaceOrderEncoder.TEMPLATE_ID,
+                    TestOrderEncoder.TEMPLATE_ID,
+                    FirmMassCancelEncoder.TEMPLATE_ID,
+                    SetFirmDeadManTimerEncoder.TEMPLATE_ID -> 7;
             default -> 4;
         };
     }

@@ -7,15 +7,19 @@ import io.unidatum.exchange.sbe.order.BalancesQueryDecoder;
 import io.unidatum.exchange.sbe.order.BatchDecoder;
 import io.unidatum.exchange.sbe.order.CancelOrderDecoder;
 import io.unidatum.exchange.sbe.order.ClusterTimeQueryDecoder;
+import io.unidatum.exchange.sbe.order.FirmMassCancelDecoder;
 import io.unidatum.exchange.sbe.order.KillSwitchDecoder;
 import io.unidatum.exchange.sbe.order.MassCancelDecoder;
 import io.unidatum.exchange.sbe.order.MassQuoteDecoder;
 import io.unidatum.exchange.sbe.order.NewOcoDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderListDecoder;
+import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
 import io.unidatum.exchange.sbe.order.SetConnectionDecoder;
 import io.unidatum.exchange.sbe.order.SetDeadManTimerDecoder;
+import io.unidatum.exchange.sbe.order.SetFirmDeadManTimerDecoder;
 import io.unidatum.exchange.sbe.order.SetMakerProtectionDecoder;
+import io.unidatum.exchange.sbe.order.TestOrderDecoder;
 import io.unidatum.exchange.sbe.order.TransferDecoder;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -46,6 +50,10 @@ public final class CommandProof {
             | 1L << NewOcoDecoder.TEMPLATE_ID
             | 1L << NewOrderListDecoder.TEMPLATE_ID
             | 1L << MassCancelDecoder.TEMPLATE_ID
+            | 1L << ReplaceOrderDecoder.TEMPLATE_ID
+            | 1L << TestOrderDecoder.TEMPLATE_ID
+            | 1L << FirmMassCancelDecoder.TEMPLATE_ID
+            | 1L << SetFirmDeadManTimerDecoder.TEMPLATE_ID
             | 1L << KillSwitchDecoder.TEMPLATE_ID
             | 1L << MassQuoteDecoder.TEMPLATE_ID
             | 1L << BatchDecoder.TEMPLATE_ID

@@ -6,6 +6,7 @@ import io.unidatum.exchange.sbe.order.MassQuoteDecoder;
 import io.unidatum.exchange.sbe.order.NewOcoDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderListDecoder;
+import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
 
 /** How long commands may be, and which may stand in a batch. The state machine and everybody in front of it agree. */
 public final class CommandRules {
@@ -41,8 +42,16 @@ public final class CommandRules {
                     AmendOrderDecoder.TEMPLATE_ID,
                     NewOcoDecoder.TEMPLATE_ID,
                     NewOrderListDecoder.TEMPLATE_ID,
+                    ReplaceOrderDecoder.TEMPLATE_ID,
                     MassQuoteDecoder.TEMPLATE_ID -> true;
             default -> false;
         };
+    }
+
+    /** Whether a command may stand in a TestOrder, by its template id. */
+    public static boolean mayBeTested(final int templateId) {
+        return templateId == NewOrderDecoder.TEMPLATE_ID
+                || templateId == NewOrderListDecoder.TEMPLATE_ID
+                || templateId == ReplaceOrderDecoder.TEMPLATE_ID;
     }
 }

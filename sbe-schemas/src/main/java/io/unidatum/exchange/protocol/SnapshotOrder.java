@@ -2,6 +2,7 @@ package io.unidatum.exchange.protocol;
 
 import io.unidatum.exchange.sbe.snapshot.ChargedOrderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ConsumerStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.FirmTimerStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.FirmVolumeStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.JournalCheckpointStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.JournalSpaceStateDecoder;
@@ -42,6 +43,7 @@ public final class SnapshotOrder {
         VolumeDayStateDecoder.TEMPLATE_ID,
         MakerProtectionStateDecoder.TEMPLATE_ID,
         MakerFillStateDecoder.TEMPLATE_ID,
+        FirmTimerStateDecoder.TEMPLATE_ID,
     };
 
     private SnapshotOrder() {}

@@ -65,6 +65,7 @@ final class AccountEvents {
     void onDeadManTimer(final DeadManTimerSetDecoder deadManTimer) {
         final AccountView view = changes.accountChanged(deadManTimer.account(), deadManTimer.accountSequence());
         view.deadManTimer(deadManTimer.deadline() == 0 ? 0 : deadManTimer.timeoutNs(), deadManTimer.deadline());
+        view.deadManCoversFirm(deadManTimer.coversFirm() == BooleanType.TRUE);
         changes.listener.onDeadManTimer(view);
     }
 

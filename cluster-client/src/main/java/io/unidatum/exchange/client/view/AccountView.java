@@ -39,6 +39,7 @@ public final class AccountView {
     private LimitsView accountLimits = LimitsView.NONE;
     private long deadManTimeout;
     private long deadManDeadline;
+    private boolean deadManCoversFirm;
     private long accountSequence;
     private AccountStatus status = AccountStatus.ACTIVE;
     private int feeTier;
@@ -180,6 +181,11 @@ public final class AccountView {
         return deadManDeadline;
     }
 
+    /** Whether the dead-man timer also cancels the orders of sub-accounts. */
+    public boolean deadManCoversFirm() {
+        return deadManCoversFirm;
+    }
+
     /** The open orders, oldest first; unmodifiable. */
     public Collection<OrderView> openOrders() {
         return Collections.unmodifiableCollection(openOrders.values());
@@ -305,6 +311,10 @@ public final class AccountView {
         } else {
             connections.put(connection.connectionId(), connection);
         }
+    }
+
+    void deadManCoversFirm(final boolean coversFirm) {
+        this.deadManCoversFirm = coversFirm;
     }
 
     void deadManTimer(final long timeout, final long deadline) {

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.client.view;
 
 import io.unidatum.exchange.protocol.FeeSchedule;
+import io.unidatum.exchange.sbe.snapshot.FirmTimerStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.FirmVolumeStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.MakerProtectionStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.MarketFeesStateDecoder;
@@ -58,6 +59,11 @@ final class FirmImage {
                                 protection.freezeNs(),
                                 protection.frozenUntil()));
             }
+            case FirmTimerStateDecoder.TEMPLATE_ID ->
+                state.accountOf(new FirmTimerStateDecoder()
+                                .wrap(buffer, offset, blockLength, version)
+                                .account())
+                        .deadManCoversFirm(true);
             default -> {
                 // Deposits and remembered requests are of no interest to readers.
             }

@@ -56,7 +56,8 @@ public final class ViewText {
                 }
             }
             lines.add("  limits " + account.limits() + " " + account.instrumentLimits() + " dead man "
-                    + account.deadManTimeout() + " " + account.deadManDeadline());
+                    + account.deadManTimeout() + " " + account.deadManDeadline()
+                    + (account.deadManCoversFirm() ? " firm" : ""));
             account.connections()
                     .forEach(connection -> lines.add("  connection " + connection.connectionId() + " session "
                             + connection.sessionId() + " grace " + connection.gracePeriodNs() + " "

@@ -58,6 +58,7 @@ class AuditTest {
         add(0, c -> c.setMarketFees(DEC_USD, 0, -1, 1, true));
         add(1001, c -> c.setSpendingLimit(5, "USD", 1, SpendingPeriod.DAY));
         add(1001, c -> c.massCancel(0, Side.NULL_VAL));
+        add(1001, c -> c.firmMassCancel(0, Side.NULL_VAL));
         add(1001, c -> c.killSwitch("why"));
     }
 

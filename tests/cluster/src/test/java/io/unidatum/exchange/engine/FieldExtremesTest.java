@@ -56,6 +56,7 @@ class FieldExtremesTest {
                 "TRAILING_STOP",
                 "OCO",
                 "CANCEL",
+                "REPLACE",
                 "AMEND",
                 "AMEND_STOP",
                 "MASS_CANCEL",

@@ -17,6 +17,7 @@ import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.common.SpendingPeriod;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -127,6 +128,62 @@ class FirmTest {
         market.assertRejected(RejectReason.ACCOUNT_BLOCKED, exchange.limit(desk, SELL, "1", "100"));
         market.assertRejected(RejectReason.ACCOUNT_BLOCKED, transfer(MAKER, desk, DEC, "1"));
         market.assertRejected(RejectReason.ACCOUNT_BLOCKED, create(MAKER, "way out"));
+    }
+
+    @Test
+    void shouldCancelTheOrdersOfAWholeFirmAndNoOthers() {
+        final long ofDesk = exchange.limit(desk, SELL, "1", "100").orderId();
+        final long ofMaster = market.sell("2", "100").orderId();
+        exchange.limit(desk, BUY, "1", "90");
+        exchange.limit(TAKER, SELL, "1", "100");
+        market.take();
+
+        market.assertRejected(RejectReason.UNKNOWN_ACCOUNT, exchange.operate(0, c -> c.firmMassCancel(0, SELL)));
+        accept(exchange.operate(MAKER, c -> c.firmMassCancel(0, SELL)));
+        market.assertEvents("cancelled " + ofMaster + " 2 OPERATOR", "cancelled " + ofDesk + " 1 OPERATOR");
+    }
+
+    @Test
+    void shouldLetNoSubAccountCancelItsMastersOrders() {
+        market.sell("1", "100");
+
+        accept(exchange.trade(desk, c -> c.firmMassCancel(0, SELL)));
+        accept(exchange.trade(desk, c -> c.setFirmDeadManTimer(Exchange.SECOND)));
+        exchange.pass(2 * Exchange.SECOND);
+
+        assertThat(exchange.machine.openOrderCount()).isOne();
+    }
+
+    @Test
+    void shouldCoverSubAccountsOnlyByTheFirmsDeadManTimerAlsoAfterARestart() {
+        exchange.limit(desk, SELL, "1", "100");
+        accept(exchange.trade(MAKER, c -> c.setDeadManTimer(Exchange.SECOND)));
+        exchange.pass(2 * Exchange.SECOND);
+        accept(exchange.trade(MAKER, c -> c.setFirmDeadManTimer(Exchange.SECOND)));
+        final ExchangeStateMachine restored =
+                new ExchangeStateMachine((b, o, l, sequence, count, hash, position) -> {});
+        Exchange.restore(restored, exchange.snapshot());
+        assertThat(restored.openOrderCount()).isOne();
+
+        restored.onTimer(exchange.now + 2 * Exchange.SECOND);
+
+        assertThat(restored.openOrderCount()).isZero();
+    }
+
+    @Test
+    void shouldMoveNothingIntoABlockedSubAccount() {
+        accept(exchange.trade(desk, c -> c.killSwitch("stop")));
+        market.take();
+
+        market.assertRejected(RejectReason.ACCOUNT_BLOCKED, transfer(MAKER, desk, USD, "1"));
+    }
+
+    @Test
+    void shouldTakeNamesInAnyScriptWithoutControlCharacters() {
+        for (final String name : List.of("a\nb", "a\0b", "a\u0085", "\u202eksed")) {
+            market.assertRejected(RejectReason.INVALID_NAME, create(MAKER, name));
+        }
+        accept(create(MAKER, "Günlük 日本 📈"));
     }
 
     @Test

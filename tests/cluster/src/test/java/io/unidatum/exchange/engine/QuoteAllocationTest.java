@@ -81,7 +81,7 @@ class QuoteAllocationTest {
         for (int i = 0; i < COMMANDS; i++) {
             c.validUntil = exchange.now + (i + 1) * STEP_NS + Exchange.SECOND;
             final byte[] message =
-                    switch (random.nextInt(10)) {
+                    switch (random.nextInt(13)) {
                         case 0 -> {
                             next(c, random);
                             yield c.massCancel(DEC_USD, Side.NULL_VAL);
@@ -92,11 +92,26 @@ class QuoteAllocationTest {
                         }
                         case 2, 3, 4, 5 -> quote(c, random);
                         case 6 -> bracket(c, random);
+                        case 7 -> TraderCommands.testOf(bracket(c, random));
+                        case 8 -> {
+                            next(c, random);
+                            yield named().apply(c);
+                        }
+                        case 9 -> {
+                            next(c, random);
+                            final byte[] order = named().apply(c);
+                            TraderCommands.addOrder(c.next().replaceOrder().clientOrderId("mine"), order);
+                            yield c.message();
+                        }
                         default -> batch(c, random, firstOrderId + i);
                     };
             commands.add(new UnsafeBuffer(message));
         }
         return commands;
+    }
+
+    private static OrderMessage named() {
+        return OrderMessage.limit(Side.BUY, "0.1", "99").id("mine");
     }
 
     private static byte[] bracket(final Commands c, final Random random) {

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 final class QuoteAmountWorkTest {
     private static final int MAKERS = 20_000;
+    private static final ReplacedOrders NONE = new ReplacedOrders();
 
     /** An amount that buys nothing is rejected, and costs its sender nothing: it must not cost the exchange much. */
     @Test
@@ -28,12 +29,16 @@ final class QuoteAmountWorkTest {
         // Visiting every order would take 4 * 10^11 steps, so the limit only has to detect a hang.
         assertTimeoutPreemptively(Duration.ofMinutes(1), () -> {
             for (int i = 0; i < 20_000_000; i++) {
-                assertEquals(0, QuoteAmount.lots(order, 1, ticks, 100));
+                assertEquals(0, lots(order, 1, ticks, 100));
             }
         });
-        assertThat(QuoteAmount.lots(order, Exchange.d("100"), ticks, MAKERS)).isEqualTo(100);
-        assertThat(QuoteAmount.lots(order, Exchange.d("1000000"), ticks, MAKERS))
-                .isEqualTo(MAKERS);
+        assertThat(lots(order, Exchange.d("100"), ticks, MAKERS)).isEqualTo(100);
+        assertThat(lots(order, Exchange.d("1000000"), ticks, MAKERS)).isEqualTo(MAKERS);
         assertThat(state.openOrders.size()).isEqualTo(MAKERS);
+    }
+
+    private static long lots(final EngineOrder order, final long amount, final long ticks, final long maxLots) {
+        order.quoteAmount = amount;
+        return QuoteAmount.lots(order, ticks, maxLots, NONE, false);
     }
 }

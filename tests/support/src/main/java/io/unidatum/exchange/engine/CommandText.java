@@ -11,11 +11,13 @@ import io.unidatum.exchange.sbe.order.CancelOrderDecoder;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.DepositDecoder;
 import io.unidatum.exchange.sbe.order.EndWithdrawalDecoder;
+import io.unidatum.exchange.sbe.order.FirmMassCancelDecoder;
 import io.unidatum.exchange.sbe.order.KillSwitchDecoder;
 import io.unidatum.exchange.sbe.order.MassCancelDecoder;
 import io.unidatum.exchange.sbe.order.MassQuoteDecoder;
 import io.unidatum.exchange.sbe.order.NewOcoDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
+import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
 import io.unidatum.exchange.sbe.order.ReportJournalSpaceDecoder;
 import io.unidatum.exchange.sbe.order.RequestWithdrawalDecoder;
 import io.unidatum.exchange.sbe.order.SetAccountDecoder;
@@ -25,6 +27,7 @@ import io.unidatum.exchange.sbe.order.SetConsumerDecoder;
 import io.unidatum.exchange.sbe.order.SetDeadManTimerDecoder;
 import io.unidatum.exchange.sbe.order.SetEncodingVersionDecoder;
 import io.unidatum.exchange.sbe.order.SetFeeTierDecoder;
+import io.unidatum.exchange.sbe.order.SetFirmDeadManTimerDecoder;
 import io.unidatum.exchange.sbe.order.SetInstrumentRulesDecoder;
 import io.unidatum.exchange.sbe.order.SetInstrumentStatusDecoder;
 import io.unidatum.exchange.sbe.order.SetMakerProtectionDecoder;
@@ -53,6 +56,9 @@ final class CommandText {
                 AmendOrderDecoder::new,
                 NewOcoDecoder::new,
                 MassCancelDecoder::new,
+                FirmMassCancelDecoder::new,
+                SetFirmDeadManTimerDecoder::new,
+                ReplaceOrderDecoder::new,
                 KillSwitchDecoder::new,
                 MassQuoteDecoder::new,
                 BatchDecoder::new,
@@ -93,7 +99,8 @@ final class CommandText {
         while (at + MessageHeaderDecoder.ENCODED_LENGTH <= bytes.length) {
             final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(new UnsafeBuffer(bytes), at);
             texts.add(message(bytes, at));
-            final boolean hasGroup = header.templateId() == MassQuoteDecoder.TEMPLATE_ID
+            final boolean hasGroup = header.templateId() == ReplaceOrderDecoder.TEMPLATE_ID
+                    || header.templateId() == MassQuoteDecoder.TEMPLATE_ID
                     || header.templateId() == BalancesDecoder.TEMPLATE_ID;
             at = hasGroup ? bytes.length : at + MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
         }

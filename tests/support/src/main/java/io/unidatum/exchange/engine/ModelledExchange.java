@@ -3,13 +3,22 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.engine.model.ModelEvent;
 import io.unidatum.exchange.engine.model.ModelExchange;
 import io.unidatum.exchange.engine.model.ModelMessage;
+import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
+import io.unidatum.exchange.sbe.common.GroupSizeEncodingDecoder;
+import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.Role;
+import io.unidatum.exchange.sbe.order.NewOrderDecoder;
+import io.unidatum.exchange.sbe.order.OrderTestedDecoder;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** A state machine and the plain model side by side: the same bytes to both, every byte of either compared. */
 final class ModelledExchange {
@@ -107,8 +116,12 @@ final class ModelledExchange {
         final byte[] expected = applyToModel(input);
         final byte[] answer;
         try {
+            final RejectReason verdict = test(input);
             answer = engine.apply(input);
             answers.add(answer);
+            if (verdict != null && !isSizedByAmount(input.message())) {
+                requireForetold(verdict, answer);
+            }
         } catch (final RuntimeException | AssertionError e) {
             throw new AssertionError(describe("the engine threw " + e), e);
         }
@@ -124,6 +137,47 @@ final class ModelledExchange {
         compareStates(events, answer);
         events.forEach(event -> seen.merge(event.kind(), 1L, Long::sum));
         CommandText.outcomes(answer).forEach(outcome -> seen.merge(outcome, 1L, Long::sum));
+    }
+
+    /** Tests every order before it is sent; null for other inputs. Any trace of that would differ from the model. */
+    private RejectReason test(final StepWriter.Input input) {
+        if (input.message() == null || !CommandRules.mayBeTested(templateOf(input.message()))) {
+            return null;
+        }
+        final byte[] response = engine.apply(new StepWriter.Input(
+                input.time(), input.key(), input.sessionId(), TraderCommands.testOf(input.message()), false));
+        return templateOf(response) == OrderTestedDecoder.TEMPLATE_ID
+                ? RejectReason.NONE
+                : Answer.decode(new UnsafeBuffer(response)).reason();
+    }
+
+    /** A test knows nothing of request ids and rates, and takes a replacement even while that is dormant. */
+    private void requireForetold(final RejectReason verdict, final byte[] response) {
+
+        final Answer answer = Answer.decode(new UnsafeBuffer(response));
+        final boolean isExempt = answer.replayed()
+                || answer.reason() == RejectReason.REQUEST_ID_REUSED
+                || answer.reason() == RejectReason.RATE_LIMITED
+                || answer.commandTemplateId() == ReplaceOrderDecoder.TEMPLATE_ID
+                        && !engine.machine.state().knowsVersion9();
+        if (!isExempt && answer.reason() != verdict) {
+            throw new AssertionError("the order tested as " + verdict + ", but was " + answer.reason());
+        }
+    }
+
+    /** The quantity of such an order depends on hidden quantities, which a test leaves out. */
+    private static boolean isSizedByAmount(final byte[] message) {
+        final UnsafeBuffer buffer = new UnsafeBuffer(message);
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, 0);
+        final int order = header.templateId() == NewOrderDecoder.TEMPLATE_ID
+                ? 0
+                : header.blockLength() + GroupSizeEncodingDecoder.ENCODED_LENGTH - CommandHeaderDecoder.ENCODED_LENGTH;
+        return buffer.getLong(MessageHeaderDecoder.ENCODED_LENGTH + order + NewOrderDecoder.quoteAmountEncodingOffset())
+                != 0;
+    }
+
+    private static int templateOf(final byte[] message) {
+        return new MessageHeaderDecoder().wrap(new UnsafeBuffer(message), 0).templateId();
     }
 
     private byte[] applyToModel(final StepWriter.Input input) {

@@ -25,6 +25,7 @@ record Step(Kind kind, int account, int instrument, boolean buy, int a, int b, i
         LIST(10),
         ODD(3),
         CANCEL(4),
+        REPLACE(8),
         AMEND(5),
         AMEND_SMALLER(2),
         AMEND_STOP(2),

@@ -31,7 +31,7 @@ final class StepFirms {
                 new SetSubAccountEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         writer.header(e.header(), step, master(step));
         e.subAccount(step.a() % 2 == 0 ? 0 : member(step.c()))
-                .name(List.of("desk", "Desk 2", "hedge", "", "a\tb").get(step.c() % 5));
+                .name(List.of("desk", "Desk 2", "Günlük", "", "a\tb").get(step.c() % 5));
         return writer.message(e);
     }
 

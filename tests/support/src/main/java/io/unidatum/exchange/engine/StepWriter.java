@@ -5,14 +5,19 @@ import io.unidatum.exchange.engine.model.ModelExchange;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.sbe.common.CommandHeaderEncoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
+import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.BatchEncoder;
 import io.unidatum.exchange.sbe.order.CancelOrderEncoder;
+import io.unidatum.exchange.sbe.order.FirmMassCancelEncoder;
 import io.unidatum.exchange.sbe.order.KillSwitchEncoder;
 import io.unidatum.exchange.sbe.order.MassCancelEncoder;
 import io.unidatum.exchange.sbe.order.MassQuoteEncoder;
+import io.unidatum.exchange.sbe.order.NewOrderEncoder;
+import io.unidatum.exchange.sbe.order.ReplaceOrderEncoder;
 import io.unidatum.exchange.sbe.order.SetConnectionEncoder;
 import io.unidatum.exchange.sbe.order.SetDeadManTimerEncoder;
+import io.unidatum.exchange.sbe.order.SetFirmDeadManTimerEncoder;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,6 +125,7 @@ final class StepWriter {
     byte[] message(final Step step) {
         return switch (step.kind()) {
             case CANCEL -> cancel(step);
+            case REPLACE -> replace(step);
             case MASS_CANCEL -> massCancel(step);
             case KILL_SWITCH -> step.b() % 2 == 0 ? killSwitch(step) : massCancel(step);
             case MASS_QUOTE -> massQuote(step);
@@ -157,11 +163,52 @@ final class StepWriter {
         return message(e);
     }
 
+    /** Replaces an open order by one of any kind, which often needs what the old one releases. */
+    private byte[] replace(final Step step) {
+        final Kind[] kinds = {
+            Kind.LIMIT, Kind.LIMIT, Kind.POST_ONLY, Kind.MARKET, Kind.MARKET_QUOTE, Kind.STOP, Kind.TRAILING_STOP
+        };
+        final ModelExchange.OpenOrder old = step.c() % 20 == 19 ? null : open(step);
+        final int instrument = old == null || step.c() % 20 == 18 ? step.instrument() : (int) old.instrument();
+        final byte[] order = orders.message(new Step(
+                kinds[step.d() % kinds.length],
+                step.account(),
+                instrument,
+                step.buy(),
+                step.a(),
+                step.b(),
+                step.c(),
+                step.d()));
+        if (old != null && step.c() % 3 == 0) {
+            final long lot = StepOrders.lotOf(instrument);
+            // Within one lot of all that the account can sell once the old order is gone.
+            final long lots = (model.availableBase(old.account(), instrument) + old.leaves()) / lot + step.b() % 2;
+            new NewOrderEncoder()
+                    .wrap(new UnsafeBuffer(order), MessageHeaderEncoder.ENCODED_LENGTH)
+                    .quantity(lots * lot)
+                    .clientOrderId(old.clientOrderId());
+        }
+        final ReplaceOrderEncoder e = new ReplaceOrderEncoder().wrapAndApplyHeader(buffer, 0, messageHeader);
+        header(e.header(), step, old == null ? account(step) : old.account());
+        final String name = old == null ? clientOrderId(step) : old.clientOrderId();
+        e.orderId(old == null || !name.isEmpty() && step.b() % 3 == 0 ? 0 : old.id())
+                .clientOrderId(name)
+                .requiredStatus(
+                        step.b() % 11 > 1
+                                ? OrderStatus.NULL_VAL
+                                : step.b() % 11 == 0 ? OrderStatus.NEW : OrderStatus.PARTIALLY_FILLED);
+        TraderCommands.addOrder(e, order);
+        return copy(e.limit());
+    }
+
     private byte[] massCancel(final Step step) {
         final MassCancelEncoder e = new MassCancelEncoder().wrapAndApplyHeader(buffer, 0, messageHeader);
         header(e.header(), step, step.c() % 4 == 3 ? 0 : account(step));
         e.instrumentId(step.a() % 3 == 0 ? 0 : step.instrument());
         e.side(step.b() % 3 == 0 ? Side.NULL_VAL : side(step));
+        if (step.d() % 3 == 1) {
+            messageHeader.templateId(FirmMassCancelEncoder.TEMPLATE_ID);
+        }
         return message(e);
     }
 
@@ -225,6 +272,9 @@ final class StepWriter {
         final SetDeadManTimerEncoder e = new SetDeadManTimerEncoder().wrapAndApplyHeader(buffer, 0, messageHeader);
         header(e.header(), step, account(step));
         e.timeoutNs((step.a() % 6) * Exchange.SECOND + (step.b() % 30 == 29 ? -1 : 0));
+        if (step.d() % 3 == 1) {
+            messageHeader.templateId(SetFirmDeadManTimerEncoder.TEMPLATE_ID);
+        }
         return message(e);
     }
 

@@ -4,6 +4,7 @@ import io.unidatum.exchange.sbe.common.CommandHeaderEncoder;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 import io.unidatum.exchange.sbe.common.ListType;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
+import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.Side;
@@ -12,7 +13,11 @@ import io.unidatum.exchange.sbe.order.AmendOrderEncoder;
 import io.unidatum.exchange.sbe.order.MassQuoteEncoder;
 import io.unidatum.exchange.sbe.order.NewOrderEncoder;
 import io.unidatum.exchange.sbe.order.NewOrderListEncoder;
+import io.unidatum.exchange.sbe.order.ReplaceOrderEncoder;
+import io.unidatum.exchange.sbe.order.TestOrderEncoder;
+import java.util.Arrays;
 import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** Encodes what gateways send for traders; every method returns a fresh message. */
 abstract class TraderCommands extends CommandEnvelope {
@@ -50,6 +55,28 @@ abstract class TraderCommands extends CommandEnvelope {
         return message();
     }
 
+    /** Replaces an order by one that is given as a NewOrder. */
+    byte[] replace(final long orderId, final OrderStatus requiredStatus, final byte[] order) {
+        addOrder(next().replaceOrder().orderId(orderId).requiredStatus(requiredStatus), order);
+        return message();
+    }
+
+    static void addOrder(final ReplaceOrderEncoder replace, final byte[] order) {
+        final ReplaceOrderEncoder.OrdersEncoder group = replace.ordersCount(1);
+        final int fields = MessageHeaderEncoder.ENCODED_LENGTH + CommandHeaderEncoder.ENCODED_LENGTH;
+        replace.buffer().putBytes(replace.limit(), order, fields, order.length - fields);
+        group.next();
+    }
+
+    /** Puts a command into a TestOrder with the same command header. */
+    static byte[] testOf(final byte[] command) {
+        final int envelope = MessageHeaderEncoder.ENCODED_LENGTH + TestOrderEncoder.BLOCK_LENGTH;
+        final UnsafeBuffer test = new UnsafeBuffer(Arrays.copyOf(command, envelope + command.length));
+        new TestOrderEncoder().wrapAndApplyHeader(test, 0, new MessageHeaderEncoder());
+        test.putBytes(envelope, command);
+        return test.byteArray();
+    }
+
     byte[] cancel(final long orderId, final String clientOrderId) {
         next().cancelOrder().orderId(orderId).clientOrderId(clientOrderId);
         return message();
@@ -77,6 +104,16 @@ abstract class TraderCommands extends CommandEnvelope {
 
     byte[] massCancel(final long instrument, final Side side) {
         next().massCancel().instrumentId(instrument).side(side);
+        return message();
+    }
+
+    byte[] firmMassCancel(final long instrument, final Side side) {
+        next().firmMassCancel().instrumentId(instrument).side(side);
+        return message();
+    }
+
+    byte[] setFirmDeadManTimer(final long timeoutNs) {
+        next().setFirmDeadManTimer().timeoutNs(timeoutNs);
         return message();
     }
 

@@ -159,7 +159,11 @@ final class AdminEventWriter {
                 .accountSequence(++a.sequence)
                 .timeoutNs(a.deadManTimeout)
                 .deadline(a.deadManDeadline);
-        writer.addVersion1(e);
+        if (a.deadManCoversFirm) {
+            writer.add(e.coversFirm(BooleanType.TRUE), e.sbeBlockLength(), 6);
+        } else {
+            writer.add(e, DeadManTimerSetEncoder.coversFirmEncodingOffset(), 1);
+        }
     }
 
     void balance(

@@ -23,6 +23,7 @@ final class ModelAccount {
     long windowStart;
     long windowCount;
     long deadManTimeout;
+    boolean deadManCoversFirm;
     long deadManDeadline;
 
     ModelAccount(final long id) {

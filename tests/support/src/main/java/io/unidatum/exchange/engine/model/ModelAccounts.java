@@ -13,7 +13,9 @@ import io.unidatum.exchange.sbe.order.SetAccountDecoder;
 import io.unidatum.exchange.sbe.order.SetAccountLimitsDecoder;
 import io.unidatum.exchange.sbe.order.SetConnectionDecoder;
 import io.unidatum.exchange.sbe.order.SetDeadManTimerDecoder;
+import io.unidatum.exchange.sbe.order.SetFirmDeadManTimerDecoder;
 import java.math.BigInteger;
+import java.util.List;
 
 /** What is done to an account, its orders apart. */
 final class ModelAccounts {
@@ -121,6 +123,7 @@ final class ModelAccounts {
                 timeout != 0 && (timeout < ModelState.SECOND || timeout > ModelState.DAY),
                 RejectReason.INVALID_DURATION);
         account.deadManTimeout = timeout;
+        account.deadManCoversFirm = timeout != 0 && command.templateId == SetFirmDeadManTimerDecoder.TEMPLATE_ID;
         account.deadManDeadline = timeout == 0 ? 0 : state.time + timeout;
         exchange.adminEvents.deadMan(account);
     }
@@ -128,8 +131,11 @@ final class ModelAccounts {
     void deadManIsDue(final ModelAccount account) {
         account.deadManDeadline = 0;
         account.deadManTimeout = 0;
+        final List<ModelAccount> others = account.deadManCoversFirm ? exchange.firms.subAccounts(account) : List.of();
+        account.deadManCoversFirm = false;
         exchange.adminEvents.deadMan(account);
         exchange.cancels.cancelAll(o -> o.account == account, CancelReason.DEAD_MAN);
+        others.forEach(sub -> exchange.cancels.cancelAll(o -> o.account == sub, CancelReason.DEAD_MAN));
     }
 
     void prolong(final long gap) {

@@ -4,6 +4,7 @@ import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.CancelOrderDecoder;
+import io.unidatum.exchange.sbe.order.FirmMassCancelDecoder;
 import io.unidatum.exchange.sbe.order.KillSwitchDecoder;
 import io.unidatum.exchange.sbe.order.MassCancelDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -33,18 +34,21 @@ final class ModelCancels {
     void onMassCancel(final ModelCommand command) {
         final MassCancelDecoder d = command.read(new MassCancelDecoder());
         final boolean operator = command.role == Role.OPERATOR;
-        final boolean everybody = operator && command.account == 0;
+        final boolean firm = command.templateId == FirmMassCancelDecoder.TEMPLATE_ID;
+        final boolean everybody = operator && !firm && command.account == 0;
         final ModelAccount account = everybody ? null : rules.account(command.account);
         if (d.instrumentId() != 0) {
             rules.instrument(d.instrumentId());
         }
         final Side side = d.side();
         Rejected.when(side == Side.SBE_UNKNOWN, RejectReason.UNKNOWN_ENUM_VALUE);
-        cancelAll(
-                o -> (everybody || o.account == account)
-                        && (d.instrumentId() == 0 || o.instrument.id == d.instrumentId())
-                        && (side == Side.NULL_VAL || o.side == side),
-                operator ? CancelReason.OPERATOR : CancelReason.MASS_CANCEL);
+        final Predicate<ModelOrder> fits = o -> (d.instrumentId() == 0 || o.instrument.id == d.instrumentId())
+                && (side == Side.NULL_VAL || o.side == side);
+        final CancelReason reason = operator ? CancelReason.OPERATOR : CancelReason.MASS_CANCEL;
+        cancelAll(fits.and(o -> everybody || o.account == account), reason);
+        if (firm) {
+            exchange.firms.subAccounts(account).forEach(sub -> cancelAll(fits.and(o -> o.account == sub), reason));
+        }
     }
 
     void onKillSwitch(final ModelCommand command) {

@@ -10,6 +10,7 @@ import io.unidatum.exchange.sbe.order.CreateAssetDecoder;
 import io.unidatum.exchange.sbe.order.CreateInstrumentDecoder;
 import io.unidatum.exchange.sbe.order.DepositDecoder;
 import io.unidatum.exchange.sbe.order.EndWithdrawalDecoder;
+import io.unidatum.exchange.sbe.order.FirmMassCancelDecoder;
 import io.unidatum.exchange.sbe.order.GenesisDecoder;
 import io.unidatum.exchange.sbe.order.KillSwitchDecoder;
 import io.unidatum.exchange.sbe.order.MassCancelDecoder;
@@ -18,6 +19,7 @@ import io.unidatum.exchange.sbe.order.NewOcoDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderListDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
 import io.unidatum.exchange.sbe.order.ReportJournalSpaceDecoder;
 import io.unidatum.exchange.sbe.order.RequestWithdrawalDecoder;
 import io.unidatum.exchange.sbe.order.SetAccountDecoder;
@@ -28,6 +30,7 @@ import io.unidatum.exchange.sbe.order.SetConsumerDecoder;
 import io.unidatum.exchange.sbe.order.SetDeadManTimerDecoder;
 import io.unidatum.exchange.sbe.order.SetEncodingVersionDecoder;
 import io.unidatum.exchange.sbe.order.SetFeeTierDecoder;
+import io.unidatum.exchange.sbe.order.SetFirmDeadManTimerDecoder;
 import io.unidatum.exchange.sbe.order.SetInstrumentRulesDecoder;
 import io.unidatum.exchange.sbe.order.SetInstrumentStatusDecoder;
 import io.unidatum.exchange.sbe.order.SetMakerProtectionDecoder;
@@ -69,6 +72,7 @@ final class ModelCommands {
         withdrawals();
         retention(exchange.retention);
         firms();
+        add7(new ReplaceOrderDecoder(), GATEWAY, new ModelReplacements(exchange)::onReplace);
         add(
                 NewOrderListDecoder.TEMPLATE_ID,
                 new Kind(NewOrderListDecoder.BLOCK_LENGTH, 5, GATEWAY, new ModelNewLists(exchange)::onNewList));
@@ -84,6 +88,12 @@ final class ModelCommands {
         add6(new SetMakerProtectionDecoder(), GATEWAY, exchange.makers::onSet);
         add6(new SetVolumeTierDecoder(), OPERATOR, exchange.fees::onSetVolumeTier);
         add6(new SetMarketFeesDecoder(), OPERATOR, exchange.fees::onSetMarketFees);
+        add7(new FirmMassCancelDecoder(), EnumSet.of(Role.GATEWAY, Role.OPERATOR), exchange.cancels::onMassCancel);
+        add7(new SetFirmDeadManTimerDecoder(), GATEWAY, exchange.accounts::onSetDeadMan);
+    }
+
+    private void add7(final MessageDecoderFlyweight kind, final Set<Role> roles, final Consumer<ModelCommand> handler) {
+        add(kind.sbeTemplateId(), new Kind(kind.sbeBlockLength(), 7, roles, handler));
     }
 
     private void add6(final MessageDecoderFlyweight kind, final Set<Role> roles, final Consumer<ModelCommand> handler) {
@@ -203,6 +213,9 @@ final class ModelCommands {
         if (kind == null || command.blockLength < kind.length) {
             return false;
         }
+        if (command.templateId == ReplaceOrderDecoder.TEMPLATE_ID) {
+            return ModelReplacements.hasOneOrder(command);
+        }
         if (command.templateId == NewOrderListDecoder.TEMPLATE_ID) {
             return ModelNewLists.hasWholeGroup(command);
         }
@@ -211,7 +224,7 @@ final class ModelCommands {
                 : command.isFixed();
     }
 
-    /** Whether it came with schema version 2, 5 or 6, which is not switched on: then it leaves no trace at all. */
+    /** Whether it came with schema version 2, 5, 6 or 7, which is not switched on: then it leaves no trace at all. */
     boolean isDormant(final ModelCommand command) {
         final int since = kinds.get(command.templateId).since;
         return (since == 2 && exchange.state.encodingVersion < 3

@@ -7,6 +7,7 @@ import io.unidatum.exchange.sbe.order.BalancesQueryDecoder;
 import io.unidatum.exchange.sbe.order.BatchDecoder;
 import io.unidatum.exchange.sbe.order.ClusterTimeEncoder;
 import io.unidatum.exchange.sbe.order.ClusterTimeQueryDecoder;
+import io.unidatum.exchange.sbe.order.FirmMassCancelDecoder;
 import io.unidatum.exchange.sbe.order.GenesisDecoder;
 import io.unidatum.exchange.sbe.order.MassCancelDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -115,7 +116,7 @@ public final class ModelExchange {
     /** The whole state as messages of the snapshot's schema, in order. */
     public List<ModelMessage> snapshot() {
         return new ModelSnapshot(state, withdrawals.today(), retention, spending)
-                .write(Stream.concat(fees.snapshot(), makers.snapshot()));
+                .write(Stream.concat(Stream.concat(fees.snapshot(), makers.snapshot()), firms.snapshot()));
     }
 
     /** The number of requests that are remembered. */
@@ -135,6 +136,14 @@ public final class ModelExchange {
 
     public int encodingVersion() {
         return state.encodingVersion;
+    }
+
+    /** What an account could sell in an instrument, for histories to go to that limit. */
+    public long availableBase(final long account, final long instrument) {
+        final ModelInstrument market = state.instruments.get(instrument);
+        return market == null
+                ? 0
+                : state.available(state.accounts.get(account), market.base).longValueExact();
     }
 
     public boolean hasAccount(final long id) {
@@ -283,7 +292,10 @@ public final class ModelExchange {
             outcome.reason = e.reason;
         }
         outcome.firstSequence = writer.first();
-        outcome.lastSequence = command.templateId == MassCancelDecoder.TEMPLATE_ID ? lastOfItsOwn : writer.last();
+        outcome.lastSequence = command.templateId == MassCancelDecoder.TEMPLATE_ID
+                        || command.templateId == FirmMassCancelDecoder.TEMPLATE_ID
+                ? lastOfItsOwn
+                : writer.last();
         spending.announce();
         final boolean remembered = outcome.reason != RejectReason.MALFORMED
                 && outcome.reason != RejectReason.RATE_LIMITED

@@ -1,13 +1,17 @@
 package io.unidatum.exchange.engine.model;
 
+import io.unidatum.exchange.protocol.AccountNames;
 import io.unidatum.exchange.sbe.common.BalanceChangeKind;
 import io.unidatum.exchange.sbe.event.BalanceChangedEncoder;
 import io.unidatum.exchange.sbe.event.SubAccountChangedEncoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetSubAccountDecoder;
 import io.unidatum.exchange.sbe.order.TransferDecoder;
+import io.unidatum.exchange.sbe.snapshot.FirmTimerStateEncoder;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.stream.Stream;
+import org.agrona.sbe.MessageEncoderFlyweight;
 
 /** Sub-accounts, and transfers between the accounts of a firm. */
 final class ModelFirms {
@@ -36,7 +40,11 @@ final class ModelFirms {
         Rejected.when(
                 d.subAccount() != 0 && (named == null || !present.contains(named)), RejectReason.UNKNOWN_SUB_ACCOUNT);
         Rejected.when(
-                !command.matches(SetSubAccountDecoder.nameEncodingOffset(), 64, "[ -~]+\0*"),
+                !command.matches(
+                                SetSubAccountDecoder.nameEncodingOffset(),
+                                64,
+                                state.encodingVersion < 9 ? "[ -~]+\0*" : "[^\0]+\0*")
+                        || !AccountNames.isValid(d.name()),
                 RejectReason.INVALID_NAME);
         Rejected.when(
                 present.stream().anyMatch(a -> a != named && a.name.equals(d.name())), RejectReason.ALREADY_EXISTS);
@@ -57,7 +65,7 @@ final class ModelFirms {
         final ModelAccount to = ofFirm(master, d.toAccount());
         Rejected.when(!state.assets.containsKey(d.assetId()), RejectReason.UNKNOWN_ASSET);
         Rejected.when(d.amount() <= 0 || from == to, RejectReason.INVALID_AMOUNT);
-        Rejected.when(from.blocked, RejectReason.ACCOUNT_BLOCKED);
+        Rejected.when(from.blocked || state.encodingVersion >= 9 && to.blocked, RejectReason.ACCOUNT_BLOCKED);
         final BigInteger amount = Exact.of(d.amount());
         Rejected.when(state.available(from, d.assetId()).compareTo(amount) < 0, RejectReason.INSUFFICIENT_BALANCE);
         exchange.spending.check(exchange.spending.keyOf(command), d.assetId(), amount);
@@ -109,5 +117,11 @@ final class ModelFirms {
         state.accounts.put(id, account);
         exchange.adminEvents.account(account, "");
         return account;
+    }
+
+    Stream<MessageEncoderFlyweight> snapshot() {
+        return state.accounts.values().stream()
+                .filter(a -> a.deadManCoversFirm)
+                .map(a -> writer.next(new FirmTimerStateEncoder()).account(a.id));
     }
 }

@@ -7,6 +7,7 @@ import io.unidatum.exchange.sbe.snapshot.BalanceStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ChargedOrderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ConsumerStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.FeeTierStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.FirmTimerStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.FirmVolumeStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.InstrumentStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.JournalCheckpointStateDecoder;
@@ -71,6 +72,7 @@ public record ModelMessage(byte[] bytes) {
                 VolumeDayStateDecoder::new,
                 MakerProtectionStateDecoder::new,
                 MakerFillStateDecoder::new,
+                FirmTimerStateDecoder::new,
                 JournalSpaceStateDecoder::new);
         all.forEach(decoder -> DECODERS.put(decoder.get().sbeTemplateId(), decoder));
     }

@@ -34,6 +34,16 @@ final class ModelNewOrders {
         final ModelAccount account = rules.customer(command.account);
         exchange.retention.checkNotSuspended();
         final ModelOrder order = read(command, d, account, true);
+        place(order);
+    }
+
+    void place(final ModelOrder order) {
+        checkWithFunds(order);
+        accept(order);
+        begin(order);
+    }
+
+    void checkWithFunds(final ModelOrder order) {
         check(order);
         Rejected.when(order.isTooLarge(), RejectReason.NOTIONAL_OVERFLOW);
         rules.checkFunds(order, order.need(), BigInteger.ZERO);
@@ -41,8 +51,6 @@ final class ModelNewOrders {
             rules.checkRoomInBook(order, Exact.of(order.leaves));
         }
         exchange.spending.check(order.key, order.heldAsset(), order.need());
-        accept(order);
-        begin(order);
     }
 
     /** The order that is asked for, if its form is right. An exit of a bracket is not sized. */

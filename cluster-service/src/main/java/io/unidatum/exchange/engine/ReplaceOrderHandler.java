@@ -1,0 +1,50 @@
+package io.unidatum.exchange.engine;
+
+import io.unidatum.exchange.sbe.common.OrderStatus;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
+
+/** ReplaceOrder: cancels an order and places another, or changes nothing. */
+final class ReplaceOrderHandler implements CommandHandler {
+    private final ReplaceOrderDecoder decoder = new ReplaceOrderDecoder();
+    private final ClientOrderId clientOrderId = new ClientOrderId();
+    private final ExchangeState state;
+    private final StopLosses stopLosses;
+
+    /** Not the instance that handles NewOrder, whose draft must never treat an order as cancelled. */
+    private final NewOrderHandler newOrder;
+
+    ReplaceOrderHandler(
+            final ExchangeState state,
+            final OrderFactory orders,
+            final OrderAcceptance acceptance,
+            final OrderExecution execution) {
+        this.state = state;
+        this.stopLosses = execution.stopLosses();
+        this.newOrder = new NewOrderHandler(state, orders, acceptance, execution);
+    }
+
+    @Override
+    public RejectReason onCommand(final Command command, final Outcome outcome) {
+        decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
+        final Account account = state.accounts.customer(command.account());
+        final Instrument instrument =
+                state.instruments.get(newOrder.draft.wrapGroupEntry(command, 0).instrumentId());
+        final RejectReason reason = newOrder.checkForm(command, account, instrument);
+        if (reason != RejectReason.NONE) {
+            return reason;
+        }
+        final int idOffset = decoder.offset() + ReplaceOrderDecoder.clientOrderIdEncodingOffset();
+        final EngineOrder old = decoder.orderId() != 0
+                ? state.openOrders.get(account, decoder.orderId())
+                : state.openOrders.get(account, clientOrderId.read(decoder.buffer(), idOffset));
+        if (old == null || old.instrument != instrument) {
+            return RejectReason.UNKNOWN_ORDER;
+        }
+        if (decoder.requiredStatus() != OrderStatus.NULL_VAL && decoder.requiredStatus() != old.openStatus()) {
+            return RejectReason.CANCEL_RESTRICTED;
+        }
+        newOrder.draft.replaced.ifCancelled(old, stopLosses);
+        return newOrder.place(command, account, instrument, old, outcome);
+    }
+}

@@ -1,0 +1,137 @@
+package io.unidatum.exchange.engine;
+
+import io.unidatum.exchange.book.BookOrder;
+import io.unidatum.exchange.book.BookSide;
+import io.unidatum.exchange.book.PriceLevel;
+import io.unidatum.exchange.sbe.common.CancelReason;
+
+/**
+ * The orders that a cancel would end, and what it would release. It lets a replacement be checked as if the cancel had
+ * happened, without changing anything. Empty for an order that replaces none.
+ */
+final class ReplacedOrders {
+    /** An entry and its two exits. */
+    private static final int MAX_ORDERS = 3;
+
+    private final EngineOrder[] orders = new EngineOrder[MAX_ORDERS];
+    private int count;
+
+    /** An order of the same list that stays open but changes its hold; null if there is none. */
+    private EngineOrder survivor;
+
+    private long releasedBySurvivor;
+
+    /** The lots of a stop that count against position limits once its take profit no longer counts for both. */
+    private long countedBySurvivor;
+
+    /** Works out what {@link OrderExecution#cancel} and {@link Exits#catchUp} would do for the owner's cancel. */
+    void ifCancelled(final EngineOrder order, final StopLosses stopLosses) {
+        count = 0;
+        survivor = null;
+        countedBySurvivor = 0;
+        if (order.linked != null && stopLosses.outlivesCancel(order.linked, CancelReason.USER)) {
+            // The stop takes over what it needs of the pair's hold.
+            orders[count++] = order;
+            survivor = order.linked;
+            releasedBySurvivor = -survivor.holdWith(order.list == null ? 0 : order.list.promisedLots);
+            countedBySurvivor = survivor.leaves();
+            return;
+        }
+        addWithOtherLeg(order);
+        final ListPart part = order.holder().list;
+        if (part == null) {
+            return;
+        }
+        if (part.entry != null) {
+            orders[count++] = part.entry;
+        } else if (part.exit != null && part.exit.has(OrderFlag.PENDING)) {
+            addWithOtherLeg(part.exit);
+        } else if (part.exit != null) {
+            survivor = part.exit;
+            releasedBySurvivor = survivor.hold - survivor.holdWith(0);
+        }
+    }
+
+    int count() {
+        return count;
+    }
+
+    boolean contains(final BookOrder order) {
+        for (int i = 0; i < count; i++) {
+            if (orders[i] == order) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** How much of an asset becomes available. */
+    long released(final Asset asset) {
+        long sum = survivor != null && survivor.heldAsset() == asset ? releasedBySurvivor : 0;
+        for (int i = 0; i < count; i++) {
+            sum += orders[i].heldAsset() == asset ? orders[i].hold : 0;
+        }
+        return sum;
+    }
+
+    /** How much of a spending limit becomes available. */
+    long released(final Budget budget) {
+        long sum = survivor != null && survivor.budget == budget ? releasedBySurvivor : 0;
+        for (int i = 0; i < count; i++) {
+            sum += orders[i].budget == budget ? orders[i].hold : 0;
+        }
+        return sum;
+    }
+
+    /** The lots of a side that no longer count against position limits. */
+    long countedLots(final BookSide side) {
+        long sum = survivor != null && survivor.side() == side ? -countedBySurvivor : 0;
+        for (int i = 0; i < count; i++) {
+            sum += orders[i].side() == side ? orders[i].countedLots : 0;
+        }
+        return sum;
+    }
+
+    /** The lots of a side that no longer rest or wait to rest. */
+    long lotsToRest(final BookSide side) {
+        long sum = 0;
+        for (int i = 0; i < count; i++) {
+            sum += orders[i].side() == side && orders[i].mayRest ? orders[i].leaves() : 0;
+        }
+        return sum;
+    }
+
+    boolean hasTrailingStop() {
+        for (int i = 0; i < count; i++) {
+            if (orders[i].trailingIndex != EngineOrder.NOT_TIMED) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The best level that a new order would meet once these are gone; null if there is none. */
+    PriceLevel bestFor(final EngineOrder taker) {
+        final BookSide side = taker.side().opposite();
+        PriceLevel level = taker.instrument.book.best(side);
+        while (count != 0 && level != null && containsAll(level)) {
+            level = taker.instrument.book.worse(side, level);
+        }
+        return level;
+    }
+
+    private boolean containsAll(final PriceLevel level) {
+        BookOrder order = level.first();
+        while (order != null && contains(order)) {
+            order = order.behind();
+        }
+        return order == null;
+    }
+
+    private void addWithOtherLeg(final EngineOrder order) {
+        orders[count++] = order;
+        if (order.linked != null) {
+            orders[count++] = order.linked;
+        }
+    }
+}

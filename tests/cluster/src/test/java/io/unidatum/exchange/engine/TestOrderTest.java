@@ -1,0 +1,73 @@
+package io.unidatum.exchange.engine;
+
+import static io.unidatum.exchange.engine.Exchange.accept;
+import static io.unidatum.exchange.engine.Exchange.d;
+import static io.unidatum.exchange.engine.Market.MAKER;
+import static io.unidatum.exchange.engine.Market.TAKER;
+import static io.unidatum.exchange.engine.OrderMessage.limit;
+import static io.unidatum.exchange.sbe.common.Side.SELL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
+import io.unidatum.exchange.sbe.common.OrderStatus;
+import io.unidatum.exchange.sbe.order.OrderTestedDecoder;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import java.util.Arrays;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+
+/** Random histories compare every order's test with its outcome; these are the cases that they do not reach. */
+class TestOrderTest {
+    private final Market market = Market.newest();
+    private final Exchange exchange = market.exchange;
+
+    @Test
+    void shouldNotRevealHiddenQuantityThroughAnOrderByAmount() {
+        accept(exchange.trade(MAKER, limit(SELL, "50", "100").showing("1")));
+
+        exchange.commands.account = TAKER;
+        send(TraderCommands.testOf(OrderMessage.forAmount("1202.4").apply(exchange.commands)));
+
+        // One at 100, and ten at the protection price of 110.
+        assertThat(new OrderTestedDecoder()
+                        .wrapAndApplyHeader(exchange.machine.response(), 0, new MessageHeaderDecoder())
+                        .quantity())
+                .isEqualTo(d("11"));
+        assertThat(exchange.trade(TAKER, OrderMessage.forAmount("1202.4")).filledQuantity())
+                .isEqualTo(d("12"));
+    }
+
+    @Test
+    void shouldTakeOnlyOrdersAndOnlyFromGateways() {
+        market.assertRejected(
+                RejectReason.MALFORMED, exchange.trade(MAKER, c -> TraderCommands.testOf(c.killSwitch("stop"))));
+        market.assertRejected(
+                RejectReason.NOT_AUTHORISED,
+                exchange.adapt(
+                        MAKER,
+                        c -> TraderCommands.testOf(limit(SELL, "1", "100").apply(c))));
+    }
+
+    @Test
+    void shouldChangeNothingWhateverTheEnvelopeHolds() {
+        final long old = market.sell("1", "100").orderId();
+        final byte[] test = TraderCommands.testOf(exchange.commands.replace(
+                old, OrderStatus.NEW, limit(SELL, "2", "101").apply(exchange.commands)));
+        final long hash = exchange.machine.stateHash();
+
+        for (int at = MessageHeaderDecoder.ENCODED_LENGTH; at < test.length; at++) {
+            send(Arrays.copyOf(test, at));
+            for (int value = 0; value < 256; value++) {
+                final byte[] changed = test.clone();
+                changed[at] = (byte) value;
+                send(changed);
+            }
+        }
+
+        assertThat(exchange.machine.stateHash()).isEqualTo(hash);
+    }
+
+    private void send(final byte[] message) {
+        exchange.machine.onCommand(exchange.now, Exchange.GATEWAY, new UnsafeBuffer(message), 0, message.length);
+    }
+}
