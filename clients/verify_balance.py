@@ -12,6 +12,7 @@ import re
 import sys
 import time
 import urllib.request
+from collections import Counter
 from datetime import datetime
 from typing import Any
 
@@ -87,14 +88,14 @@ def fetch(path: str, account: int | None = None) -> Any:
         return json.load(response)
 
 
-def newest(account: int, may_retry: bool = True) -> Any:
+def newest(account: int, query: str, may_retry: bool = True) -> Any:
     """The public statement comes first and has no number, so that the exchange cannot choose one for you."""
-    published, proof = fetch("/api/v1/proof"), fetch("/api/v1/account/proof", account)
+    published, proof = fetch("/api/v1/proof"), fetch("/api/v1/account/proof" + query, account)
     if published["statement"] == proof["statement"]:
         return proof
     require(may_retry, "the published statement differs")
     time.sleep(1.1)  # The next one may have come in between.
-    return newest(account, False)
+    return newest(account, query, False)
 
 
 def verify(proof: Any, key: str, account: int, is_online: bool) -> dict[str, int]:
@@ -119,16 +120,35 @@ def verify(proof: Any, key: str, account: int, is_online: bool) -> dict[str, int
     return counted
 
 
+def show(amounts: dict[str, int]) -> None:
+    print(*(f"{name} {value // 10**8}.{value % 10**8:08}" for name, value in amounts.items()), sep="\n")
+
+
+def verify_firm(proof: Any, key: str, account: int, is_online: bool) -> dict[str, int]:
+    """What is counted for the account and the sub-accounts in its proof together, by asset."""
+    parts = [(account, proof["assets"]), *((int(sub["account"]), sub["assets"]) for sub in proof["sub_accounts"])]
+    require(len(dict(parts)) == len(parts), "an account is listed twice")
+    total: Counter[str] = Counter()
+    for member, assets in parts:
+        counted = verify({**proof, "assets": assets}, key, member, is_online)
+        show(counted)
+        total.update(counted)
+    print("Check that all these accounts are yours. Together they have:")
+    return total
+
+
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("key", help="the exchange's public key, from a source that you trust")
     parser.add_argument("account", type=int)
     parser.add_argument("owned", nargs="*", metavar="ASSET=AMOUNT", help="what must be counted")
     parser.add_argument("--file", type=argparse.FileType(), help="a saved proof")
+    parser.add_argument("--firm", action="store_true", help="add the balances of your sub-accounts")
     args = parser.parse_args()
-    found = json.load(args.file) if args.file else newest(args.account)
-    balances = verify(found, args.key, args.account, not args.file)
-    print(*(f"{name} {value // 10**8}.{value % 10**8:08}" for name, value in balances.items()), sep="\n")
+    found = json.load(args.file) if args.file else newest(args.account, "?firm=true" if args.firm else "")
+    require(not args.firm or "sub_accounts" in found, "this is not the proof of a firm")
+    balances = (verify_firm if args.firm else verify)(found, args.key, args.account, not args.file)
+    show(balances)
     for name, _, owned in (each.partition("=") for each in args.owned):
         require(balances.get(name, 0) == units(owned), f"your {name} is not counted as {owned}")
     verdict = "SIGNED, but not compared with the published statement" if args.file else "PROVEN"

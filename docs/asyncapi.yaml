@@ -210,6 +210,7 @@ components:
             idempotency_key: {type: string, maxLength: 64, description: "A message repeated with the same key within 25 s is executed only once"}
             symbol: {type: string}
             side: {$ref: "./openapi.yaml#/components/schemas/Side"}
+            firm: {type: boolean, description: "For a master account: include all sub-accounts"}
     SetMakerProtection:
       summary: Set market-maker protection in a symbol, which also ends a freeze
       payload:

@@ -172,6 +172,7 @@ paths:
         - {name: all, in: query, schema: {type: boolean}, description: "Set it to true to cancel in all markets, without symbol or side"}
         - {$ref: "#/components/parameters/idempotencyKey"}
         - {$ref: "#/components/parameters/subAccount"}
+        - {$ref: "#/components/parameters/firm"}
       responses:
         "200": {$ref: "#/components/responses/Cancelled"}
         default: {$ref: "#/components/responses/Error"}
@@ -282,7 +283,7 @@ paths:
       summary: List the open orders of the last mass quote
       operationId: getQuotes
       tags: [Orders]
-      parameters: [{$ref: "#/components/parameters/minSequence"}]
+      parameters: [{$ref: "#/components/parameters/minSequence"}, {$ref: "#/components/parameters/subAccount"}]
       responses: {"200": {$ref: "#/components/responses/Quotes"}, default: {$ref: "#/components/responses/Error"}}
     put:
       summary: Replace all your quotes in a symbol
@@ -306,7 +307,7 @@ paths:
       summary: Cancel all your quotes in a symbol
       operationId: withdrawQuotes
       tags: [Orders]
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}, {$ref: "#/components/parameters/subAccount"}]
       responses: {"200": {$ref: "#/components/responses/Quotes"}, default: {$ref: "#/components/responses/Error"}}
 
   /api/v1/account/cancel-all-after:
@@ -314,7 +315,7 @@ paths:
       summary: Set or stop the dead-man timer
       operationId: cancelAllAfter
       tags: [Account]
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}, {$ref: "#/components/parameters/subAccount"}, {$ref: "#/components/parameters/firm"}]
       requestBody:
         required: true
         content:
@@ -327,7 +328,7 @@ paths:
       summary: Block the account and cancel all its orders; only an operator can undo the block
       operationId: killSwitch
       tags: [Account]
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}, {$ref: "#/components/parameters/subAccount"}]
       requestBody:
         content: {application/json: {schema: {type: object, properties: {reason: {type: string, maxLength: 64, description: "A note for the operator"}}}}}
       responses: {"200": {$ref: "#/components/responses/Blocked"}, default: {$ref: "#/components/responses/Error"}}
@@ -451,7 +452,7 @@ paths:
       summary: Get the order rate limits and what is left of them
       operationId: getLimits
       tags: [Account]
-      parameters: [{$ref: "#/components/parameters/minSequence"}]
+      parameters: [{$ref: "#/components/parameters/minSequence"}, {$ref: "#/components/parameters/subAccount"}]
       responses:
         "200":
           description: Every rate limit that applies to the account
@@ -515,6 +516,7 @@ paths:
         - {$ref: "#/components/parameters/manyRows"}
         - {$ref: "#/components/parameters/minSequence"}
         - {$ref: "#/components/parameters/subAccount"}
+        - {$ref: "#/components/parameters/firm"}
       responses:
         "200":
           description: A page of fills
@@ -585,7 +587,7 @@ paths:
       summary: Set market-maker protection in a symbol, which also ends a freeze
       operationId: setMakerProtection
       tags: [Account]
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}, {$ref: "#/components/parameters/subAccount"}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/NewMakerProtection"}}}}
       responses:
         "200": {description: The protection, content: {application/json: {schema: {$ref: "#/components/schemas/MakerProtection"}}}}
@@ -653,28 +655,28 @@ paths:
       summary: Download every change of the account's balances as CSV
       operationId: downloadStatement
       tags: [Account]
-      parameters: [{$ref: "#/components/parameters/from"}, {$ref: "#/components/parameters/to"}, {$ref: "#/components/parameters/zone"}, {$ref: "#/components/parameters/subAccount"}, {$ref: "#/components/parameters/firm"}]
+      parameters: [{$ref: "#/components/parameters/from"}, {$ref: "#/components/parameters/to"}, {$ref: "#/components/parameters/zone"}, {$ref: "#/components/parameters/subAccount"}, {$ref: "#/components/parameters/firm"}, {name: asset, in: query, schema: {type: string}, description: Only entries in this asset}, {name: kind, in: query, schema: {type: string, enum: [trade, fee, deposit, adjustment, withdrawal, transfer]}, description: Only entries of this kind}]
       responses: {"200": {$ref: "#/components/responses/Csv"}, default: {$ref: "#/components/responses/Error"}}
   /api/v1/account/fills.csv:
     get:
       summary: Download the account's fills as CSV
       operationId: downloadFills
       tags: [Account]
-      parameters: [{$ref: "#/components/parameters/from"}, {$ref: "#/components/parameters/to"}, {$ref: "#/components/parameters/zone"}, {$ref: "#/components/parameters/subAccount"}]
+      parameters: [{$ref: "#/components/parameters/from"}, {$ref: "#/components/parameters/to"}, {$ref: "#/components/parameters/zone"}, {$ref: "#/components/parameters/subAccount"}, {$ref: "#/components/parameters/firm"}, {name: symbol, in: query, schema: {type: string}, description: Only fills in this market}, {name: side, in: query, schema: {$ref: "#/components/schemas/Side"}, description: Only purchases or only sales}]
       responses: {"200": {$ref: "#/components/responses/Csv"}, default: {$ref: "#/components/responses/Error"}}
   /api/v1/account/deposits.csv:
     get:
       summary: Download deposits as CSV
       operationId: downloadDeposits
       tags: [Account]
-      parameters: [{$ref: "#/components/parameters/from"}, {$ref: "#/components/parameters/to"}, {$ref: "#/components/parameters/zone"}]
+      parameters: [{$ref: "#/components/parameters/from"}, {$ref: "#/components/parameters/to"}, {$ref: "#/components/parameters/zone"}, {$ref: "#/components/parameters/subAccount"}, {$ref: "#/components/parameters/firm"}]
       responses: {"200": {$ref: "#/components/responses/Csv"}, default: {$ref: "#/components/responses/Error"}}
   /api/v1/account/withdrawals.csv:
     get:
       summary: Download withdrawals as CSV
       operationId: downloadWithdrawals
       tags: [Account]
-      parameters: [{$ref: "#/components/parameters/from"}, {$ref: "#/components/parameters/to"}, {$ref: "#/components/parameters/zone"}]
+      parameters: [{$ref: "#/components/parameters/from"}, {$ref: "#/components/parameters/to"}, {$ref: "#/components/parameters/zone"}, {$ref: "#/components/parameters/firm"}]
       responses: {"200": {$ref: "#/components/responses/Csv"}, default: {$ref: "#/components/responses/Error"}}
 
   /api/v1/account/withdrawals:
@@ -741,6 +743,7 @@ paths:
       summary: Get the proof that the account's balances are counted in the newest statement
       operationId: getBalanceProof
       tags: [Funds]
+      parameters: [{$ref: "#/components/parameters/subAccount"}, {$ref: "#/components/parameters/firm"}]
       responses:
         "200": {description: "/docs/proof-of-reserves explains how to check it", content: {application/json: {schema: {$ref: "#/components/schemas/BalanceProof"}}}}
         default: {$ref: "#/components/responses/Error"}
@@ -759,7 +762,7 @@ paths:
       summary: Get the proof that a trade was settled on the DeCoin chain
       operationId: getSettlement
       tags: [Funds]
-      parameters: [{name: trade_id, in: path, required: true, schema: {type: string}, description: "The trade_id of one of your fills"}]
+      parameters: [{name: trade_id, in: path, required: true, schema: {type: string}, description: "The trade_id of one of your fills"}, {$ref: "#/components/parameters/subAccount"}]
       responses: {"200": {$ref: "#/components/responses/Settlement"}, default: {$ref: "#/components/responses/Error"}}
 
   /api/v1/market/assets:
@@ -1237,7 +1240,7 @@ components:
     to: {name: to, in: query, schema: {type: string}, description: "End time, exclusive; same formats as from"}
     minSequence: {name: min_sequence, in: query, schema: {type: integer, format: int64}, description: Wait until the gateway has processed this event}
     subAccount: {name: sub_account, in: query, schema: {type: string}, description: "For a master account: do this for the sub-account with this id"}
-    firm: {name: firm, in: query, schema: {type: boolean}, description: "For a master account: include all sub-accounts, and name each entry's account"}
+    firm: {name: firm, in: query, schema: {type: boolean}, description: "For a master account: include all sub-accounts. Lists then name each entry's account"}
     idempotencyKey: {name: Idempotency-Key, in: header, schema: {type: string, maxLength: 64}, description: "A request repeated with the same key within 25 s is executed only once"}
     connection: {name: X-Connection-Id, in: header, schema: {type: string}, description: Cancel the order when this logical connection is lost}
 
@@ -1503,6 +1506,11 @@ components:
           type: object
           required: [asset, amount]
           properties: {asset: {type: string}, amount: {type: string}}
+        exit_hold:
+          type: object
+          description: What the exits of a sale would hold in addition, to buy it back
+          required: [asset, amount]
+          properties: {asset: {type: string}, amount: {type: string}}
         sequence: {type: integer, format: int64}
     NextBefore: {type: string, description: Pass it as before to get the next page; absent on the last page}
     NextAfter: {type: string, description: Pass it as after to get the next page; absent on the last page}
@@ -1522,6 +1530,7 @@ components:
       type: object
       required: [trade_id, order_id, symbol, side, role, price, quantity, quote_quantity, fee, time]
       properties:
+        account: {type: string, description: Only with firm=true}
         trade_id: {type: string}
         order_id: {type: string}
         symbol: {type: string}
@@ -1543,6 +1552,7 @@ components:
         amount: {type: string, description: Negative if it left the account}
         kind: {type: string, enum: [trade, fee, deposit, adjustment, withdrawal, transfer], description: A fee above 0 is a rebate}
         account: {type: string, description: Only with firm=true}
+        counter_account: {type: string, description: The other account of a transfer}
         transfer_id: {type: string}
         trade_id: {type: string}
         deposit_id: {type: string}
@@ -1907,7 +1917,7 @@ components:
       type: object
       required: [name]
       properties:
-        name: {type: string, maxLength: 64, description: Printable ASCII; unique in your firm}
+        name: {type: string, maxLength: 64, description: At most 64 bytes in UTF-8; unique in your firm}
     NewLimits:
       type: object
       description: A limit that is left out is lifted
@@ -2006,6 +2016,7 @@ components:
           type: object
           required: [timeout_ms, deadline]
           properties:
+            firm: {type: boolean, description: True if it covers sub-accounts too; absent otherwise}
             timeout_ms: {type: integer, format: int64}
             deadline: {type: string, format: date-time, nullable: true}
         connections:
@@ -2140,6 +2151,13 @@ components:
         number: {type: integer, format: int64}
         statement: {type: string}
         signature: {type: string}
+        account: {type: string}
+        assets: {type: array, items: {$ref: "#/components/schemas/AssetProof"}}
+        sub_accounts: {type: array, items: {$ref: "#/components/schemas/SubAccountProof"}, description: Only with firm=true}
+    SubAccountProof:
+      type: object
+      required: [account, assets]
+      properties:
         account: {type: string}
         assets: {type: array, items: {$ref: "#/components/schemas/AssetProof"}}
     AssetProof:

@@ -146,6 +146,7 @@
       <field name="Symbol" required="N"/>
       <field name="Side" required="N"/>
       <field name="TransactTime" required="N"/>
+      <field name="SubAccounts" required="N"/>
     </message>
     <message name="OrderAmendKeepPriorityRequest" msgtype="XAK" msgcat="app">
       <field name="ClOrdID" required="Y"/>

@@ -50,9 +50,9 @@ abstract class FirmCases {
         final RestClient master = rest.as(1006);
         final long desk = subAccount(1006, "Desk");
         assertThat(master.post(SUBS, json("{'name':'Desk'}")).code()).isEqualTo("ALREADY_EXISTS");
-        assertThat(master.post(SUBS, json("{'name':'Büro'}")).code()).isEqualTo("INVALID_NAME");
-        assertThat(master.put(SUBS + "/" + desk, json("{'name':'Desk A'}")).text("name"))
-                .isEqualTo("Desk A");
+        assertThat(master.post(SUBS, json("{'name':'a\\tb'}")).code()).isEqualTo("INVALID_NAME");
+        assertThat(master.put(SUBS + "/" + desk, json("{'name':'Günlük'}")).text("name"))
+                .isEqualTo("Günlük");
 
         final RestClient repeating = master.with("Idempotency-Key", "once");
         final Answer moved = described("POST", TRANSFERS, repeating.post(TRANSFERS, transfer(1006, desk, "500.5")));
@@ -91,7 +91,18 @@ abstract class FirmCases {
                 .contains(",sequence,account\r\n")
                 .contains(",transfer,USD,500.5,," + moved.text("transfer_id") + ",," + moved.text("transfer_id") + ","
                         + desk);
-        assertThat(master.get(ACCOUNT + "statement.csv").response().body()).doesNotContain(Long.toString(desk));
+        assertThat(master.get(ACCOUNT + "statement.csv").response().body())
+                .contains(",to account " + desk + ",", ",from account " + desk + ",")
+                .doesNotContain(",USD,500.5,");
+        assertThat(entries.findValuesAsText("counter_account")).containsExactly("" + desk, "1006", "1006", "" + desk);
+        assertThat(master.get(ACCOUNT + "statement.csv?asset=USD&kind=deposit")
+                        .response()
+                        .body()
+                        .lines()
+                        .skip(1))
+                .singleElement()
+                .asString()
+                .contains(",deposit,USD,");
     }
 
     @Test
@@ -371,6 +382,149 @@ abstract class FirmCases {
         assertThat(owner.get(ORDERS + "/" + id).text("status")).isEqualTo("new");
         assertThat(spot.send("POST", "order/cancelReplace", replace + own).status())
                 .isEqualTo(200);
+    }
+
+    @Test
+    void shouldExportTheFillsAndDepositsOfAWholeFirm() {
+        final long firm = newAccount(7201);
+        final long key = key(firm);
+        final long desk = fundedDesk(key, firm);
+        exchange.operate(desk, command -> command.deposit()
+                .assetId(2)
+                .amount(ONE)
+                .depositId()
+                .w0(desk)
+                .w1(7201));
+        for (final long buyer : List.of(key(desk), key)) {
+            rest.as(STRANGER).post(ORDERS, order("ETH/USD", "sell", "1", "15", ""));
+            assertThat(signed(buyer, "POST", ORDERS, order("ETH/USD", "buy", "1", "15", ""))
+                            .text("status"))
+                    .isEqualTo("filled");
+        }
+
+        assertThat(described("GET", ACCOUNT + "fills", signed(key, "GET", ACCOUNT + "fills?firm=true", null))
+                        .json()
+                        .path("fills")
+                        .findValuesAsText("account"))
+                .containsExactly("" + firm, "" + desk);
+        assertThat(lastColumn(key, "fills.csv?firm=true&side=buy&symbol=ETH-USD"))
+                .containsExactly("account", "" + desk, "" + firm);
+        assertThat(lastColumn(key, "fills.csv?firm=true&side=sell")).containsExactly("account");
+        assertThat(lastColumn(key, "fills.csv?firm=true&symbol=BTC-USD")).containsExactly("account");
+        assertThat(lastColumn(key, "fills.csv")).startsWith("order_id").hasSize(2);
+        assertThat(lastColumn(key, "deposits.csv?firm=true")).containsExactly("account", "" + firm, "" + desk);
+        assertThat(lastColumn(key, "withdrawals.csv?firm=true")).containsExactly("account");
+        assertThat(lastColumn(key(desk), "fills.csv?firm=true")).containsExactly("account", "" + desk);
+    }
+
+    @Test
+    void shouldCancelAFirmsOrdersInEveryProtocol() throws Exception {
+        final long firm = 1005;
+        final long key = key(firm);
+        final long deskKey = key(fundedDesk(key, firm));
+        final String bid = order("ETH/USD", "buy", "1", "2", "");
+
+        signed(deskKey, "POST", ORDERS, bid);
+        assertThat(rest.as(firm).delete(ORDERS + "?symbol=ETH-USD").text("cancelled_orders"))
+                .isEqualTo("0");
+        assertThat(rest.as(firm).delete(ORDERS + "?symbol=ETH-USD&firm=true").text("cancelled_orders"))
+                .isEqualTo("1");
+
+        signed(deskKey, "POST", ORDERS, bid);
+        try (WsClient socket = WsClient.connect(gateway.webSocketPort())) {
+            socket.send(json("{'type':'cancel_all','account':" + firm + ",'symbol':'ETH/USD','firm':true}"));
+            assertThat(socket.next("response").at("/result/cancelled_orders").asInt())
+                    .isOne();
+        }
+
+        signed(deskKey, "POST", ORDERS, bid);
+        try (FixTrader fix = new FixTrader("FIRM", key, null, gateway.fixPort(FixPurpose.ORDERS))) {
+            fix.awaitLogon();
+            fix.send("q", "11=all|530=1|55=ETHUSD|25210=Y");
+            assertThat(FixTrader.text(fix.await(report -> report.isSetField(533)), 533))
+                    .isEqualTo("1");
+        }
+
+        final String id = signed(deskKey, "POST", ORDERS, bid).text("order_id");
+        try (BinaryTrader binary =
+                new BinaryTrader(new BinaryClientContext().testAccount(firm), gateway.binaryPort())) {
+            final CommandEncoder command = new CommandEncoder();
+            BinaryTrader.stamp(command.firmMassCancel().instrumentId(3).header());
+            binary.call(new UnsafeBuffer(command.buffer(), 0, command.length()));
+            assertThat(signed(deskKey, "DELETE", ORDERS + "/" + id, null).code())
+                    .isEqualTo("ORDER_CLOSED");
+        }
+    }
+
+    @Test
+    void shouldLetAMasterProtectAndStopOneSubAccount() {
+        final long firm = newAccount(7202);
+        final long key = key(firm);
+        final long desk = fundedDesk(key, firm);
+        final String ofDesk = "?sub_account=" + desk;
+        final String timer = "{'timeout_ms':86400000}";
+        final long limited = key(firm);
+        exchange.limitSpending(firm, limited, SpendingLimit.parse("USD", "5", "total"));
+        signed(key(desk), "POST", ORDERS, order("ETH/USD", "buy", "1", "2", ""));
+
+        signed(key, "POST", ACCOUNT + "cancel-all-after?firm=true", timer);
+        assertThat(described("GET", ACCOUNT + "risk", signed(key, "GET", ACCOUNT + "risk", null))
+                        .json()
+                        .at("/dead_man_timer/firm")
+                        .asBoolean())
+                .isTrue();
+        assertThat(signed(limited, "POST", ACCOUNT + "cancel-all-after" + ofDesk, timer)
+                        .code())
+                .isEqualTo("SPENDING_LIMIT");
+        signed(key, "PUT", ACCOUNT + "maker-protection" + ofDesk, "{'symbol':'ETH/USD','quantity':1,'window_ms':9}");
+        assertThat(signed(key, "GET", ACCOUNT + "maker-protection" + ofDesk, null)
+                        .json()
+                        .path("protections"))
+                .hasSize(1);
+
+        assertThat(rest.as(STRANGER)
+                        .post(ACCOUNT + "kill-switch" + ofDesk, "{}")
+                        .code())
+                .isEqualTo("UNKNOWN_SUB_ACCOUNT");
+        assertThat(texts(
+                        signed(key, "POST", ACCOUNT + "kill-switch" + ofDesk, "{}")
+                                .json(),
+                        "account",
+                        "status",
+                        "open_orders"))
+                .isEqualTo(desk + " blocked 0");
+        assertThat(signed(key, "GET", ACCOUNT + "info", null).text("status")).isEqualTo("active");
+        for (final String transfer : List.of(transfer(firm, desk, "1"), transfer(desk, firm, "1"))) {
+            assertThat(texts(signed(key, "POST", TRANSFERS, transfer).json().path("error"), "code", "message"))
+                    .startsWith("ACCOUNT_BLOCKED account " + desk + " is blocked");
+        }
+    }
+
+    private long newAccount(final long account) {
+        exchange.operate(account, CommandEncoder::createAccount);
+        exchange.operate(account, command -> command.deposit()
+                .assetId(2)
+                .amount(1_000 * ONE)
+                .depositId()
+                .w0(account)
+                .w1(account));
+        return account;
+    }
+
+    private long fundedDesk(final long key, final long master) {
+        final long desk =
+                Long.parseLong(signed(key, "POST", SUBS, "{'name':'Desk'}").text("account"));
+        described("POST", TRANSFERS, signed(key, "POST", TRANSFERS, transfer(master, desk, "100")));
+        return desk;
+    }
+
+    private List<String> lastColumn(final long key, final String file) {
+        return signed(key, "GET", ACCOUNT + file, null)
+                .response()
+                .body()
+                .lines()
+                .map(line -> line.substring(line.lastIndexOf(',') + 1))
+                .toList();
     }
 
     /** Places an order, which must end as its preview said. */

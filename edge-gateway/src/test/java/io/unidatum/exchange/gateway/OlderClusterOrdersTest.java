@@ -9,9 +9,13 @@ import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.node.TestSession;
+import io.unidatum.exchange.protocol.CommandEncoder;
+import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /** During a rolling upgrade the cluster is on encoding version 5, and takes orders of any worth. */
@@ -42,6 +46,7 @@ class OlderClusterOrdersTest {
                 await().until(() -> trader.get("/health").status() == 200);
 
                 assertThat(trader.post(ORDERS, SMALL).code()).isEqualTo("ORDER_TOO_SMALL");
+                assertThat(trader.post(ORDERS + "/test", SMALL).code()).isEqualTo("ORDER_TOO_SMALL");
                 final JsonNode results = trader.post(
                                 ORDERS + "/batch",
                                 "{\"orders\":[" + SMALL + "," + SMALL.replace("0.000009", "0.00001") + "]}")
@@ -61,6 +66,7 @@ class OlderClusterOrdersTest {
                     assertThat(batch.get(1).join().reason()).isEqualTo(RejectReason.NONE);
                 }
 
+                assertReplacesInTwoCommands(cluster, gateway);
                 final String id = results.at("/1/order/order_id").asText();
                 try (TestSession operator = cluster.connect(cluster.operatorKey())) {
                     ExchangeTestCluster.accept(operator, TestCommands.setEncodingVersion(6));
@@ -69,5 +75,29 @@ class OlderClusterOrdersTest {
                         .isEqualTo("ORDER_TOO_SMALL");
             }
         }
+    }
+
+    /** The engine checks a replacement even while it does not execute one. */
+    private static void assertReplacesInTwoCommands(final ExchangeTestCluster cluster, final EdgeGateway gateway) {
+        final long key = 7_000_001;
+        try (TestSession operator = cluster.connect(cluster.operatorKey())) {
+            final CommandEncoder command = new CommandEncoder()
+                    .requestId(key, key)
+                    .account(1001)
+                    .validUntil(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis() + 25_000));
+            command.setApiKey()
+                    .apiKeyId(key)
+                    .generation(1)
+                    .enabled(BooleanType.TRUE)
+                    .permissions()
+                    .read(true)
+                    .trade(true);
+            ExchangeTestCluster.accept(
+                    operator,
+                    new TestCommands.Command(new UnsafeBuffer(command.buffer(), 0, command.length()), key, key));
+        }
+        final SpotApiClient spot = new SpotApiClient(gateway.restPort(), key);
+        await().until(() -> spot.send("GET", "account", "").status() == 200);
+        CancelReplaceTest.assertPairOutlivesUnfundedReplacement(spot, "BTCUSD");
     }
 }

@@ -74,6 +74,36 @@ class PreviewOverRestTest {
         }
     }
 
+    @Test
+    void shouldCheckExitsAsTheEngineDoes() {
+        final long one = BinaryTrader.ONE;
+        SANDBOX.exchange().setAccountLimits(18001, 0, 0, 500 * one, 0);
+        SANDBOX.exchange().setAccountLimits(18002, 0, 0, 0, 5 * one);
+        trader(18002).post("/api/v1/orders", limit("sell", 1, 500, ""));
+        final String purchase = limit("buy", 5, 99, ",\"take_profit\":{\"price\":110}");
+        final String stop = ",\"stop_loss\":{\"stop_price\":2000}";
+
+        assertRefused(18001, purchase, "ACCOUNT_NOTIONAL_LIMIT");
+        assertRefused(18002, purchase, "POSITION_LIMIT");
+        assertRefused(18003, limit("sell", 500, 1_000, stop), "INSUFFICIENT_BALANCE");
+        final JsonNode sale = trader(18003)
+                .post("/api/v1/orders/test", limit("sell", 1, 1_000, stop))
+                .json();
+        assertThat(API.differences("POST", "/api/v1/orders/test", 200, sale)).isEmpty();
+        assertThat(sale.findValuesAsText("asset")).containsExactly("ETH18", "USD");
+        assertThat(sale.findValuesAsText("amount")).containsExactly("1", "2204.4");
+    }
+
+    private static void assertRefused(final long account, final String order, final String code) {
+        assertThat(trader(account).post("/api/v1/orders/test", order).code()).isEqualTo(code);
+        assertThat(trader(account).post("/api/v1/orders", order).code()).isEqualTo(code);
+    }
+
+    private static String limit(final String side, final int quantity, final int price, final String more) {
+        return "{\"symbol\":\"ETH18/USD\",\"type\":\"limit\",\"side\":\"%s\",\"quantity\":%d,\"price\":%d%s}"
+                .formatted(side, quantity, price, more);
+    }
+
     private static RestClient trader(final long account) {
         return SANDBOX.rest().as(account);
     }

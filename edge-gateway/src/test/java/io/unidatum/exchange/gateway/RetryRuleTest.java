@@ -46,7 +46,7 @@ class RetryRuleTest {
             FIX          | MASS_CANCEL                                        | REPLAYED  | EXECUTED | REPLAYED
             SPOT SPOT_WS | RESTING_ORDER OCO OTOCO                            | REPLAYED  | REFUSED  | EXECUTED
             SPOT SPOT_WS | FILLED_ORDER BRACKET                               | REPLAYED  | EXECUTED | REPLAYED
-            SPOT SPOT_WS | REPLACE                                            | REFUSED   | REFUSED  | REFUSED
+            SPOT SPOT_WS | REPLACE                                            | REPLAYED  | REFUSED  | REFUSED
             SPOT SPOT_WS | AMEND CANCEL CANCEL_LIST                           | REFUSED   | REFUSED  | REFUSED
             SPOT SPOT_WS | MASS_CANCEL                                        | EXECUTED  | EXECUTED | EXECUTED
             """;

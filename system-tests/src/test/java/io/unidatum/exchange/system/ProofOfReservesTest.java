@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
@@ -46,6 +47,7 @@ class ProofOfReservesTest {
     /** Neither the load nor the demonstration trades for it. */
     private static final long ACCOUNT = 1058;
 
+    private static final long FIRM = 1059;
     private static final String OWN = "/api/v1/account/proof";
     private static final String PUBLIC = "/api/v1/proof";
     private static final String OFF_THE_TREE = "does not lead to the signed root";
@@ -92,6 +94,40 @@ class ProofOfReservesTest {
             assertThat(program(1, key, "" + ACCOUNT, "--file", save(forged(forgery))))
                     .contains(forgery.reason());
         }
+    }
+
+    @Test
+    @Needs(Tool.PYTHON)
+    void shouldProveAWholeFirmInOneStatement() throws Exception {
+        final Trader master = exchange.trader(FIRM);
+        final String desk = master.post(
+                        "/api/v1/account/sub-accounts",
+                        JsonNodeFactory.instance.objectNode().put("name", "Proven"),
+                        "proven-desk")
+                .text("account");
+        final ObjectNode transfer = JsonNodeFactory.instance
+                .objectNode()
+                .put("from_account", FIRM)
+                .put("to_account", desk)
+                .put("asset", "BTC")
+                .put("amount", 3);
+        final long sequence = Long.parseLong(master.post("/api/v1/account/transfers", transfer, "proven-transfer")
+                .text("sequence"));
+        await(PUBLIC, found -> Long.parseLong(field(found, "sequence")) >= sequence);
+
+        program(0, key, "" + FIRM, "BTC=9997");
+        assertThat(program(0, key, "" + FIRM, "BTC=10000", "--firm")).contains("account " + desk + ":\nBTC 3.0");
+        program(
+                0,
+                key,
+                desk,
+                "BTC=3",
+                "--file",
+                save(master.get(OWN + "?sub_account=" + desk).body()));
+        final JsonNode doubled = master.get(OWN + "?firm=true").body();
+        ((ArrayNode) doubled.get("sub_accounts")).add(doubled.at("/sub_accounts/0"));
+        assertThat(program(1, key, "" + FIRM, "--firm", "--file", save(doubled)))
+                .contains("listed twice");
     }
 
     @Test

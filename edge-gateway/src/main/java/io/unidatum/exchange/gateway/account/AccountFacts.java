@@ -244,13 +244,14 @@ public final class AccountFacts {
     }
 
     public ObjectNode deadManTimer() {
-        return Json.object()
+        final ObjectNode json = Json.object()
                 .put("timeout_ms", account().deadManTimeout() / NS_PER_MS)
                 .put(
                         "deadline",
                         account().deadManDeadline() == 0
                                 ? null
                                 : Times.text(account().deadManDeadline()));
+        return account().deadManCoversFirm() ? json.put("firm", true) : json;
     }
 
     /** The logical connections that are open or lost. */

@@ -5,6 +5,8 @@ import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
 
 /** An account's place in its firm, and a master's sub-accounts. On the view's thread, as {@link AccountFacts}. */
 public final class FirmFacts {
@@ -40,5 +42,12 @@ public final class FirmFacts {
     /** Whether a key has spending limits. */
     public boolean isLimited(final long apiKeyId) {
         return !view.spendingLimits(apiKeyId).isEmpty();
+    }
+
+    /** The first of some accounts that belongs to this firm and is blocked. */
+    public OptionalLong firstBlocked(final long... ids) {
+        return LongStream.of(ids)
+                .filter(id -> account.firm().anyMatch(member -> member.account() == id && !member.isActive()))
+                .findFirst();
     }
 }

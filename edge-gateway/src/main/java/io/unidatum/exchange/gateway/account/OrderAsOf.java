@@ -54,6 +54,7 @@ final class OrderAsOf {
                 fill = new Fill(
                         step.tradeId(),
                         step.orderId(),
+                        latest.account(),
                         latest.instrumentId(),
                         latest.side(),
                         step.price(),

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.api;
 
+import io.unidatum.exchange.protocol.AccountNames;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
@@ -179,7 +180,8 @@ public final class RejectTable {
                         422,
                         reason,
                         "a firm can have " + ProtocolLimits.MAX_SUB_ACCOUNTS + " sub-accounts: rename and reuse one");
-            case INVALID_NAME -> of(400, reason, "name must be 1 to 64 printable ASCII characters");
+            case INVALID_NAME -> of(400, reason, "name must be " + AccountNames.RULE);
+            case CANCEL_RESTRICTED -> of(409, reason, "the order does not have the required status, and stays open");
             case ALREADY_EXISTS -> of(409, reason, "another of your sub-accounts has this name: choose another");
             case MAKER_PROTECTION ->
                 of(

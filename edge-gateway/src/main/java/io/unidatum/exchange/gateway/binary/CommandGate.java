@@ -7,6 +7,7 @@ import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.order.AmendOrderDecoder;
 import io.unidatum.exchange.sbe.order.BatchDecoder;
 import io.unidatum.exchange.sbe.order.CancelOrderDecoder;
+import io.unidatum.exchange.sbe.order.FirmMassCancelDecoder;
 import io.unidatum.exchange.sbe.order.KillSwitchDecoder;
 import io.unidatum.exchange.sbe.order.MassCancelDecoder;
 import io.unidatum.exchange.sbe.order.MassQuoteDecoder;
@@ -14,6 +15,7 @@ import io.unidatum.exchange.sbe.order.NewOcoDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderListDecoder;
 import io.unidatum.exchange.sbe.order.SetDeadManTimerDecoder;
+import io.unidatum.exchange.sbe.order.SetFirmDeadManTimerDecoder;
 import io.unidatum.exchange.sbe.order.SetMakerProtectionDecoder;
 import io.unidatum.exchange.sbe.session.RejectCode;
 import java.nio.ByteOrder;
@@ -68,6 +70,8 @@ final class CommandGate {
                             AmendOrderDecoder.TEMPLATE_ID,
                             NewOcoDecoder.TEMPLATE_ID,
                             MassCancelDecoder.TEMPLATE_ID,
+                            FirmMassCancelDecoder.TEMPLATE_ID,
+                            SetFirmDeadManTimerDecoder.TEMPLATE_ID,
                             KillSwitchDecoder.TEMPLATE_ID,
                             SetMakerProtectionDecoder.TEMPLATE_ID,
                             SetDeadManTimerDecoder.TEMPLATE_ID ->

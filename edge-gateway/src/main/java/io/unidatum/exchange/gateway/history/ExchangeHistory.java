@@ -21,7 +21,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 
 /** The history of this exchange: the ledger's tables, behind them the feed's latest trades and the read model. */
 public final class ExchangeHistory implements TradingHistory, LedgerHistory {
@@ -95,7 +94,12 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
 
     @Override
     public CompletableFuture<Page<Fill>> fills(final FillFilter filter, final long minSequence) {
-        return askAccount(filter.account(), minSequence, ExchangeHistory::lastFill, FillRows.of(filter))
+        return askAccounts(
+                        filter.account(),
+                        filter.withSubAccounts(),
+                        minSequence,
+                        ExchangeHistory::lastFill,
+                        accounts -> FillRows.of(accounts, filter))
                 .thenApply(answer -> Page.ofWhole(
                         answer.value(), filter.span().limit(), Fill::tradeId, readModel.warning(), answer.sequence()));
     }
@@ -107,35 +111,26 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
             final String asset,
             final Span span,
             final long minSequence) {
-        final Function<AccountView, Stream<AccountView>> owners =
-                owner -> withSubAccounts ? owner.withSubAccounts() : Stream.of(owner);
         return readModel
-                .ask(account, minSequence, wait, view -> {
-                    if (asset != null) {
-                        ReadModel.requireAsset(view, asset);
-                    }
-                    return owners.apply(ReadModel.requireAccount(view, account))
-                            .map(AccountView::account)
-                            .toList();
-                })
-                .thenCompose(accounts -> askAccount(
+                .ask(account, minSequence, wait, view -> asset == null ? null : ReadModel.requireAsset(view, asset))
+                .thenCompose(known -> askAccounts(
                         account,
+                        withSubAccounts,
                         minSequence,
-                        owner -> owners.apply(owner)
-                                .mapToLong(ExchangeHistory::lastChange)
-                                .reduce(0, Math::max),
-                        LedgerRows.of(accounts, asset, span)))
+                        ExchangeHistory::lastChange,
+                        accounts -> LedgerRows.of(accounts, asset, span)))
                 .thenApply(answer -> Page.ofWhole(
                         answer.value(), span.limit(), LedgerEntry::sequence, readModel.warning(), answer.sequence()));
     }
 
     @Override
     public CompletableFuture<Page<TransferRow>> transfers(final long master, final Span span, final long minSequence) {
-        return askAccount(
+        return askAccounts(
                         master,
+                        false,
                         minSequence,
                         AccountView::fundsSequence,
-                        connection -> TransferRow.read(connection, master, span))
+                        accounts -> connection -> TransferRow.read(connection, master, span))
                 .thenApply(answer -> Page.of(answer.value(), span.limit(), readModel.warning(), answer.sequence()));
     }
 
@@ -146,22 +141,28 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
     }
 
     @Override
-    public CompletableFuture<Page<FundRow>> deposits(final long account, final Span span) {
-        return funds(account, span, FundRows.DEPOSITS, "d.credited_at");
+    public CompletableFuture<Page<FundRow>> deposits(
+            final long account, final boolean withSubAccounts, final Span span) {
+        return funds(account, withSubAccounts, span, FundRows.DEPOSITS, "d.credited_at");
     }
 
     @Override
     public CompletableFuture<Page<FundRow>> withdrawals(final long account, final Span span) {
-        return funds(account, span, FundRows.WITHDRAWALS, "w.requested_at");
+        return funds(account, false, span, FundRows.WITHDRAWALS, "w.requested_at");
     }
 
     private CompletableFuture<Page<FundRow>> funds(
-            final long account, final Span span, final String sql, final String timeColumn) {
-        return askAccount(
+            final long account,
+            final boolean withSubAccounts,
+            final Span span,
+            final String sql,
+            final String timeColumn) {
+        return askAccounts(
                         account,
+                        withSubAccounts,
                         0,
                         AccountView::fundsSequence,
-                        connection -> FundRows.read(connection, sql, timeColumn, account, span))
+                        accounts -> connection -> FundRows.read(connection, sql, timeColumn, accounts, span))
                 .thenApply(answer -> Page.of(answer.value(), span.limit(), readModel.warning(), answer.sequence()));
     }
 
@@ -188,23 +189,28 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
     }
 
     /** Waits until the last event that matters, as the read model knows it, is written. */
-    private <T> CompletableFuture<Answer<T>> askAccount(
+    private <T> CompletableFuture<Answer<T>> askAccounts(
             final long account,
+            final boolean withSubAccounts,
             final long minSequence,
             final ToLongFunction<AccountView> lastEvent,
-            final History.Question<T> question) {
+            final Function<List<Long>, History.Question<T>> question) {
         if (history == null) {
             return OrderFinder.noHistory();
         }
-        record Reached(long lastSequence, long viewSequence) {}
+        record Reached(List<Long> accounts, long lastSequence, long viewSequence) {}
         return readModel
-                .ask(
-                        account,
-                        minSequence,
-                        wait,
-                        view -> new Reached(
-                                lastEvent.applyAsLong(ReadModel.requireAccount(view, account)), view.sequence()))
-                .thenCompose(reached -> history.ask(new History.Need(reached.lastSequence(), wait), question)
+                .ask(account, minSequence, wait, view -> {
+                    final AccountView owner = ReadModel.requireAccount(view, account);
+                    final List<AccountView> owners =
+                            withSubAccounts ? owner.withSubAccounts().toList() : List.of(owner);
+                    return new Reached(
+                            owners.stream().map(AccountView::account).toList(),
+                            owners.stream().mapToLong(lastEvent).reduce(0, Math::max),
+                            view.sequence());
+                })
+                .thenCompose(reached -> history.ask(
+                                new History.Need(reached.lastSequence(), wait), question.apply(reached.accounts()))
                         .thenApply(value -> new Answer<>(value, reached.viewSequence())));
     }
 

@@ -9,6 +9,8 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads one side of trades, as its account sees it. Stateless. */
 public final class FillRows {
@@ -21,20 +23,26 @@ public final class FillRows {
 
     private FillRows() {}
 
-    /** Asks for an account's fills in a span, in its order; more than its limit if there are more. */
-    static History.Question<List<Fill>> of(final FillFilter filter) {
-        return new GrowingRows<>(filter.span(), SPARE, connection -> read(connection, filter));
+    /** Asks for the fills of some accounts in a span, in its order; more than its limit if there are more. */
+    static History.Question<List<Fill>> of(final List<Long> accounts, final FillFilter filter) {
+        return new GrowingRows<>(filter.span(), SPARE, connection -> read(connection, accounts, filter));
     }
 
-    private static List<Fill> read(final Connection connection, final FillFilter asked) throws SQLException {
+    private static List<Fill> read(final Connection connection, final List<Long> accounts, final FillFilter asked)
+            throws SQLException {
         final Span span = TimedTable.TRADES.bounded(connection, asked.span());
-        final FillFilter filter = new FillFilter(asked.account(), asked.instrumentId(), asked.orderId(), span);
         final String direction = span.oldestFirst() ? "" : " DESC";
-        final String sql = "(" + side(filter, true, direction) + ") UNION ALL (" + side(filter, false, direction)
-                + ") ORDER BY trade_id" + direction + ", maker LIMIT ?";
-        final Query query = new Query(connection, sql);
-        addSide(connection, query, filter);
-        addSide(connection, query, filter);
+        final List<FillFilter> filters = accounts.stream()
+                .map(account -> new FillFilter(account, false, asked.instrumentId(), asked.orderId(), span))
+                .toList();
+        final String sides = filters.stream()
+                .flatMap(filter -> Stream.of(side(filter, true, direction), side(filter, false, direction)))
+                .collect(Collectors.joining(") UNION ALL (", "(", ")"));
+        final Query query = new Query(connection, sides + " ORDER BY trade_id" + direction + ", maker LIMIT ?");
+        for (final FillFilter filter : filters) {
+            addSide(connection, query, filter);
+            addSide(connection, query, filter);
+        }
         return query.with(span.limit() + SPARE).list(rows -> Fill.of(fill(rows, rows.getBoolean("maker"))));
     }
 

@@ -11,6 +11,7 @@ package io.unidatum.exchange.gateway.history;
  */
 public record FundRow(
         long cursor,
+        long account,
         String id,
         String asset,
         long amount,

@@ -10,10 +10,19 @@ import java.util.Locale;
  * A change of an account's total, with its cause.
  *
  * @param amount signed units of 10<sup>-8</sup>.
+ * @param counterAccount the other account of a transfer; 0 for other kinds.
  * @param timeNs cluster time, ns.
  */
 public record LedgerEntry(
-        long account, long sequence, int entry, String asset, long amount, Kind kind, Cause cause, long timeNs) {
+        long account,
+        long sequence,
+        int entry,
+        String asset,
+        long amount,
+        Kind kind,
+        Cause cause,
+        long counterAccount,
+        long timeNs) {
     /**
      * Why a balance changed.
      *
@@ -63,6 +72,9 @@ public record LedgerEntry(
         }
         if (cause.reason() != null) {
             json.put("reason", cause.reason());
+        }
+        if (counterAccount != 0) {
+            json.put("counter_account", Long.toUnsignedString(counterAccount));
         }
         return json.put("time", Times.text(timeNs));
     }

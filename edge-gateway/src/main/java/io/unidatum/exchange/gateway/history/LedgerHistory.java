@@ -18,7 +18,7 @@ public interface LedgerHistory {
     CompletableFuture<Page<TransferRow>> transfers(long master, Span span, long minSequence);
 
     /** What was credited to an account from outside, oldest first, in a span of {@link FundRow#cursor}s and times. */
-    CompletableFuture<Page<FundRow>> deposits(long account, Span span);
+    CompletableFuture<Page<FundRow>> deposits(long account, boolean withSubAccounts, Span span);
 
     /** An account's withdrawals, oldest first, in a span of {@link FundRow#cursor}s and times of request. */
     CompletableFuture<Page<FundRow>> withdrawals(long account, Span span);

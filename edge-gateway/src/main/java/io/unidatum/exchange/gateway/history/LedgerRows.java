@@ -17,7 +17,10 @@ final class LedgerRows {
 
     /** By asset, as the index is. */
     private static final String ENTRIES = """
-            SELECT e.account_id, e.sequence, e.entry, a.name, e.amount, e.kind, e.booked_at
+            SELECT e.account_id, e.sequence, e.entry, a.name, e.amount, e.kind, e.booked_at,
+          CASE WHEN e.kind = $transfer THEN (
+            SELECT CASE WHEN e.amount < 0 THEN to_account ELSE from_account END
+            FROM transfers WHERE transfer_id = e.sequence) END AS counter_account
             FROM unnest(?) AS owner (id) CROSS JOIN assets a CROSS JOIN LATERAL (
               SELECT * FROM ledger_entries
               WHERE account_id = owner.id AND asset_id = a.asset_id AND sequence >= ? AND sequence < ?$time
@@ -52,7 +55,15 @@ final class LedgerRows {
 
     private LedgerRows() {}
 
-    private record Row(long account, long sequence, int entry, String asset, long amount, int kind, long timeNs) {}
+    private record Row(
+            long account,
+            long sequence,
+            int entry,
+            String asset,
+            long amount,
+            int kind,
+            long counterAccount,
+            long timeNs) {}
 
     /** Asks for the entries of some accounts in a span, in its order; more than its limit if there are more. */
     static History.Question<List<LedgerEntry>> of(final List<Long> accounts, final String asset, final Span span) {
@@ -81,6 +92,7 @@ final class LedgerRows {
                         KINDS[row.kind() - 1] == LedgerEntry.Kind.TRANSFER
                                 ? new LedgerEntry.Cause("transfer_id", Long.toString(row.sequence()), null, null)
                                 : causes.getOrDefault(row.sequence(), LedgerEntry.Cause.UNKNOWN),
+                        row.counterAccount(),
                         row.timeNs()))
                 .toList();
     }
@@ -88,7 +100,8 @@ final class LedgerRows {
     private static List<Row> rows(
             final Connection connection, final Array accounts, final String asset, final Span span)
             throws SQLException {
-        final String sql = ENTRIES.replace("$order", span.oldestFirst() ? "" : "DESC")
+        final String sql = ENTRIES.replace("$transfer", Integer.toString(LedgerEntry.Kind.TRANSFER.ordinal() + 1))
+                .replace("$order", span.oldestFirst() ? "" : "DESC")
                 .replace("$time", TimeBounds.condition("booked_at", span));
         final int limit = span.limit() + MAX_OF_ONE_EVENT;
         return new Query(connection, sql)
@@ -102,6 +115,7 @@ final class LedgerRows {
                         rows.getString("name"),
                         rows.getLong("amount"),
                         rows.getInt("kind"),
+                        rows.getLong("counter_account"),
                         OrderRows.epochNs(rows, "booked_at")));
     }
 

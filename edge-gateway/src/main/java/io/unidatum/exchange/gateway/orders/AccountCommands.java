@@ -40,8 +40,12 @@ public final class AccountCommands {
     public record Quotes(List<OrderRecord> orders, boolean complete, Receipt receipt) {}
 
     /** Cancels open orders; instrument 0 and side NULL_VAL stand for all. */
-    public CompletableFuture<Receipt> massCancel(final CommandOrigin origin, final int instrumentId, final Side side) {
-        return send(Command.massCancel(sender.header(origin, Access.CANCEL, 0), instrumentId, side));
+    public CompletableFuture<Receipt> massCancel(
+            final CommandOrigin origin, final int instrumentId, final Side side, final boolean withSubAccounts) {
+        final Command.Header header = sender.header(origin, Access.CANCEL, 0);
+        return withSubAccounts
+                ? send(Command.firmMassCancel(header, instrumentId, side), RejectTable::ofFirm)
+                : send(Command.massCancel(header, instrumentId, side));
     }
 
     /** How many orders a mass cancel has cancelled: its events are its cancels. */
@@ -78,8 +82,12 @@ public final class AccountCommands {
      *
      * @param timeoutNs after which all the account's orders are cancelled, 0 to switch it off.
      */
-    public CompletableFuture<Receipt> deadManTimer(final CommandOrigin origin, final long timeoutNs) {
-        return send(Command.deadManTimer(sender.header(origin, Access.CANCEL, 1), timeoutNs));
+    public CompletableFuture<Receipt> deadManTimer(
+            final CommandOrigin origin, final long timeoutNs, final boolean withSubAccounts) {
+        final Command.Header header = sender.header(origin, Access.CANCEL, 1);
+        return withSubAccounts
+                ? send(Command.firmDeadManTimer(header, timeoutNs), RejectTable::ofFirm)
+                : send(Command.deadManTimer(header, timeoutNs));
     }
 
     /** Sets or ends market-maker protection in one instrument, and ends a freeze. */

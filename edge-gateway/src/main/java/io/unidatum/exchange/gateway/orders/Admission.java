@@ -11,11 +11,13 @@ import org.agrona.concurrent.NanoClock;
 public final class Admission {
     private final ApiKeyDirectory keys;
     private final OrderRateLimit rateLimit;
+    private final OrderRateLimit testLimit;
     private final RecentRequests recent;
 
     public Admission(final ApiKeyDirectory keys, final OrderRateLimit rateLimit, final NanoClock clock) {
         this.keys = keys;
         this.rateLimit = rateLimit;
+        this.testLimit = rateLimit.separate();
         this.recent = new RecentRequests(clock);
     }
 
@@ -85,6 +87,12 @@ public final class Admission {
 
     boolean hasAdmitted(final RequestId requestId) {
         return recent.contains(requestId.fingerprint());
+    }
+
+    /** Tests of orders load the cluster too, but must not use up the limit of real ones. */
+    void admitTest(final Caller caller) {
+        permit(caller, Access.TRADE);
+        testLimit.admit(caller.account(), 1);
     }
 
     /**

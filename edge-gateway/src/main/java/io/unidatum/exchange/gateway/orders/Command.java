@@ -10,6 +10,7 @@ import io.unidatum.exchange.sbe.order.MassQuoteEncoder;
 import io.unidatum.exchange.sbe.order.NewOcoEncoder;
 import io.unidatum.exchange.sbe.order.NewOrderEncoder;
 import io.unidatum.exchange.sbe.order.NewOrderListEncoder;
+import io.unidatum.exchange.sbe.order.ReplaceOrderEncoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -57,6 +58,25 @@ record Command(DirectBuffer buffer, int length) {
             orders.next();
         }
         return of(command);
+    }
+
+    static Command replace(final Header header, final Cancellation old, final NewOrderRequest order) {
+        final CommandEncoder command = header.encoder(GROUP_CAPACITY);
+        final ReplaceOrderEncoder encoder = command.replaceOrder()
+                .orderId(old.order().orderId())
+                .clientOrderId(old.order().clientOrderId())
+                .requiredStatus(old.requiredStatus());
+        final ReplaceOrderEncoder.OrdersEncoder orders = encoder.ordersCount(1);
+        put(new NewOrderEncoder().wrap(command.buffer(), encoder.limit() - CommandHeaderEncoder.ENCODED_LENGTH), order);
+        orders.next();
+        return of(command);
+    }
+
+    static Command test(final Header header, final Command tested) {
+        final CommandEncoder envelope = header.encoder(CAPACITY + tested.length());
+        envelope.testOrder();
+        envelope.buffer().putBytes(envelope.length(), tested.buffer(), 0, tested.length());
+        return new Command(envelope.buffer(), envelope.length() + tested.length());
     }
 
     private static void put(final NewOrderEncoder encoder, final NewOrderRequest order) {
@@ -122,6 +142,12 @@ record Command(DirectBuffer buffer, int length) {
     static Command massCancel(final Header header, final int instrumentId, final Side side) {
         final CommandEncoder command = header.encoder(CAPACITY);
         command.massCancel().instrumentId(instrumentId).side(side);
+        return of(command);
+    }
+
+    static Command firmMassCancel(final Header header, final int instrumentId, final Side side) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.firmMassCancel().instrumentId(instrumentId).side(side);
         return of(command);
     }
 
@@ -194,6 +220,12 @@ record Command(DirectBuffer buffer, int length) {
     static Command deadManTimer(final Header header, final long timeoutNs) {
         final CommandEncoder command = header.encoder(CAPACITY);
         command.setDeadManTimer().timeoutNs(timeoutNs);
+        return of(command);
+    }
+
+    static Command firmDeadManTimer(final Header header, final long timeoutNs) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.setFirmDeadManTimer().timeoutNs(timeoutNs);
         return of(command);
     }
 

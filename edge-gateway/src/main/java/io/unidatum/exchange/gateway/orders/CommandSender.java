@@ -5,6 +5,7 @@ import io.unidatum.exchange.client.ClusterClientStatus;
 import io.unidatum.exchange.client.CommandFailure;
 import io.unidatum.exchange.client.CommandListener;
 import io.unidatum.exchange.client.CommandResult;
+import io.unidatum.exchange.client.OrderVerdict;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.RejectTable;
@@ -19,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -96,6 +98,23 @@ public final class CommandSender {
         return outcome.future;
     }
 
+    /** Asks whether the cluster would accept a command; fails with an {@link ApiException} if it does not say. */
+    CompletableFuture<OrderVerdict> test(final Caller caller, final Function<Command.Header, Command> encoding) {
+        final Command.Header header = header(new CommandOrigin(caller, RequestId.random(), 0), Access.TRADE, 0);
+        final Command command = encoding.apply(header);
+        if (smallest.refuses(command.buffer(), 0)) {
+            return CompletableFuture.completedFuture(OrderVerdict.rejected(RejectReason.ORDER_TOO_SMALL));
+        }
+        if (isWithoutLeader()) {
+            return CompletableFuture.failedFuture(noLeader());
+        }
+        final Command test = Command.test(header, command);
+        return client.test(test.buffer(), 0, test.length(), timeoutNs).exceptionally(failure -> {
+            // A test has no effect, so it is never in doubt.
+            throw isConnected() ? overloaded() : noLeader();
+        });
+    }
+
     /** Sends at most a batch of commands in one message; their outcomes are as {@link #send} gives them, in order. */
     List<CompletableFuture<CommandResult>> sendAll(final List<Command> commands) {
         if (commands.stream().anyMatch(command -> smallest.refuses(command.buffer(), 0))) {
@@ -165,6 +184,10 @@ public final class CommandSender {
     /** Whether the cluster takes order lists and spending limits, and refuses stops that would trigger at once. */
     public boolean knowsLists() {
         return smallest.encodingVersion() >= EncodingVersions.LISTS_AND_LIMITS;
+    }
+
+    boolean knowsReplace() {
+        return smallest.encodingVersion() >= EncodingVersions.LASTING_STOPS;
     }
 
     /** Whether the cluster can be sent commands now. */

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.orders;
 
 import io.unidatum.exchange.gateway.history.OrderFinder;
+import io.unidatum.exchange.gateway.view.OrderFilter;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.gateway.view.ReadModel;
 import java.util.List;
@@ -83,6 +84,31 @@ public final class EarlierOrders {
                         placement,
                         known.orders().isEmpty() ? null : known.orders().get(0)))
                 .thenApply(found -> placement.mayHavePlaced(found) && isRecent(found) ? found : List.of());
+    }
+
+    /** Finds the order that was cancelled for a replacement, which may have taken over its client order id. */
+    public CompletableFuture<OrderRecord> replacedBy(final OrderRecord replacement, final OrderName name) {
+        final CompletableFuture<OrderRecord> lookup = name.orderId() != 0
+                ? finder.order(replacement.account(), name.orderId(), replacement.sequence())
+                : closedBefore(replacement, name.clientOrderId());
+        return lookup.handle((old, failure) -> {
+            if (old == null) {
+                throw CommandSender.inDoubt(replacement.clientOrderId());
+            }
+            return old;
+        });
+    }
+
+    private CompletableFuture<OrderRecord> closedBefore(final OrderRecord later, final String clientOrderId) {
+        final OrderFilter filter =
+                new OrderFilter(later.account(), 0, OrderFilter.CLOSED, clientOrderId, later.orderId(), 1);
+        // The read model nearly always has it, whereas the finder would also ask PostgreSQL for older namesakes.
+        return readModel
+                .orders(filter, later.sequence(), OrderEntry.VIEW_WAIT)
+                .thenCompose(known -> known.orders().isEmpty()
+                        ? finder.orders(filter, later.sequence()).thenApply(OrderFinder.Page::orders)
+                        : CompletableFuture.completedFuture(known.orders()))
+                .thenApply(found -> found.isEmpty() ? null : found.get(0));
     }
 
     private boolean isRecent(final List<OrderRecord> orders) {

@@ -6,6 +6,7 @@ import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.Digits;
 import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.view.InstrumentDirectory;
+import io.unidatum.exchange.protocol.AccountNames;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /** Reads what a master asks of its firm; all methods throw 400 for what is wrong. Stateless. */
@@ -23,7 +24,7 @@ public final class FirmRequests {
     public static String name(final ObjectNode json) {
         BodyFields.SUB_ACCOUNT.refuseOthers(json);
         final String name = Fields.requiredText(json, "name");
-        if (name.isBlank() || !name.matches("[ -~]{1,64}")) {
+        if (name.isBlank() || !AccountNames.isValid(name)) {
             throw RejectTable.of(RejectReason.INVALID_NAME).exception();
         }
         return name;

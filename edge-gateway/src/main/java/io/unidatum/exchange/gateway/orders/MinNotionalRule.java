@@ -5,6 +5,7 @@ import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.order.MassQuoteDecoder;
 import io.unidatum.exchange.sbe.order.NewOcoDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
+import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
 import org.agrona.DirectBuffer;
 
 /**
@@ -39,6 +40,15 @@ public final class MinNotionalRule {
         if (header.templateId() == NewOrderDecoder.TEMPLATE_ID
                 && length >= NewOrderDecoder.trailingOffsetEncodingOffset()) {
             final NewOrderDecoder order = new NewOrderDecoder().wrapAndApplyHeader(buffer, offset, header);
+            return order.quoteAmount() > 0
+                    ? order.quoteAmount() < ProtocolLimits.MIN_NOTIONAL
+                    : isTooSmall(order.price(), order.quantity());
+        }
+        if (header.templateId() == ReplaceOrderDecoder.TEMPLATE_ID) {
+            final ReplaceOrderDecoder.OrdersDecoder order = new ReplaceOrderDecoder()
+                    .wrapAndApplyHeader(buffer, offset, header)
+                    .orders()
+                    .next();
             return order.quoteAmount() > 0
                     ? order.quoteAmount() < ProtocolLimits.MIN_NOTIONAL
                     : isTooSmall(order.price(), order.quantity());

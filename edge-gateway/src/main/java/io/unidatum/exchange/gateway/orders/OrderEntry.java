@@ -2,7 +2,6 @@ package io.unidatum.exchange.gateway.orders;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.client.CommandResult;
-import io.unidatum.exchange.client.view.OrderView;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.RejectTable;
@@ -18,7 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -41,6 +39,7 @@ public final class OrderEntry {
     private final CommandSender sender;
     private final ReadModel readModel;
     private final OrderFinder orders;
+    private final OrderTrials trials;
     private final InstrumentDirectory instruments;
 
     public OrderEntry(
@@ -53,6 +52,7 @@ public final class OrderEntry {
         this.sender = sender;
         this.readModel = readModel;
         this.orders = orders;
+        this.trials = new OrderTrials(sender, readModel);
         this.instruments = instruments;
     }
 
@@ -116,13 +116,9 @@ public final class OrderEntry {
     /** Says as REST does what would become of an order with these exits, or fails as it would. Places nothing. */
     public CompletableFuture<ObjectNode> test(
             final Caller caller, final NewOrderRequest order, final List<NewOrderRequest> exits) {
-        admission.permit(caller, Access.TRADE);
-        final long account = caller.account();
-        final long now = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
-        return readModel.ask(account, 0, VIEW_WAIT, view -> new OrderPreview(order, view, account, now, null)
-                .sentWith(caller.apiKeyId())
-                .withExits(exits)
-                .outcome());
+        admission.admitTest(caller);
+        return trials.preview(
+                caller, sendable(order), exits.stream().map(this::sendable).toList());
     }
 
     /**
@@ -138,24 +134,22 @@ public final class OrderEntry {
     /** Fails as an order would that is to replace another, whose hold counts as free. Changes nothing. */
     public CompletableFuture<Void> checkReplacement(
             final Caller caller, final OrderName replaced, final NewOrderRequest order) {
-        final long account = caller.account();
-        final long now = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
-        return readModel.ask(account, 0, VIEW_WAIT, view -> {
-            final OrderView known = replaced.orderId() != 0
-                    ? view.order(replaced.orderId())
-                    : view.order(account, replaced.clientOrderId());
-            final boolean isOpen = known != null
-                    && known.isOpen()
-                    && known.account() == account
-                    && known.instrumentId() == order.instrument().instrumentId();
-            final OrderPreview preview =
-                    new OrderPreview(order, view, account, now, isOpen ? known : null).sentWith(caller.apiKeyId());
-            preview.checkValues();
-            if (isOpen) {
-                preview.outcome();
-            }
-            return null;
-        });
+        return trials.checkReplacement(caller, replaced, sendable(order));
+    }
+
+    /** Whether the cluster cancels and replaces an order in one command. */
+    public boolean replacesAtomically() {
+        return sender.knowsReplace();
+    }
+
+    /** Sends a replacement. A reject is an outcome, not a failure. */
+    CompletableFuture<Submission> submit(
+            final CommandOrigin origin, final Cancellation old, final NewOrderRequest order) {
+        return sender.send(
+                        Command.replace(sender.header(origin, Access.TRADE, 1), old, sendable(order)),
+                        order.clientOrderId())
+                .thenApply(result -> new Submission(
+                        Receipt.of(result), () -> placed(order, result).thenApply(List::of)));
     }
 
     /** Places two orders of which one cancels the other, and gives the limit order and the stop order. */

@@ -114,10 +114,19 @@ public final class OrderOnce {
     public CompletableFuture<Outcome> place(final Request request, final String key, final Placement placement) {
         return key == null
                 ? place(request.origin(null), placement)
-                : attempt(new Retry(request, key, placement), key, 0);
+                : attempt(new Retry(request, key, placement, false), key, 0);
     }
 
-    private record Retry(Request request, String firstKey, Placement placement) {}
+    /** Cancels an order and places another in one command, under the same rule as {@link #place}. */
+    public CompletableFuture<Outcome> replace(
+            final Request request, final String key, final Cancellation old, final NewOrderRequest order) {
+        final Placement placement = placement(order, (origin, sized) -> entry.submit(origin, old, sized));
+        return key == null
+                ? place(request.origin(null), placement)
+                : attempt(new Retry(request, key, placement, true), key, 0);
+    }
+
+    private record Retry(Request request, String firstKey, Placement placement, boolean replaces) {}
 
     private CompletableFuture<Outcome> attempt(final Retry retry, final String key, final int rejects) {
         return send(
@@ -125,7 +134,26 @@ public final class OrderOnce {
                 retry.placement(),
                 replay -> replay.receipt().accepted()
                         ? afterAcceptance(retry, replay.receipt().id())
-                        : afterReject(retry, key, rejects, replay));
+                        : isPlacedAnyway(retry, replay.receipt())
+                                .thenCompose(isPlaced ->
+                                        isPlaced ? outcomeOf(replay) : afterReject(retry, key, rejects, replay)));
+    }
+
+    /**
+     * Whether the order of a rejected replacement has been placed by itself since, as a client may ask for. The reject
+     * must then stand, or a retry would replace that order by a second one.
+     */
+    private CompletableFuture<Boolean> isPlacedAnyway(final Retry retry, final Receipt reject) {
+        if (!retry.replaces()) {
+            return CompletableFuture.completedFuture(false);
+        }
+        return earlier.recent(retry.request().caller().account(), retry.placement())
+                .handle((found, failure) -> {
+                    if (failure != null) {
+                        throw CommandSender.inDoubt(retry.placement().clientOrderId());
+                    }
+                    return hasEffect(found) && found.get(0).createdNs() >= reject.timeNs();
+                });
     }
 
     private CompletableFuture<Outcome> afterAcceptance(final Retry retry, final long earlierId) {
@@ -144,7 +172,8 @@ public final class OrderOnce {
                     if (placement.mayHavePlaced(newest) && hasEffect(newest)) {
                         return CompletableFuture.completedFuture(Outcome.repeated(newest));
                     }
-                    if (first.isOpen() || !retry.request().isNewerThan(first.createdNs())) {
+                    // An open namesake may be the very order that is to be replaced: the engine decides.
+                    if (first.isOpen() && !retry.replaces() || !retry.request().isNewerThan(first.createdNs())) {
                         throw RejectTable.of(RejectReason.DUPLICATE_CLIENT_ORDER_ID)
                                 .exception();
                     }
@@ -290,5 +319,11 @@ public final class OrderOnce {
                 + order.price() + ' ' + order.quantity() + ' ' + order.terms().stopPrice() + ' '
                 + order.terms().displayQuantity() + ' ' + order.terms().quoteAmount() + ' '
                 + order.terms().trailingRate();
+    }
+
+    /** Identifies a replacement by the order that it cancels and the one that it places. */
+    public String keyOf(final Cancellation old, final NewOrderRequest order) {
+        return "replace " + old.order().orderId() + ' ' + old.requiredStatus() + ' '
+                + old.order().clientOrderId() + '\n' + keyOf(order);
     }
 }

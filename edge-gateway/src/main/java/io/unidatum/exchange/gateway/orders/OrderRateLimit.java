@@ -41,6 +41,11 @@ public final class OrderRateLimit {
         this.all = bucket(perSecond);
     }
 
+    /** A limit of the same size that counts separately. */
+    OrderRateLimit separate() {
+        return new OrderRateLimit(perSecond, perAccountPerSecond, firmOf, time::currentTimeNanos);
+    }
+
     /**
      * Counts orders that come together: all are admitted, or none.
      *

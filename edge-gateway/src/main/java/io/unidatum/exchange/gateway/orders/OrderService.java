@@ -109,12 +109,14 @@ public final class OrderService {
     }
 
     /** Cancels all open orders that fit, and says how many; a null symbol or side stands for all. */
-    public CompletableFuture<Answer> cancelMany(final CommandOrigin origin, final String symbol, final String side) {
+    public CompletableFuture<Answer> cancelMany(
+            final CommandOrigin origin, final String symbol, final String side, final boolean withSubAccounts) {
         admission.permit(origin.caller(), Access.CANCEL);
         return commands.massCancel(
                         origin,
                         symbol == null ? 0 : parser.instrument(symbol).instrumentId(),
-                        side == null ? Side.NULL_VAL : AccountRequests.side(side))
+                        side == null ? Side.NULL_VAL : AccountRequests.side(side),
+                        withSubAccounts)
                 .thenApply(result -> new Answer(
                         200,
                         Json.object()

@@ -8,10 +8,13 @@ import io.unidatum.exchange.gateway.history.FundRow;
 import io.unidatum.exchange.gateway.history.LedgerEntry;
 import io.unidatum.exchange.gateway.history.Page;
 import io.unidatum.exchange.gateway.history.TradingHistory;
+import io.unidatum.exchange.gateway.orders.AccountRequests;
+import io.unidatum.exchange.gateway.orders.WithdrawalParser;
 import io.unidatum.exchange.gateway.view.AssetNetworks;
 import io.unidatum.exchange.gateway.view.Fill;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.gateway.view.Span;
+import io.unidatum.exchange.sbe.common.Side;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -20,45 +23,79 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /** An account's history as files for accountants. Thread safe. */
 record CsvEndpoints(Core core, KnownNetworks networks) {
-    /** What each of them takes. */
-    static final String[] PARAMETERS = {"from", "to", "zone"};
+    /** The query parameters of every file, and others that one of them takes. */
+    static String[] parametersAnd(final String... others) {
+        return Stream.concat(Stream.of("from", "to", "zone", "firm"), Stream.of(others))
+                .toArray(String[]::new);
+    }
+
+    /** How a file's rows are read, which of them are wanted, and what each row's id and account are. */
+    private record Rows<T>(
+            Function<Span, CompletableFuture<Page<T>>> read,
+            Predicate<T> isWanted,
+            ToLongFunction<T> id,
+            ToLongFunction<T> account) {}
 
     CompletableFuture<Reply> statement(final ApiRequest request) {
         final long account = request.reader().account();
         final boolean isOfFirm = request.flag("firm");
+        final String asset = request.query("asset") == null ? null : WithdrawalParser.assetName(request.query("asset"));
+        final LedgerEntry.Kind kind = request.query("kind") == null ? null : kind(request.query("kind"));
         return download(
                 request,
                 "statement.csv",
-                "time,utc_time,kind,asset,amount,symbol,reference,reason,sequence" + (isOfFirm ? ",account" : ""),
-                span -> core.ledger().ledger(account, isOfFirm, null, span, 0),
-                LedgerEntry::sequence,
-                (csv, entry) -> {
-                    csv.time(entry.timeNs())
-                            .text(entry.kind().text())
-                            .text(entry.asset())
-                            .amount(entry.amount())
-                            .text(entry.cause().symbol())
-                            .text(entry.cause().id())
-                            .text(entry.cause().reason())
-                            .id(entry.sequence());
-                    if (isOfFirm) {
-                        csv.id(entry.account());
-                    }
-                });
+                "time,utc_time,kind,asset,amount,symbol,reference,reason,sequence",
+                new Rows<>(
+                        span -> core.ledger().ledger(account, isOfFirm, asset, span, 0),
+                        entry -> kind == null || entry.kind() == kind,
+                        LedgerEntry::sequence,
+                        LedgerEntry::account),
+                (csv, entry) -> csv.time(entry.timeNs())
+                        .text(entry.kind().text())
+                        .text(entry.asset())
+                        .amount(entry.amount())
+                        .text(entry.cause().symbol())
+                        .text(entry.cause().id())
+                        .text(reason(entry, isOfFirm))
+                        .id(entry.sequence()));
+    }
+
+    private static LedgerEntry.Kind kind(final String text) {
+        return Stream.of(LedgerEntry.Kind.values())
+                .filter(kind -> kind.text().equals(text))
+                .findFirst()
+                .orElseThrow(() -> ApiError.badRequest(
+                        "INVALID_PARAMETER", "kind must be trade, fee, deposit, adjustment, withdrawal or transfer"));
+    }
+
+    /** Names the other account of a transfer, unless that account has its own row in the file. */
+    private static String reason(final LedgerEntry entry, final boolean isOfFirm) {
+        if (isOfFirm || entry.counterAccount() == 0) {
+            return entry.cause().reason();
+        }
+        return (entry.amount() < 0 ? "to account " : "from account ") + entry.counterAccount();
     }
 
     CompletableFuture<Reply> fills(final ApiRequest request) {
         final long account = request.reader().account();
+        final boolean isOfFirm = request.flag("firm");
+        final int instrumentId = core.instruments().idOrAll(request.query("symbol"));
+        final Side side = request.query("side") == null ? null : AccountRequests.side(request.query("side"));
         return download(
                 request,
                 "fills.csv",
                 "time,utc_time,symbol,side,price,quantity,quote_quantity,fee,fee_asset,role,trade_id,order_id",
-                span -> core.history().fills(new FillFilter(account, 0, 0, span), 0),
-                Fill::tradeId,
+                new Rows<>(
+                        span -> core.history().fills(new FillFilter(account, isOfFirm, instrumentId, 0, span), 0),
+                        fill -> side == null || fill.side() == side,
+                        Fill::tradeId,
+                        Fill::account),
                 (csv, fill) -> csv.time(fill.timeNs())
                         .text(core.instruments().find(fill.instrumentId()).symbol())
                         .text(OrderRecord.name(fill.side()))
@@ -74,18 +111,19 @@ record CsvEndpoints(Core core, KnownNetworks networks) {
 
     CompletableFuture<Reply> deposits(final ApiRequest request) {
         final long account = request.reader().account();
+        final boolean isOfFirm = request.flag("firm");
         return download(
                 request,
                 "deposits.csv",
                 "time,utc_time,asset,amount,deposit_id",
-                span -> core.ledger().deposits(account, span),
-                FundRow::cursor,
+                fundRows(span -> core.ledger().deposits(account, isOfFirm, span)),
                 (csv, row) -> csv.time(row.timeNs())
                         .text(row.asset())
                         .amount(row.amount())
                         .text(row.id()));
     }
 
+    /** Only a master account withdraws, so its withdrawals are those of its firm. */
     CompletableFuture<Reply> withdrawals(final ApiRequest request) {
         final long account = request.reader().account();
         return networks.get()
@@ -94,9 +132,12 @@ record CsvEndpoints(Core core, KnownNetworks networks) {
                         "withdrawals.csv",
                         "requested,utc_requested,asset,amount,fee,status,address,transaction_id,reason,withdrawal_id,"
                                 + "ended,utc_ended,network",
-                        span -> core.ledger().withdrawals(account, span),
-                        FundRow::cursor,
+                        fundRows(span -> core.ledger().withdrawals(account, span)),
                         (csv, row) -> withdrawal(csv, row, known.target(row.asset(), row.address()))));
+    }
+
+    private static Rows<FundRow> fundRows(final Function<Span, CompletableFuture<Page<FundRow>>> read) {
+        return new Rows<>(read, row -> true, FundRow::cursor, FundRow::account);
     }
 
     private static void withdrawal(final CsvText csv, final FundRow row, final AssetNetworks.Target target) {
@@ -117,20 +158,23 @@ record CsvEndpoints(Core core, KnownNetworks networks) {
             final ApiRequest request,
             final String fileName,
             final String columns,
-            final Function<Span, CompletableFuture<Page<T>>> read,
-            final ToLongFunction<T> id,
+            final Rows<T> rows,
             final BiConsumer<CsvText, T> write) {
         final ZoneId zone = zone(request.query("zone"));
         final Span span = Span.newest(TradingHistory.MAX_ROWS)
                 .during(time(request, "from", 0, zone), time(request, "to", Long.MAX_VALUE, zone));
-        final CsvText csv = new CsvText(zone).header(columns.split(","));
-        return CompletableFuture.completedFuture(Reply.download(
-                new Download(fileName, from -> read.apply(span.startingAt(from)).thenApply(page -> {
-                    page.rows().forEach(row -> {
+        final boolean isOfFirm = request.flag("firm");
+        final CsvText csv = new CsvText(zone).header((isOfFirm ? columns + ",account" : columns).split(","));
+        return CompletableFuture.completedFuture(Reply.download(new Download(
+                fileName, from -> rows.read().apply(span.startingAt(from)).thenApply(page -> {
+                    page.rows().stream().filter(rows.isWanted()).forEach(row -> {
                         write.accept(csv, row);
+                        if (isOfFirm) {
+                            csv.id(rows.account().applyAsLong(row));
+                        }
                         csv.end();
                     });
-                    final Long last = page.lastId(id::applyAsLong);
+                    final Long last = page.lastId(rows.id()::applyAsLong);
                     return new Download.Part(csv.take(), last == null ? null : last + 1);
                 }))));
     }

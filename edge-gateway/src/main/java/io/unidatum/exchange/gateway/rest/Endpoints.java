@@ -44,7 +44,7 @@ public final class Endpoints {
         addFunds(funds);
         addFirms();
         routes.addAll(webhooks.routes());
-        routes.addAll(new ProofEndpoints(ledger).routes());
+        routes.addAll(new ProofEndpoints(core, ledger).routes(firms));
         get("/api/v1/market/assets", funds::assets, MIN_SEQUENCE);
         addMarkets(new MarketEndpoints(core), history);
     }
@@ -87,7 +87,15 @@ public final class Endpoints {
         routes.add(new Route(HttpMethod.PUT, all, orders::amendNamed, "order_id", "client_order_id")
                 .withBody(BodyFields.AMENDMENT));
         routes.add(firms.orSubAccount(new Route(
-                HttpMethod.DELETE, all, orders::cancelMany, "order_id", "client_order_id", "symbol", "side", "all")));
+                HttpMethod.DELETE,
+                all,
+                orders::cancelMany,
+                "order_id",
+                "client_order_id",
+                "symbol",
+                "side",
+                "all",
+                "firm")));
         getOfFirm(one, orders::get, MIN_SEQUENCE);
         put(one, orders::amend, BodyFields.AMENDMENT);
         routes.add(firms.orSubAccount(new Route(HttpMethod.DELETE, one, orders::cancel, "symbol")));
@@ -97,15 +105,18 @@ public final class Endpoints {
         for (final String symbol : SYMBOL) {
             final String quotes = "/api/v1/quotes/" + symbol;
             put(quotes, risk::quote, BodyFields.QUOTE);
-            get(quotes, risk::quotes, MIN_SEQUENCE);
-            routes.add(new Route(HttpMethod.DELETE, quotes, risk::withdrawQuotes));
+            getOfFirm(quotes, risk::quotes, MIN_SEQUENCE);
+            routes.add(firms.orSubAccount(new Route(HttpMethod.DELETE, quotes, risk::withdrawQuotes)));
         }
     }
 
     private void addAccount(final AccountEndpoints accounts, final RiskEndpoints risk, final HistoryEndpoints history) {
         final String account = "/api/v1/account/";
-        post(account + "cancel-all-after", risk::cancelAllAfter, BodyFields.TIMER);
-        post(account + "kill-switch", risk::killSwitch, BodyFields.KILL_SWITCH);
+        routes.add(firms.orManagedSubAccount(
+                new Route(HttpMethod.POST, account + "cancel-all-after", risk::cancelAllAfter, "firm")
+                        .withBody(BodyFields.TIMER)));
+        routes.add(firms.orSubAccount(new Route(HttpMethod.POST, account + "kill-switch", risk::killSwitch)
+                .withBody(BodyFields.KILL_SWITCH)));
         getOfFirm(account + "balance", accounts::balance, MIN_SEQUENCE);
         getOfFirm(account + "positions", accounts::positions, MIN_SEQUENCE);
         getOfFirm(account + "info", accounts::info, MIN_SEQUENCE);
@@ -113,10 +124,11 @@ public final class Endpoints {
         get(account + "fees", accounts::fees, MIN_SEQUENCE);
         get("/api/v1/market/fees", accounts::feeSchedule, MIN_SEQUENCE);
         getOfFirm(account + "maker-protection", accounts::protections, MIN_SEQUENCE);
-        put(account + "maker-protection", accounts::protect, BodyFields.PROTECTION);
-        get(account + "limits", risk::limits, MIN_SEQUENCE);
+        routes.add(firms.orManagedSubAccount(new Route(HttpMethod.PUT, account + "maker-protection", accounts::protect)
+                .withBody(BodyFields.PROTECTION)));
+        getOfFirm(account + "limits", risk::limits, MIN_SEQUENCE);
         getOfFirm(account + "spending-limits", risk::spendingLimits, "api_key", MIN_SEQUENCE);
-        getOfFirm(account + "fills", history::fills, SpanParameters.and("symbol", "order_id", MIN_SEQUENCE));
+        getOfFirm(account + "fills", history::fills, SpanParameters.and("symbol", "order_id", "firm", MIN_SEQUENCE));
         getOfFirm(account + "ledger", history::ledger, SpanParameters.and("asset", "firm", MIN_SEQUENCE));
     }
 
@@ -132,10 +144,10 @@ public final class Endpoints {
 
     private void addFiles(final CsvEndpoints files) {
         final String account = "/api/v1/account/";
-        getOfFirm(account + "statement.csv", files::statement, "from", "to", "zone", "firm");
-        getOfFirm(account + "fills.csv", files::fills, CsvEndpoints.PARAMETERS);
-        get(account + "deposits.csv", files::deposits, CsvEndpoints.PARAMETERS);
-        get(account + "withdrawals.csv", files::withdrawals, CsvEndpoints.PARAMETERS);
+        getOfFirm(account + "statement.csv", files::statement, CsvEndpoints.parametersAnd("asset", "kind"));
+        getOfFirm(account + "fills.csv", files::fills, CsvEndpoints.parametersAnd("symbol", "side"));
+        getOfFirm(account + "deposits.csv", files::deposits, CsvEndpoints.parametersAnd());
+        get(account + "withdrawals.csv", files::withdrawals, CsvEndpoints.parametersAnd());
     }
 
     private void addFunds(final FundEndpoints funds) {
@@ -145,7 +157,7 @@ public final class Endpoints {
         get(account + "withdrawals/:id", funds::withdrawal, MIN_SEQUENCE);
         get(account + "deposits", funds::deposits, "limit", "before", MIN_SEQUENCE);
         get(account + "deposit-address", funds::depositAddress, "asset", "network", "qr", MIN_SEQUENCE);
-        get("/api/v1/settlement/trades/:trade_id", funds::settlement);
+        getOfFirm("/api/v1/settlement/trades/:trade_id", funds::settlement);
     }
 
     private void addMarkets(final MarketEndpoints markets, final HistoryEndpoints history) {

@@ -3,6 +3,8 @@ package io.unidatum.exchange.gateway.rest;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.account.AccountFacts;
 import io.unidatum.exchange.gateway.account.Balance;
+import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.auth.Access;
@@ -16,6 +18,7 @@ import io.unidatum.exchange.gateway.orders.Receipt;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.gateway.view.Span;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -26,6 +29,15 @@ record FirmEndpoints(Core core) {
 
     /** Lets a master ask the same of one of its sub-accounts, with the permissions of its own key. */
     Route orSubAccount(final Route route) {
+        return orSubAccount(route, false);
+    }
+
+    /** The same for a route that can lift a sub-account's protection, which a key with spending limits must not. */
+    Route orManagedSubAccount(final Route route) {
+        return orSubAccount(route, true);
+    }
+
+    private Route orSubAccount(final Route route, final boolean manages) {
         final Endpoint endpoint = request -> {
             final long id = request.number(SUB_ACCOUNT, 0, 1, Long.MAX_VALUE);
             if (id == 0) {
@@ -33,7 +45,12 @@ record FirmEndpoints(Core core) {
             }
             final Caller caller = request.caller();
             final long minSequence = route.parameters().contains("min_sequence") ? request.minSequence() : 0;
-            return asMaster(caller, minSequence, master -> master.firm().subAccount(id))
+            return asMaster(
+                            caller,
+                            minSequence,
+                            master -> manages
+                                    ? managed(master, caller, id)
+                                    : master.firm().subAccount(id))
                     .thenComposeAsync(found -> route.endpoint().serve(request.actingFor(caller, id)), request.loop());
         };
         return new Route(
@@ -68,15 +85,16 @@ record FirmEndpoints(Core core) {
         final CommandOrigin origin = request.origin(Access.TRADE);
         final long id = id(request);
         final FirmRequests.Limits limits = FirmRequests.limits(request.json(), core.instruments());
-        return asMaster(origin.caller(), 0, master -> {
-                    if (master.firm().isLimited(origin.caller().apiKeyId())) {
-                        throw RejectTable.ofManagement(RejectReason.SPENDING_LIMIT)
-                                .exception();
-                    }
-                    return master.firm().subAccount(id);
-                })
+        return asMaster(origin.caller(), 0, master -> managed(master, origin.caller(), id))
                 .thenCompose(found -> core.commands().limits(origin, id, limits))
                 .thenCompose(receipt -> changed(id, 200, receipt));
+    }
+
+    private static AccountFacts managed(final AccountFacts master, final Caller caller, final long id) {
+        if (master.firm().isLimited(caller.apiKeyId())) {
+            throw RejectTable.ofManagement(RejectReason.SPENDING_LIMIT).exception();
+        }
+        return master.firm().subAccount(id);
     }
 
     /** The change has happened, so a read model that is late must not make it look refused. */
@@ -92,6 +110,9 @@ record FirmEndpoints(Core core) {
         return core.readModel()
                 .asset(origin.account(), wanted.asset(), core.readWait())
                 .thenCompose(assetId -> core.commands().transfer(origin, assetId, wanted))
+                .exceptionallyCompose(failure -> Failures.hasCode(failure, RejectReason.ACCOUNT_BLOCKED.name())
+                        ? nameBlocked(origin.account(), wanted)
+                        : CompletableFuture.failedFuture(failure))
                 .thenApply(receipt -> {
                     final TransferRow done = new TransferRow(
                             receipt.firstSequence(),
@@ -101,6 +122,23 @@ record FirmEndpoints(Core core) {
                             wanted.amount(),
                             receipt.timeNs());
                     return new Reply(201, done.toJson().put("sequence", receipt.sequence()), receipt.replayed(), 0);
+                });
+    }
+
+    /** Fails with the account that stopped a transfer, which the cluster's reject does not name. */
+    private CompletableFuture<Receipt> nameBlocked(final long master, final FirmRequests.Transfer transfer) {
+        return core.readModel()
+                .journalEnd()
+                .thenCompose(end -> core.account(
+                        master, end, account -> account.firm().firstBlocked(master, transfer.from(), transfer.to())))
+                .exceptionally(failure -> OptionalLong.empty())
+                .thenApply(blocked -> {
+                    final String which =
+                            blocked.isPresent() ? "account " + blocked.getAsLong() : "an account of this transfer";
+                    throw new ApiException(
+                            403,
+                            RejectReason.ACCOUNT_BLOCKED.name(),
+                            which + " is blocked: ask the exchange's operator to unblock it");
                 });
     }
 

@@ -53,16 +53,27 @@ record HistoryEndpoints(Core core) {
         final String symbol = request.query("symbol");
         final Span span = SpanParameters.of(request, DEFAULT_ROWS, TradingHistory.MAX_ROWS);
         final FillFilter filter = new FillFilter(
-                account, core.instruments().idOrAll(symbol), request.number("order_id", 0, 1, Long.MAX_VALUE), span);
+                account,
+                request.flag("firm"),
+                core.instruments().idOrAll(symbol),
+                request.number("order_id", 0, 1, Long.MAX_VALUE),
+                span);
         return core.history()
                 .fills(filter, request.minSequence())
-                .thenApply(page ->
-                        SpanParameters.reply(Json.ofAccount(account), "fills", span, page, Fill::tradeId, this::fill));
+                .thenApply(page -> SpanParameters.reply(
+                        Json.ofAccount(account),
+                        "fills",
+                        span,
+                        page,
+                        Fill::tradeId,
+                        fill -> fill(fill, filter.withSubAccounts())));
     }
 
-    private ObjectNode fill(final Fill fill) {
-        return fill.toJson(core.instruments().find(fill.instrumentId()).symbol())
+    private ObjectNode fill(final Fill fill, final boolean isOfFirm) {
+        final ObjectNode json = fill.toJson(
+                        core.instruments().find(fill.instrumentId()).symbol())
                 .put("quote_quantity", Amounts.text(fill.notional()));
+        return isOfFirm ? json.put("account", Long.toUnsignedString(fill.account())) : json;
     }
 
     CompletableFuture<Reply> ledger(final ApiRequest request) {

@@ -53,9 +53,10 @@ record OrderEndpoints(Core core) {
         final String all = request.query("all");
         final OrderName one = request.orderInQuery();
         if (one != null) {
-            if (side != null || all != null) {
+            if (side != null || all != null || request.flag("firm")) {
                 throw ApiError.badRequest(
-                        "INVALID_PARAMETER", "order_id and client_order_id name one order: leave out side and all");
+                        "INVALID_PARAMETER",
+                        "order_id and client_order_id name one order: leave out side, all and firm");
             }
             return cancel(request, one);
         }
@@ -73,7 +74,7 @@ record OrderEndpoints(Core core) {
                     "name the orders: /api/v1/orders/{id}, ?order_id=, ?client_order_id=, ?symbol= and/or "
                             + "?side=, or ?all=true");
         }
-        return reply(core.orders().cancelMany(request.origin(Access.CANCEL), symbol, side));
+        return reply(core.orders().cancelMany(request.origin(Access.CANCEL), symbol, side, request.flag("firm")));
     }
 
     CompletableFuture<Reply> amend(final ApiRequest request) {

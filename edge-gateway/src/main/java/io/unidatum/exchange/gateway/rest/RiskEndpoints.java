@@ -111,7 +111,7 @@ record RiskEndpoints(Core core) {
         final CommandOrigin origin = request.origin(Access.CANCEL);
         final long timeoutMs = AccountRequests.timeoutMs(request.json());
         return core.commands()
-                .deadManTimer(origin, timeoutMs * NS_PER_MS)
+                .deadManTimer(origin, timeoutMs * NS_PER_MS, request.flag("firm"))
                 .thenApply(receipt -> reply(
                         receipt,
                         Json.ofAccount(origin.account())

@@ -70,7 +70,9 @@ record AccountOrders(Core core, ClientNames newNames) {
             return CompletableFuture.completedFuture(Json.array());
         }
         return core.history()
-                .fills(new FillFilter(request.account(), instrument.instrumentId(), Math.max(0, orderId), span), 0)
+                .fills(
+                        new FillFilter(request.account(), false, instrument.instrumentId(), Math.max(0, orderId), span),
+                        0)
                 .thenApply(page -> {
                     final ArrayNode list = Json.array();
                     whole(page).stream()

@@ -6,11 +6,14 @@ import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.orders.OrderEntry;
+import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
-/** Cancels an order and places another, once it is clear that the other can be placed. Thread safe. */
+/** Cancels an order and places another. A new order that is refused leaves the old one open. Thread safe. */
 record CancelReplace(Trading trading, OrderEntry entry) {
     private static final int FAILED = -2022;
     private static final int PARTLY_FAILED = -2021;
@@ -25,7 +28,23 @@ record CancelReplace(Trading trading, OrderEntry entry) {
         }
     }
 
+    /** A request, read whole. */
+    private record Terms(
+            Target target,
+            String cancelId,
+            String restriction,
+            Trading.Wanted wanted,
+            boolean placesWithoutCancel,
+            boolean cancelsBeyondLimit) {}
+
     CompletableFuture<JsonNode> carryOut(final Request request) {
+        final Terms terms = read(request);
+        return entry.replacesAtomically()
+                ? inOneCommand(request.countedIfPossible(entry), terms)
+                : inTwoCommands(request, terms);
+    }
+
+    private Terms read(final Request request) {
         final Parameters parameters = request.parameters();
         final String mode = parameters.requiredWord("cancelReplaceMode");
         if (!mode.equals("STOP_ON_FAILURE") && !mode.equals("ALLOW_FAILURE")) {
@@ -38,48 +57,81 @@ record CancelReplace(Trading trading, OrderEntry entry) {
         final Trading.Wanted wanted = trading.wanted(request);
         final String exceededMode = parameters.word("orderRateLimitExceededMode");
         parameters.refuseOthers();
-        final ApiException tooMany = tooMany(request, exceededMode);
-        final CompletableFuture<Void> checked = tooMany == null
-                ? trading.checkReplacement(request, target, wanted.order())
-                : CompletableFuture.completedFuture(null);
-        return checked.thenCompose(done ->
-                        half(() -> trading.cancel(request, wanted.order().instrument(), target, cancelId, restriction)))
-                .thenCompose(cancelled -> {
-                    final CompletableFuture<Half> placed = cancelled.isDone() || mode.equals("ALLOW_FAILURE")
-                            ? half(() -> place(request.second(), wanted, tooMany))
-                            : CompletableFuture.completedFuture(Half.NOT_ATTEMPTED);
-                    return placed.thenApply(replaced -> answer(cancelled, replaced));
-                });
-    }
-
-    /** Counts the new order; returns what is wrong with that if the old one is to be cancelled all the same. */
-    private ApiException tooMany(final Request request, final String exceededMode) {
-        final boolean cancelsAllTheSame = "CANCEL_ONLY".equals(exceededMode);
-        if (exceededMode != null && !cancelsAllTheSame && !exceededMode.equals("DO_NOTHING")) {
+        final boolean cancelsBeyondLimit = "CANCEL_ONLY".equals(exceededMode);
+        if (exceededMode != null && !cancelsBeyondLimit && !exceededMode.equals("DO_NOTHING")) {
             throw ApiError.badRequest(
                     "INVALID_PARAMETER", "orderRateLimitExceededMode must be DO_NOTHING or CANCEL_ONLY");
         }
-        try {
-            entry.reserve(request.caller());
-            return null;
-        } catch (final ApiException ex) {
-            if (cancelsAllTheSame && ex.error().code().equals("RATE_LIMITED")) {
-                return ex;
-            }
-            throw ex;
+        return new Terms(target, cancelId, restriction, wanted, mode.equals("ALLOW_FAILURE"), cancelsBeyondLimit);
+    }
+
+    private CompletableFuture<JsonNode> inOneCommand(final Request request, final Terms terms) {
+        return trading.replace(request, terms.target(), terms.restriction(), terms.wanted())
+                .thenApply(replaced -> answer(
+                        new Half("SUCCESS", OrderJson.cancelled(replaced.cancelled(), terms.cancelId())),
+                        new Half(
+                                "SUCCESS",
+                                OrderJson.placed(
+                                        replaced.placed(), terms.wanted().responseType()))))
+                .exceptionallyCompose(failure -> afterRefusal(request, terms, failure));
+    }
+
+    /** Nothing has happened. The client may have asked for the half that is still possible. */
+    private CompletableFuture<JsonNode> afterRefusal(
+            final Request request, final Terms terms, final Throwable failure) {
+        final Supplier<CompletableFuture<JsonNode>> refused = () -> CompletableFuture.failedFuture(failure);
+        if (Failures.hasCode(failure, "CANCEL_REJECTED") || Failures.hasCode(failure, "CANCEL_RESTRICTED")) {
+            return halves(terms, refused, () -> trading.place(request.second(), terms.wanted()));
         }
+        return terms.cancelsBeyondLimit() && isBeyondLimit(request, failure)
+                ? halves(terms, () -> cancel(request, terms), refused)
+                : refused.get();
     }
 
-    private CompletableFuture<JsonNode> place(
-            final Request request, final Trading.Wanted wanted, final ApiException tooMany) {
-        return tooMany == null ? trading.place(request, wanted) : CompletableFuture.failedFuture(tooMany);
+    /** Whether the gateway's or the account's order rate was exceeded. Too many rejects have the same code. */
+    private static boolean isBeyondLimit(final Request request, final Throwable failure) {
+        return !request.isCounted() && Failures.hasCode(failure, "RATE_LIMITED")
+                || Failures.errorOr(failure, ApiError.INTERNAL).equals(RejectTable.of(RejectReason.RATE_LIMITED));
     }
 
-    /** A refusal is a result, a fault is not. */
+    /** For an exchange that has not switched ReplaceOrder on yet. */
+    private CompletableFuture<JsonNode> inTwoCommands(final Request request, final Terms terms) {
+        final Request counted;
+        try {
+            counted = request.counted(entry);
+        } catch (final ApiException ex) {
+            return afterRefusal(request, terms, ex);
+        }
+        return trading.checkReplacement(counted, terms.target(), terms.wanted().order())
+                .thenCompose(checked -> halves(
+                        terms, () -> cancel(counted, terms), () -> trading.place(counted.second(), terms.wanted())));
+    }
+
+    private CompletableFuture<JsonNode> cancel(final Request request, final Terms terms) {
+        return trading.cancel(
+                request, terms.wanted().order().instrument(), terms.target(), terms.cancelId(), terms.restriction());
+    }
+
+    private static CompletableFuture<JsonNode> halves(
+            final Terms terms,
+            final Supplier<CompletableFuture<JsonNode>> cancel,
+            final Supplier<CompletableFuture<JsonNode>> place) {
+        return half(cancel).thenCompose(cancelled -> {
+            final CompletableFuture<Half> placed = cancelled.isDone() || terms.placesWithoutCancel()
+                    ? half(place)
+                    : CompletableFuture.completedFuture(Half.NOT_ATTEMPTED);
+            return placed.thenApply(replaced -> answer(cancelled, replaced));
+        });
+    }
+
+    /** A refusal is a result; a fault or an unknown outcome is not. */
     private static CompletableFuture<Half> half(final Supplier<CompletableFuture<JsonNode>> step) {
         return Failures.attempt(step).handle((response, failure) -> {
             if (failure == null) {
                 return new Half("SUCCESS", response);
+            }
+            if (Failures.hasCode(failure, "IN_DOUBT")) {
+                throw new CompletionException(Failures.cause(failure));
             }
             final Refusal refusal = Refusal.of(failure);
             if (refusal == null) {

@@ -44,9 +44,9 @@ public record Request(
         return new Request(parameters, caller, signedMs, part, entry.tryReserve(caller), onCommand);
     }
 
-    /** The same for its second command: an order that is counted already, known by an id of its own. */
+    /** The same for its second command, which has a request id of its own. */
     Request second() {
-        return new Request(parameters, caller, signedMs, 1, true, onCommand);
+        return new Request(parameters, caller, signedMs, 1, isCounted, onCommand);
     }
 
     /** Where its command comes from; the same signed request again has the same id. */

@@ -9,6 +9,7 @@ import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.orders.AmendRequest;
+import io.unidatum.exchange.gateway.orders.Cancellation;
 import io.unidatum.exchange.gateway.orders.NewOrderRequest;
 import io.unidatum.exchange.gateway.orders.OrderName;
 import io.unidatum.exchange.gateway.orders.OrderOnce;
@@ -51,6 +52,38 @@ record Trading(Core core, OrderOnce once, ClientNames newNames, OrderListJson li
                         : once.place(request, key, once.placement(wanted.order())))
                 .thenCompose(OrderOnce.Outcome::orders)
                 .thenApply(orders -> OrderJson.placed(orders.get(0), wanted.responseType()));
+    }
+
+    /** Both orders of a replacement. */
+    record Replaced(OrderRecord cancelled, OrderRecord placed) {}
+
+    /** Cancels an order and places another in one command. If it fails with a reject, neither has happened. */
+    CompletableFuture<Replaced> replace(
+            final Request request, final Target target, final String restriction, final Wanted wanted) {
+        final OrderStatus status = requiredStatus(restriction);
+        final long renamed = newNames.find(request.account(), target.name().clientOrderId());
+        if (renamed != 0) {
+            // The replacement may have taken over the name, but a retry still means the order that had it.
+            final Cancellation earlier = new Cancellation(OrderName.of(renamed), status);
+            if (core.entry().hasSent(request.origin(keyOf(earlier, wanted)))) {
+                return replace(request, earlier, wanted);
+            }
+        }
+        return found(request, target, null)
+                .thenCompose(name -> replace(request, new Cancellation(name, status), wanted));
+    }
+
+    private CompletableFuture<Replaced> replace(final Request request, final Cancellation old, final Wanted wanted) {
+        return once.replace(request, keyOf(old, wanted), old, wanted.order())
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(cancelFailure(failure)))
+                .thenCompose(OrderOnce.Outcome::orders)
+                .thenCompose(placed -> once.earlier()
+                        .replacedBy(placed.get(0), old.order())
+                        .thenApply(cancelled -> new Replaced(cancelled, placed.get(0))));
+    }
+
+    private String keyOf(final Cancellation old, final Wanted wanted) {
+        return wanted.isNamed() ? once.keyOf(old, wanted.order()) : null;
     }
 
     /** Fails as {@link #place} would, before another order is given up for this one. */
@@ -118,7 +151,7 @@ record Trading(Core core, OrderOnce once, ClientNames newNames, OrderListJson li
                 throw rejected();
             }
             return core.commands()
-                    .massCancel(request.origin(), instrument.instrumentId(), Side.NULL_VAL)
+                    .massCancel(request.origin(), instrument.instrumentId(), Side.NULL_VAL, false)
                     .thenCompose(receipt -> core.readModel()
                             .later(request.account(), before.orders(), receipt.sequence(), core.readWait())
                             .thenApply(this::cancelled));
@@ -170,18 +203,10 @@ record Trading(Core core, OrderOnce once, ClientNames newNames, OrderListJson li
 
     /** Finds the order that a client means, if it may be changed. One that is not known here yet may be. */
     private CompletableFuture<OrderName> found(final Request request, final Target target, final String restriction) {
-        final OrderStatus needed =
-                switch (restriction == null ? "" : restriction) {
-                    case "" -> null;
-                    case "ONLY_NEW" -> OrderStatus.NEW;
-                    case "ONLY_PARTIALLY_FILLED" -> OrderStatus.PARTIALLY_FILLED;
-                    default ->
-                        throw ApiError.badRequest(
-                                "INVALID_RESTRICTION", "cancelRestrictions must be ONLY_NEW or ONLY_PARTIALLY_FILLED");
-                };
+        final OrderStatus needed = requiredStatus(restriction);
         final OrderName name = target.name();
         final long renamed = newNames.find(request.account(), name.clientOrderId());
-        if (needed == null && target.clientOrderId() == null && renamed == 0) {
+        if (needed == OrderStatus.NULL_VAL && target.clientOrderId() == null && renamed == 0) {
             return CompletableFuture.completedFuture(name);
         }
         return core.readModel()
@@ -193,11 +218,22 @@ record Trading(Core core, OrderOnce once, ClientNames newNames, OrderListJson li
                     if (known != null && !target.fits(known, newNames)) {
                         throw rejected();
                     }
-                    if (known != null && needed != null && known.status() != needed) {
+                    if (known != null && needed != OrderStatus.NULL_VAL && known.status() != needed) {
                         throw ApiError.badRequest("CANCEL_RESTRICTED", "the order is not " + needed);
                     }
                     return CompletableFuture.completedFuture(name);
                 });
+    }
+
+    private static OrderStatus requiredStatus(final String restriction) {
+        return switch (restriction == null ? "" : restriction) {
+            case "" -> OrderStatus.NULL_VAL;
+            case "ONLY_NEW" -> OrderStatus.NEW;
+            case "ONLY_PARTIALLY_FILLED" -> OrderStatus.PARTIALLY_FILLED;
+            default ->
+                throw ApiError.badRequest(
+                        "INVALID_RESTRICTION", "cancelRestrictions must be ONLY_NEW or ONLY_PARTIALLY_FILLED");
+        };
     }
 
     static ApiException rejected() {

@@ -18,6 +18,7 @@ import io.unidatum.exchange.sbe.common.Side;
 public record Fill(
         long tradeId,
         long orderId,
+        long account,
         int instrumentId,
         Side side,
         long price,
@@ -33,6 +34,7 @@ public record Fill(
         return new Fill(
                 fill.tradeId(),
                 fill.orderId(),
+                fill.account(),
                 fill.instrumentId(),
                 fill.side(),
                 fill.price(),

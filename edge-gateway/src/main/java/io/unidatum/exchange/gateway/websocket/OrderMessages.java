@@ -40,7 +40,7 @@ final class OrderMessages {
         BATCH("orders"),
         AMEND("order_id", "client_order_id", "price", "quantity", "stop_price"),
         CANCEL("order_id", "client_order_id", "symbol"),
-        CANCEL_ALL("symbol", "side"),
+        CANCEL_ALL("symbol", "side", "firm"),
         SET_MAKER_PROTECTION(BodyFields.PROTECTION.all().toArray(String[]::new));
 
         private final KnownNames fields;
@@ -107,7 +107,11 @@ final class OrderMessages {
             case AMEND -> orders.amend(origin, target(json), json.retain("price", "quantity", "stop_price"));
             case CANCEL -> orders.cancel(origin, target(json), ClientMessage.scalar(json, "symbol"));
             case CANCEL_ALL ->
-                orders.cancelMany(origin, ClientMessage.scalar(json, "symbol"), ClientMessage.scalar(json, "side"));
+                orders.cancelMany(
+                        origin,
+                        ClientMessage.scalar(json, "symbol"),
+                        ClientMessage.scalar(json, "side"),
+                        Fields.flag(json, "firm"));
             case SET_MAKER_PROTECTION -> orders.protect(origin, json.retain(BodyFields.PROTECTION.all()));
         };
     }

@@ -5,6 +5,7 @@ import static io.unidatum.exchange.gateway.orders.PreviewMarket.ONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.client.OrderVerdict;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.protocol.SpecialTerms;
@@ -20,6 +21,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a trial says of an order, and what the state machine then makes of it. */
 class OrderPreviewTest {
@@ -43,12 +46,14 @@ class OrderPreviewTest {
             TimeInForce.GTC, TimeInForce.GTC, TimeInForce.DAY, TimeInForce.GTD, TimeInForce.IOC, TimeInForce.FOK);
     private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
 
-    @Test
-    void shouldSayWhatTheStateMachineDecides() {
+    @ParameterizedTest
+    @CsvSource({"8, true", "8, false", "9, false"})
+    void shouldSayWhatTheStateMachineDecides(final int encodingVersion, final boolean isLeaderOlder) {
         final Set<String> outcomes = new HashSet<>();
         for (int seed = 0; seed < 3; seed++) {
             final Random random = new Random(seed);
             final PreviewMarket market = new PreviewMarket(ACCOUNTS);
+            market.switchOn(encodingVersion);
             market.limit(FIRST_ACCOUNT + 1, 8 * ONE, 600 * ONE, 0);
             market.limit(FIRST_ACCOUNT + 2, 0, 0, 15 * ONE);
             for (int i = 0; i < ORDERS; i++) {
@@ -57,7 +62,7 @@ class OrderPreviewTest {
                 }
                 final long account = FIRST_ACCOUNT + random.nextInt(ACCOUNTS);
                 final NewOrderRequest order = order(random, market.now());
-                final List<String> trial = trial(market, account, order);
+                final List<String> trial = trial(market, account, order, isLeaderOlder);
                 assertThat(trial)
                         .as("order %d of seed %d, of account %d: %s", i, seed, account, order)
                         .isEqualTo(market.place(account, order));
@@ -75,13 +80,17 @@ class OrderPreviewTest {
         final PreviewMarket market = new PreviewMarket(2);
         market.submit(FIRST_ACCOUNT, limit(Side.SELL, new SpecialTerms(0, ONE, 0, 0, 0, 0, 0)));
 
-        assertThat(trial(market, FIRST_ACCOUNT + 1, limit(Side.BUY, SpecialTerms.NONE)))
+        assertThat(trial(market, FIRST_ACCOUNT + 1, limit(Side.BUY, SpecialTerms.NONE), false))
                 .startsWith("partially_filled", "1");
     }
 
-    private static List<String> trial(final PreviewMarket market, final long account, final NewOrderRequest order) {
+    private static List<String> trial(
+            final PreviewMarket market, final long account, final NewOrderRequest order, final boolean isLeaderOlder) {
         try {
-            final JsonNode json = new OrderPreview(order, market.view, account, market.now(), null).outcome();
+            final OrderVerdict verdict = isLeaderOlder
+                    ? new LegacyOrderChecks(order, market.view, account, market.now(), null).verdict()
+                    : market.test(account, order);
+            final JsonNode json = new OrderPreview(order, verdict, market.view, account).outcome();
             return Stream.of("status", "filled_quantity", "average_price", "fee")
                     .map(field -> json.path(field).asText())
                     .toList();

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.orders;
 
+import io.unidatum.exchange.client.OrderVerdict;
 import io.unidatum.exchange.client.journal.FrameReader;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.OrderView;
@@ -7,6 +8,7 @@ import io.unidatum.exchange.engine.ExchangeStateMachine;
 import io.unidatum.exchange.engine.PrincipalKey;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.RejectTable;
+import io.unidatum.exchange.gateway.auth.Caller;
 import io.unidatum.exchange.gateway.view.Instrument;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.runtime.Ed25519Key;
@@ -17,6 +19,7 @@ import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderEncoder;
+import io.unidatum.exchange.sbe.order.OrderTestedDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.math.BigInteger;
 import java.util.List;
@@ -67,6 +70,26 @@ public final class PreviewMarket {
         // Positions count from version 2 on.
         send(operator, TestCommands.setEncodingVersion(2));
         send(operator, TestCommands.setEncodingVersion(3));
+    }
+
+    void switchOn(final int encodingVersion) {
+        send(operator, TestCommands.setEncodingVersion(encodingVersion));
+    }
+
+    /** Asks the state machine as a gateway does, and throws its reject. */
+    OrderVerdict test(final long account, final NewOrderRequest order) {
+        final Command.Header header =
+                new Command.Header(new CommandOrigin(Caller.ofTestAccount(account), RequestId.random(), 0), timeNs);
+        final Command test = Command.test(header, Command.newOrder(header, order));
+        machine.onCommand(timeNs, gateway, test.buffer(), 0, test.length());
+        final MessageHeaderDecoder response = new MessageHeaderDecoder().wrap(machine.response(), 0);
+        if (response.templateId() == CommandOutcomeDecoder.TEMPLATE_ID) {
+            throw RejectTable.of(new CommandOutcomeDecoder()
+                            .wrapAndApplyHeader(machine.response(), 0, response)
+                            .rejectReason())
+                    .exception();
+        }
+        return OrderVerdict.of(new OrderTestedDecoder().wrapAndApplyHeader(machine.response(), 0, response));
     }
 
     /** Lets it trade otherwise from now on. */

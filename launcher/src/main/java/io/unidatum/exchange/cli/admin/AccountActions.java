@@ -7,6 +7,7 @@ import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.client.view.ApiKeyView;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.gateway.auth.ApiSecrets;
+import io.unidatum.exchange.protocol.AccountNames;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.SpendingLimit;
 import io.unidatum.exchange.sbe.common.AccountStatus;
@@ -56,8 +57,8 @@ final class AccountActions {
 
         @Override
         void run(final OperatorClient client) {
-            if (!name.matches("[ -~]{1,64}")) {
-                throw new UserError("a sub-account's name is 1 to 64 printable ASCII characters");
+            if (!AccountNames.isValid(name)) {
+                throw new UserError("a sub-account's name is " + AccountNames.RULE);
             }
             final String which = renamed == 0 ? "A new sub-account" : "Sub-account " + renamed;
             beforeChange(client, which + " of account " + account + " is named " + name);

@@ -6,6 +6,7 @@ import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.LimitsView;
 import io.unidatum.exchange.sbe.common.Side;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -94,7 +95,7 @@ final class RiskActions {
 
     @Command(
             name = "mass-cancel",
-            description = "Cancels open orders of one account, or of all. The accounts can continue to trade.",
+            description = "Cancels open orders of an account, a firm or everybody. They can continue to trade.",
             footer = {"", "Example: exchange admin mass-cancel all --instrument DEC/USD --side sell"})
     static final class MassCancel extends AdminAction {
         @Parameters(paramLabel = "ACCOUNT", description = "Account number, or 'all'")
@@ -106,18 +107,49 @@ final class RiskActions {
         @Option(names = "--side", paramLabel = "SIDE", description = "buy or sell; default: both")
         private OrderSide side;
 
+        @Option(names = "--firm", description = "Include the account's sub-accounts")
+        private boolean firm;
+
         @Override
         void run(final OperatorClient client) {
             final long number = account.equalsIgnoreCase(ALL) ? 0 : number(account);
             final int instrumentId =
                     symbol == null ? 0 : instrument(view(), symbol).instrumentId();
-            final CommandResult result = apply(client, commands -> commands.account(number)
-                    .massCancel()
-                    .instrumentId(instrumentId)
-                    .side(side == null ? Side.NULL_VAL : Side.valueOf(side.name())));
+            final Side sides = side == null ? Side.NULL_VAL : Side.valueOf(side.name());
+            final Request request = firm && number != 0
+                    ? commands -> commands.account(number)
+                            .firmMassCancel()
+                            .instrumentId(instrumentId)
+                            .side(sides)
+                    : commands -> commands.account(number)
+                            .massCancel()
+                            .instrumentId(instrumentId)
+                            .side(sides);
+            final CommandResult result = apply(client, request);
             final long cancelled = result.firstSequence() == 0 ? 0 : result.lastSequence() - result.firstSequence() + 1;
             out().println(cancelled + " orders are cancelled"
                     + (cancelled == 0 ? "" : " (sequence " + result.lastSequence() + ")"));
+            if (!firm && number != 0) {
+                reportSubAccounts(number, instrumentId, sides);
+            }
+        }
+
+        /** Runs after the cancel, which must neither wait for the state to be read nor fail with it. */
+        private void reportSubAccounts(final long number, final int instrumentId, final Side sides) {
+            out().flush();
+            try {
+                final long left = Stream.ofNullable(view().account(number))
+                        .flatMap(master -> master.subAccounts().stream())
+                        .flatMap(sub -> sub.openOrders().stream())
+                        .filter(order -> instrumentId == 0 || order.instrumentId() == instrumentId)
+                        .filter(order -> sides == Side.NULL_VAL || order.side() == sides)
+                        .count();
+                if (left != 0) {
+                    out().println(left + " orders of its sub-accounts are still open: add --firm to cancel them");
+                }
+            } catch (final UserError ex) {
+                out().println("Orders of sub-accounts may still be open, and cannot be counted: " + ex.getMessage());
+            }
         }
 
         private static long number(final String text) {
@@ -136,7 +168,7 @@ final class RiskActions {
     @Command(
             name = "kill-switch",
             description = {
-                "Blocks an account and cancels all its open orders.",
+                "Blocks an account and its sub-accounts, and cancels all their open orders.",
                 "Unblock it with 'exchange admin set-account ACCOUNT --status active'."
             })
     static final class KillSwitch extends AdminAction {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code exchange admin show}: the state of the exchange, read from snapshot and journal. */
@@ -37,6 +38,9 @@ final class ShowCommand extends ClusterCommand {
     @Parameters(index = "1", arity = "0..1", paramLabel = "ACCOUNT", description = "Only of this account")
     private Long account;
 
+    @Option(names = "--firm", description = "Include the account's sub-accounts")
+    private boolean firm;
+
     @Override
     public Integer call() {
         final PrintWriter out = out();
@@ -48,7 +52,7 @@ final class ShowCommand extends ClusterCommand {
         if (account != null && view.account(account) == null) {
             throw new UserError("there is no account " + account);
         }
-        final Collection<AccountView> accounts = account == null ? view.accounts() : List.of(view.account(account));
+        final Collection<AccountView> accounts = chosen(view);
         switch (what) {
             case "accounts" -> accounts(view, out);
             case "sub-accounts" -> FirmTables.subAccounts(accounts, out);
@@ -82,6 +86,13 @@ final class ShowCommand extends ClusterCommand {
         }
         out.println("(sequence " + view.sequence() + ")");
         return 0;
+    }
+
+    private Collection<AccountView> chosen(final ExchangeView view) {
+        if (account == null) {
+            return view.accounts();
+        }
+        return firm ? view.account(account).withSubAccounts().toList() : List.of(view.account(account));
     }
 
     private void members(final PrintWriter out) {
@@ -151,7 +162,7 @@ final class ShowCommand extends ClusterCommand {
 
     private void apiKeys(final ExchangeView view, final PrintWriter out) {
         view.apiKeys().stream()
-                .filter(key -> account == null || key.account() == account)
+                .filter(key -> account == null || chosen(view).contains(view.account(key.account())))
                 .forEach(key -> out.printf(
                         "%-20s account %d generation %d %s %s%s%n",
                         Long.toUnsignedString(key.apiKeyId()),

@@ -162,6 +162,22 @@ class AdminCommandTest {
     }
 
     @Test
+    void shouldCancelAndShowTheOrdersOfAFirm() {
+        admin(0, "create-account", "7101");
+        final String sub = admin(0, "sub-account", "7101", "Günlük").split(" ")[1];
+        try (TestSession gateway = cluster.connect(cluster.gatewayKey())) {
+            admin(0, "deposit", sub, "USD", "10", "--id", "firm-7101");
+            ExchangeTestCluster.accept(gateway, TestCommands.limitOrder(Long.parseLong(sub), 3, Side.BUY, ONE, ONE));
+        }
+
+        assertThat(admin(0, "mass-cancel", "7101"))
+                .startsWith("0 orders are cancelled")
+                .contains("1 orders of its sub-accounts are still open");
+        assertThat(admin(0, "show", "orders", "7101", "--firm")).contains(sub);
+        assertThat(admin(0, "mass-cancel", "7101", "--firm")).startsWith("1 orders are cancelled");
+    }
+
+    @Test
     void shouldCreateAndListSubAccounts() throws IOException {
         admin(0, "fee-tier", "3", "0", "0");
         admin(0, "create-account", "7001", "--fee-tier", "3");

@@ -143,7 +143,8 @@ record OrderChanges(Core core) {
                         .massCancel(
                                 session.origin("mass cancel", name),
                                 isAll ? 0 : instrument(message).instrumentId(),
-                                side),
+                                side,
+                                Words.isYes(message, Tags.SUB_ACCOUNTS)),
                 (result, error) -> session.answer(
                         number,
                         error == null

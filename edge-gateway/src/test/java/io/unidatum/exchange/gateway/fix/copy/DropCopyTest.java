@@ -144,7 +144,7 @@ class DropCopyTest {
                 sequence,
                 1,
                 2);
-        final Fill fill = new Fill(3, 5, 1, Side.BUY, 100 * ONE, ONE, 100 * ONE, ONE, false, false, 2, sequence);
+        final Fill fill = new Fill(3, 5, 1001, 1, Side.BUY, 100 * ONE, ONE, 100 * ONE, ONE, false, false, 2, sequence);
         return new Execution(Execution.Kind.TRADE, order, fill, sequence, 2);
     }
 

@@ -1,0 +1,10 @@
+package io.unidatum.exchange.gateway.orders;
+
+import io.unidatum.exchange.sbe.common.OrderStatus;
+
+/**
+ * The order that a replacement cancels.
+ *
+ * @param requiredStatus that it must have; NULL_VAL for any.
+ */
+public record Cancellation(OrderName order, OrderStatus requiredStatus) {}
