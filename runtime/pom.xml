@@ -39,6 +39,12 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <!-- For BoundedVertxClient, whose users depend on Vert.x themselves. -->
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-core</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <!-- Of QrCodes: whoever draws some has it. -->
       <groupId>io.nayuki</groupId>
       <artifactId>qrcodegen</artifactId>

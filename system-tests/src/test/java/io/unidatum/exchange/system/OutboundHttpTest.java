@@ -9,9 +9,10 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.unidatum.exchange.runtime.http.BoundedHttpClient;
+import io.unidatum.exchange.runtime.http.BoundedVertxClient;
 import java.util.regex.Pattern;
 
-/** The JDK's HTTP clients are used through one class, which limits the time and size of the whole response. */
+/** Each HTTP transport is used through one class, which limits the time and size of the whole response. */
 @AnalyzeClasses(
         packages = "io.unidatum.exchange",
         importOptions = {ImportOption.DoNotIncludeTests.class, WithoutBenchmarks.class})
@@ -19,7 +20,10 @@ class OutboundHttpTest {
     private static final Pattern OTHER_CLIENTS = Pattern.compile(String.join(
             "|",
             "java\\.net\\.http\\.HttpClient\\W.*",
-            "java\\.net\\.URL\\.(openConnection|openStream|getContent)\\(.*"));
+            "java\\.net\\.URL\\.(openConnection|openStream|getContent)\\(.*",
+            "io\\.vertx\\.core\\.Vertx\\.(createHttpClient|httpClientBuilder)\\(.*",
+            "io\\.vertx\\.core\\.http\\.HttpClient(Agent|Connection|Request)?\\..*",
+            "io\\.vertx\\.ext\\.web\\.client\\..*"));
 
     /** Load generators, drills and test support, which are not part of a production installation. */
     private static final String[] DEVELOPMENT_TOOLS = {
@@ -31,7 +35,7 @@ class OutboundHttpTest {
             .that()
             .resideOutsideOfPackages(DEVELOPMENT_TOOLS)
             .and()
-            .doNotBelongToAnyOf(BoundedHttpClient.class)
+            .doNotBelongToAnyOf(BoundedHttpClient.class, BoundedVertxClient.class)
             .should()
             .accessTargetWhere(
                     DescribedPredicate.describe("another HTTP client is used", OutboundHttpTest::usesOtherClient));

@@ -1,37 +1,42 @@
 package io.unidatum.exchange.webhooks;
 
 import io.unidatum.exchange.runtime.WebhookUrl;
+import io.unidatum.exchange.runtime.http.NotSentException;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.http.HttpClientRequest;
-import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.net.http.HttpTimeoutException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
 import javax.net.ssl.SSLException;
 
 /** Posts one message to a customer's server, at an address that it has just checked. Blocks. Thread safe. */
 final class Courier {
-    private static final int MAX_RESPONSE_BYTES = 16 * 1024;
+    /** The body is read only so that the connection can be used again. */
+    static final int MAX_RESPONSE_BYTES = 16 * 1024;
+
     private static final int MAX_ADDRESSES = 3;
 
     private final SenderContext ctx;
-    private final Function<RequestOptions, Future<HttpClientRequest>> connector;
+    private final Transport transport;
 
-    /** The connector is a client with {@link #options}. */
-    Courier(final SenderContext ctx, final Function<RequestOptions, Future<HttpClientRequest>> connector) {
+    /** A client with {@link #options} that returns the status of a response. */
+    @FunctionalInterface
+    interface Transport {
+        Future<Integer> send(RequestOptions request, String body, Duration timeout);
+    }
+
+    Courier(final SenderContext ctx, final Transport transport) {
         this.ctx = ctx;
-        this.connector = connector;
+        this.transport = transport;
     }
 
     static HttpClientOptions options(final SenderContext ctx) {
@@ -53,21 +58,7 @@ final class Courier {
         } catch (final IllegalArgumentException ex) {
             throw new Undelivered(ex.getMessage());
         }
-        final HttpClientRequest request = connect(url, checkedAddresses(url.host()), deadlineNs);
-        request.putHeader("Content-Type", "application/json").putHeader("User-Agent", "exchange-webhooks");
-        headers.forEach(request::putHeader);
-        final Future<Integer> response = request.response().compose(Courier::status);
-        request.end(body);
-        final int status;
-        try {
-            status = response.await(millisUntil(deadlineNs), TimeUnit.MILLISECONDS);
-        } catch (final Exception ex) {
-            request.reset();
-            request.connection().close();
-            throw ex instanceof TimeoutException
-                    ? timedOut()
-                    : new Undelivered("the connection ended without a valid HTTP response");
-        }
+        final int status = send(url, headers, body, deadlineNs);
         if (status / 100 != 2) {
             throw new Undelivered("HTTP " + status + (status / 100 == 3 ? ": redirects are not followed" : ""), status);
         }
@@ -98,29 +89,28 @@ final class Courier {
                 && (ctx.deniedNetworks == null || !ctx.deniedNetworks.allow(address.getHostAddress()));
     }
 
-    private HttpClientRequest connect(final WebhookUrl url, final List<InetAddress> addresses, final long deadlineNs)
+    private int send(final WebhookUrl url, final Map<String, String> headers, final String body, final long deadlineNs)
             throws Undelivered {
+        final List<InetAddress> addresses = checkedAddresses(url.host());
         for (int i = 0; i < addresses.size(); i++) {
             final long shareMs = millisUntil(deadlineNs) / (addresses.size() - i);
             if (shareMs <= 0) {
                 throw timedOut();
             }
+            final RequestOptions request = request(url, addresses.get(i)).setConnectTimeout(shareMs);
+            headers.forEach(request::putHeader);
             try {
-                // The host goes into SNI, the certificate check and the Host header; the server is what is dialled.
-                return connector
-                        .apply(new RequestOptions()
-                                .setServer(SocketAddress.inetSocketAddress(
-                                        new InetSocketAddress(addresses.get(i), url.port())))
-                                .setHost(url.host())
-                                .setPort(url.port())
-                                .setSsl(url.isTls())
-                                .setMethod(HttpMethod.POST)
-                                .setURI(url.target())
-                                .setFollowRedirects(false)
-                                .setConnectTimeout(shareMs))
+                return transport
+                        .send(request, body, Duration.ofMillis(millisUntil(deadlineNs)))
                         .await();
             } catch (final Exception ex) {
-                if (ex instanceof SSLException) {
+                if (ex instanceof HttpTimeoutException) {
+                    throw timedOut();
+                }
+                if (!(ex instanceof NotSentException)) {
+                    throw new Undelivered("the connection ended without a valid HTTP response");
+                }
+                if (ex.getCause() instanceof SSLException) {
                     throw new Undelivered("the TLS handshake failed: the server needs a valid certificate for "
                             + url.host() + ", with its chain, from a public authority");
                 }
@@ -129,18 +119,17 @@ final class Courier {
         throw new Undelivered("no connection to " + url.host() + ":" + url.port());
     }
 
-    /** The body is read only so that the connection can be used again. */
-    private static Future<Integer> status(final HttpClientResponse response) {
-        final Promise<Integer> status = Promise.promise();
-        final long[] bytes = {0};
-        response.handler(part -> {
-            bytes[0] += part.length();
-            if (bytes[0] > MAX_RESPONSE_BYTES && status.tryComplete(response.statusCode())) {
-                response.request().reset();
-            }
-        });
-        response.end().onComplete(ended -> status.tryComplete(response.statusCode()));
-        return status.future();
+    /** The host goes into SNI, the certificate check and the Host header; the address is what is dialled. */
+    private static RequestOptions request(final WebhookUrl url, final InetAddress address) {
+        return new RequestOptions()
+                .setServer(SocketAddress.inetSocketAddress(new InetSocketAddress(address, url.port())))
+                .setHost(url.host())
+                .setPort(url.port())
+                .setSsl(url.isTls())
+                .setMethod(HttpMethod.POST)
+                .setURI(url.target())
+                .putHeader("Content-Type", "application/json")
+                .putHeader("User-Agent", "exchange-webhooks");
     }
 
     private Undelivered timedOut() {

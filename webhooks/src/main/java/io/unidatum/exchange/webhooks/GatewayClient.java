@@ -1,7 +1,7 @@
 package io.unidatum.exchange.webhooks;
 
+import io.unidatum.exchange.runtime.http.BoundedVertxClient;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
@@ -9,17 +9,19 @@ import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.PemTrustOptions;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /** The sender's side of {@code /webhook-sender}. Blocks for a bounded time. Thread safe. */
 final class GatewayClient {
-    private static final long TIMEOUT_MS = 10_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final int MAX_RESPONSE_BYTES = 64 * 1024 * 1024;
     private static final int CONNECTIONS = 16;
     private static final int REPORT_ATTEMPTS = 3;
     private static final long RETRY_MS = 500;
 
     private final SenderContext ctx;
-    private final HttpClient http;
+    private final BoundedVertxClient http;
 
     GatewayClient(final SenderContext ctx, final Vertx vertx) {
         this.ctx = ctx;
@@ -27,7 +29,8 @@ final class GatewayClient {
         if (ctx.gatewayCaFile != null) {
             options.setTrustOptions(new PemTrustOptions().addCertPath(ctx.gatewayCaFile.toString()));
         }
-        http = vertx.createHttpClient(options, new PoolOptions().setHttp1MaxSize(CONNECTIONS));
+        http = new BoundedVertxClient(
+                vertx, options, new PoolOptions().setHttp1MaxSize(CONNECTIONS), MAX_RESPONSE_BYTES);
     }
 
     /** Leases at most so many endpoints that have messages waiting. */
@@ -56,17 +59,14 @@ final class GatewayClient {
                 .setAbsoluteURI(
                         ctx.gatewayUrl.resolve("/webhook-sender/" + action).toString())
                 .putHeader("Authorization", "Bearer " + ctx.secret)
-                .putHeader("Content-Type", "application/json")
-                .setTimeout(TIMEOUT_MS);
+                .putHeader("Content-Type", "application/json");
         final JsonObject answer;
         try {
-            answer = http.request(options)
-                    .compose(request -> request.send(body.toBuffer()).compose(response -> response.body()
-                            .map(text -> text.toString().startsWith("{")
-                                    ? text.toJsonObject()
-                                    : JsonObject.of(
-                                            "error", JsonObject.of("message", "HTTP " + response.statusCode())))))
-                    .await(TIMEOUT_MS, TimeUnit.MILLISECONDS);
+            final BoundedVertxClient.Response response =
+                    http.send(options, body.encode(), TIMEOUT).await();
+            answer = response.body().toString().startsWith("{")
+                    ? response.body().toJsonObject()
+                    : JsonObject.of("error", JsonObject.of("message", "HTTP " + response.status()));
         } catch (final Exception ex) {
             throw new IOException(ctx.gatewayUrl + " does not answer (" + ex + "): see WEBHOOKS_GATEWAY_URL", ex);
         }

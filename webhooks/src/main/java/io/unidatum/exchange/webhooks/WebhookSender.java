@@ -5,10 +5,10 @@ import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.Unchecked;
+import io.unidatum.exchange.runtime.http.BoundedVertxClient;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
-import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -74,9 +74,12 @@ public final class WebhookSender implements AutoCloseable {
     private void start() throws IOException {
         gateway = new GatewayClient(ctx, vertx);
         // Customers who share a host must not wait for each other's connections.
-        final HttpClient http =
-                vertx.createHttpClient(Courier.options(ctx), new PoolOptions().setHttp1MaxSize(ctx.concurrency));
-        courier = new Courier(ctx, http::request);
+        final BoundedVertxClient http = new BoundedVertxClient(
+                vertx,
+                Courier.options(ctx),
+                new PoolOptions().setHttp1MaxSize(ctx.concurrency),
+                Courier.MAX_RESPONSE_BYTES);
+        courier = new Courier(ctx, http::sendForStatus);
         metrics.gauge("exchange_webhooks_up", "1 if a gateway hands out work", () -> problem.isEmpty() ? 1 : 0)
                 .gauge(
                         "exchange_webhooks_busy_ratio",

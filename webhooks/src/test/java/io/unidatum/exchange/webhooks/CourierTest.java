@@ -6,13 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.runtime.IpNetworks;
+import io.unidatum.exchange.runtime.http.BoundedVertxClient;
+import io.unidatum.exchange.runtime.http.NotSentException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.dns.AddressResolverOptions;
-import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.PoolOptions;
 import io.vertx.core.net.PfxOptions;
 import io.vertx.core.net.SocketAddress;
 import java.net.ConnectException;
@@ -32,7 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The connector records the address that it is asked for, and always connects to this test's own server instead. */
+/** The transport records the address that it is asked for, and always connects to this test's own server instead. */
 class CourierTest {
     private static final String HOST = "hooks.example.test";
     private static final String PUBLIC = "11.0.0.1";
@@ -43,12 +46,12 @@ class CourierTest {
 
     private static DatagramSocket silentNameServer;
     private static Vertx vertx;
-    private static HttpClient trusting;
+    private static BoundedVertxClient trusting;
     private static int port;
 
     private final SenderContext ctx = new SenderContext();
     private final List<String> dialled = new ArrayList<>();
-    private HttpClient client = trusting;
+    private BoundedVertxClient client = trusting;
 
     @BeforeAll
     static void start(@TempDir final Path folder) throws Exception {
@@ -69,7 +72,11 @@ class CourierTest {
                 .listen(0, "127.0.0.1")
                 .await()
                 .actualPort();
-        trusting = vertx.createHttpClient(Courier.options(new SenderContext()).setTrustOptions(certificate));
+        trusting = open(Courier.options(new SenderContext()).setTrustOptions(certificate));
+    }
+
+    private static BoundedVertxClient open(final HttpClientOptions options) {
+        return new BoundedVertxClient(vertx, options, new PoolOptions(), Courier.MAX_RESPONSE_BYTES);
     }
 
     private static void answer(final HttpServerRequest request, final String body) {
@@ -161,7 +168,7 @@ class CourierTest {
     @Test
     void shouldSendNothingToACertificateOfAnotherNameOrAuthority() {
         assertThatThrownBy(() -> post("other.example.test")).hasMessageContaining("TLS handshake failed");
-        client = vertx.createHttpClient(Courier.options(ctx));
+        client = open(Courier.options(ctx));
         assertThatThrownBy(() -> post(HOST)).hasMessageContaining("TLS handshake failed");
         assertThat(RECEIVED).isEmpty();
     }
@@ -212,12 +219,15 @@ class CourierTest {
     }
 
     private void post(final String address) throws Undelivered {
-        new Courier(ctx, options -> {
+        new Courier(ctx, (options, body, timeout) -> {
                     final SocketAddress server = (SocketAddress) options.getServer();
                     dialled.add(server.host() + ":" + server.port());
                     return server.host().equals(UNREACHABLE)
-                            ? Future.failedFuture(new ConnectException())
-                            : client.request(options.setServer(SocketAddress.inetSocketAddress(port, "127.0.0.1")));
+                            ? Future.failedFuture(new NotSentException(new ConnectException()))
+                            : client.sendForStatus(
+                                    options.setServer(SocketAddress.inetSocketAddress(port, "127.0.0.1")),
+                                    body,
+                                    timeout);
                 })
                 .post("https://" + address, Map.of("webhook-id", "evt_1"), "{}");
     }

@@ -5,18 +5,15 @@ import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.runtime.http.BoundedVertxClient;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
-import io.vertx.core.http.RequestOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,15 +31,16 @@ public final class LedgerClient {
     private static final String NOT_YET = "NOT_YET";
 
     private static final int CONNECT_TIMEOUT_MS = 1_000;
+    private static final int MAX_RESPONSE_BYTES = 16 * 1024 * 1024;
     private static final int RETRY_AFTER_SECONDS = 2;
     private static final int CONNECTIONS = 8;
     private static final int WAITING = 256;
     private static final long POLL_MS = 50;
 
     private final Vertx vertx;
-    private final HttpClient client;
+    private final BoundedVertxClient client;
     private final List<String> baseUrls;
-    private final long timeoutMs;
+    private final Duration timeout;
     private volatile int preferred;
 
     /**
@@ -56,10 +54,12 @@ public final class LedgerClient {
         this.baseUrls = statusUrls.stream()
                 .map(url -> url.endsWith(HEALTH) ? url.substring(0, url.length() - HEALTH.length()) : url)
                 .toList();
-        this.timeoutMs = timeout.toMillis();
-        this.client = vertx.createHttpClient(
+        this.timeout = timeout;
+        this.client = new BoundedVertxClient(
+                vertx,
                 new HttpClientOptions().setConnectTimeout(CONNECT_TIMEOUT_MS),
-                new PoolOptions().setHttp1MaxSize(CONNECTIONS).setMaxWaitQueueSize(WAITING));
+                new PoolOptions().setHttp1MaxSize(CONNECTIONS).setMaxWaitQueueSize(WAITING),
+                MAX_RESPONSE_BYTES);
     }
 
     /**
@@ -92,16 +92,10 @@ public final class LedgerClient {
     }
 
     private CompletableFuture<ObjectNode> ask(final int copy, final String path) {
-        return client.request(new RequestOptions()
-                        .setMethod(HttpMethod.GET)
-                        .setAbsoluteURI(baseUrls.get(copy) + path)
-                        .setIdleTimeout(timeoutMs))
-                // The body is asked for on the event loop, before it can arrive: later it might be lost.
-                .compose(request -> request.send()
-                        .compose(response -> response.body().map(body -> read(response.statusCode(), body))))
+        return client.get(baseUrls.get(copy) + path, timeout)
+                .map(response -> read(response.status(), response.body()))
                 .toCompletionStage()
                 .toCompletableFuture()
-                .orTimeout(timeoutMs, TimeUnit.MILLISECONDS)
                 .exceptionally(failure -> {
                     throw translated(path, failure);
                 });

@@ -2,14 +2,13 @@ package io.unidatum.exchange.gateway.health;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.runtime.http.BoundedVertxClient;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.RequestOptions;
+import io.vertx.core.http.PoolOptions;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -17,16 +16,23 @@ import java.util.function.Supplier;
 /** Asks components over HTTP. Thread safe. */
 final class HttpQuestions {
     private static final int CONNECT_TIMEOUT_MS = 1_000;
-    private static final int IDLE_TIMEOUT_MS = 1_500;
+    private static final int MAX_RESPONSE_BYTES = 16 * 1024 * 1024;
+
+    /** Longer than a {@link Probe} waits, which therefore decides how silence counts. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     /** Where the exchange's processes say what is wrong, the most telling first. */
     private static final List<String> PROBLEMS =
             List.of("error", "problem", "message", "postgresProblem", "journalProblem");
 
-    private final HttpClient client;
+    private final BoundedVertxClient client;
 
     HttpQuestions(final Vertx vertx) {
-        client = vertx.createHttpClient(new HttpClientOptions().setConnectTimeout(CONNECT_TIMEOUT_MS));
+        client = new BoundedVertxClient(
+                vertx,
+                new HttpClientOptions().setConnectTimeout(CONNECT_TIMEOUT_MS),
+                new PoolOptions(),
+                MAX_RESPONSE_BYTES);
     }
 
     /** Asks one of the exchange's own processes, which answers in JSON with a status, whatever the HTTP status. */
@@ -55,12 +61,6 @@ final class HttpQuestions {
     }
 
     private Future<byte[]> get(final String url) {
-        return client.request(new RequestOptions()
-                        .setMethod(HttpMethod.GET)
-                        .setAbsoluteURI(url)
-                        .setIdleTimeout(IDLE_TIMEOUT_MS))
-                // The body is asked for on the event loop, before it can arrive: later it might be lost.
-                .compose(request ->
-                        request.send().compose(response -> response.body().map(Buffer::getBytes)));
+        return client.get(url, TIMEOUT).map(response -> response.body().getBytes());
     }
 }

@@ -4,16 +4,17 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.runtime.http.BoundedVertxClient;
+import io.unidatum.exchange.runtime.http.NotSentException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -25,12 +26,13 @@ public final class PeopleClient {
     private static final Logger LOGGER = LoggerFactory.getLogger(PeopleClient.class);
     private static final String PATH = "/internal/people";
     private static final int CONNECT_TIMEOUT_MS = 1_000;
+    private static final int MAX_RESPONSE_BYTES = 16 * 1024 * 1024;
     private static final int CONNECTIONS = 8;
     private static final int WAITING = 64;
     /** A password takes its time, and the cluster may have an election. */
     private static final long TIMEOUT_MS = 12_000;
 
-    private final HttpClient client;
+    private final BoundedVertxClient client;
     private final List<String> addresses;
     private final BooleanSupplier isHistoryLost;
     private volatile int preferred;
@@ -39,9 +41,11 @@ public final class PeopleClient {
     public PeopleClient(final Vertx vertx, final List<String> addresses, final BooleanSupplier isHistoryLost) {
         this.isHistoryLost = isHistoryLost;
         this.addresses = List.copyOf(addresses);
-        client = vertx.createHttpClient(
+        client = new BoundedVertxClient(
+                vertx,
                 new HttpClientOptions().setConnectTimeout(CONNECT_TIMEOUT_MS),
-                new PoolOptions().setHttp1MaxSize(CONNECTIONS).setMaxWaitQueueSize(WAITING));
+                new PoolOptions().setHttp1MaxSize(CONNECTIONS).setMaxWaitQueueSize(WAITING),
+                MAX_RESPONSE_BYTES);
     }
 
     /** Whether this exchange serves people at all; if not, only its operator opens accounts. */
@@ -59,22 +63,23 @@ public final class PeopleClient {
             // New users would get the account numbers and deposit addresses of lost ones.
             return Future.failedFuture(ApiError.historyLost());
         }
-        return connect(preferred, addresses.size())
-                .compose(request -> request.send(Buffer.buffer(Json.text(question)))
-                        .compose(response -> response.body().map(PeopleClient::read)))
-                .timeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
+        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS);
+        return send(Json.text(question), preferred, addresses.size(), deadlineNs)
+                .map(response -> read(response.body()))
                 .recover(failure -> Future.failedFuture(translated(failure)));
     }
 
     /** What was sent is not sent again: it may have been carried out. */
-    private Future<HttpClientRequest> connect(final int copy, final int left) {
-        final Future<HttpClientRequest> request = client.request(new RequestOptions()
-                .setMethod(HttpMethod.POST)
-                .setAbsoluteURI("http://" + addresses.get(copy) + PATH)
-                .setIdleTimeout(TIMEOUT_MS));
-        return request.onSuccess(connected -> preferred = copy)
-                .recover(failure ->
-                        left > 1 ? connect((copy + 1) % addresses.size(), left - 1) : Future.failedFuture(failure));
+    private Future<BoundedVertxClient.Response> send(
+            final String body, final int copy, final int left, final long deadlineNs) {
+        final RequestOptions request =
+                new RequestOptions().setMethod(HttpMethod.POST).setAbsoluteURI("http://" + addresses.get(copy) + PATH);
+        return client.send(request, body, Duration.ofNanos(deadlineNs - System.nanoTime()))
+                .onSuccess(response -> preferred = copy)
+                .recover(
+                        failure -> left > 1 && failure instanceof NotSentException && System.nanoTime() - deadlineNs < 0
+                                ? send(body, (copy + 1) % addresses.size(), left - 1, deadlineNs)
+                                : Future.failedFuture(failure));
     }
 
     private static ObjectNode read(final Buffer body) {

@@ -22,7 +22,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import javax.net.ssl.SSLContext;
 
 /**
  * An HTTP/1.1 client with a deadline and a size limit for the whole response. The JDK's request timeout ends with the
@@ -56,9 +55,6 @@ public final class BoundedHttpClient {
         /** The maximum number of further calls that wait for each server. Waiting counts towards the deadline. */
         public int maxWaiting = 16_384;
 
-        /** Null for the JVM's default. */
-        public SSLContext sslContext;
-
         /** Null for threads that are created on demand. */
         public Executor executor;
 
@@ -83,9 +79,7 @@ public final class BoundedHttpClient {
                 .version(HttpClient.Version.HTTP_1_1)
                 .followRedirects(HttpClient.Redirect.NEVER)
                 .connectTimeout(context.connectTimeout);
-        if (context.sslContext != null) {
-            builder.sslContext(context.sslContext);
-        }
+
         if (context.executor != null) {
             builder.executor(context.executor);
         }

@@ -1,0 +1,110 @@
+package io.unidatum.exchange.runtime.http;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.RequestOptions;
+import java.io.IOException;
+import java.net.http.HttpTimeoutException;
+import java.time.Duration;
+import java.util.function.Function;
+
+/**
+ * The limits of {@link BoundedHttpClient} on the transport of Vert.x. The JDK's client cannot take its place: it
+ * rejects host names with an underscore, and cannot connect to a checked address under another name. The timeouts of
+ * Vert.x itself restart whenever data arrives, and leave the size of a body open.
+ *
+ * <p>Redirects are not followed. A call that is given up closes its connection. It fails with a {@link
+ * NotSentException}, an {@link HttpTimeoutException}, a {@link ResponseTooLargeException}, or another {@link
+ * IOException}. Thread safe; a call completes on the context that made it.
+ */
+public final class BoundedVertxClient {
+    private final Vertx vertx;
+    private final HttpClient http;
+    private final int maxBytes;
+
+    /** A complete response, whatever its status. */
+    public record Response(int status, Buffer body) {}
+
+    /** The size limit applies to each response's body. */
+    public BoundedVertxClient(
+            final Vertx vertx, final HttpClientOptions options, final PoolOptions pool, final int maxBytes) {
+        this.vertx = vertx;
+        this.maxBytes = maxBytes;
+        http = vertx.createHttpClient(options, pool);
+    }
+
+    public Future<Response> get(final String url, final Duration timeout) {
+        return send(new RequestOptions().setAbsoluteURI(url), null, timeout);
+    }
+
+    /**
+     * Sends a request.
+     *
+     * @param body null for none.
+     * @param timeout from this call to the last byte of the response.
+     */
+    public Future<Response> send(final RequestOptions options, final String body, final Duration timeout) {
+        return call(options, body, timeout, this::read);
+    }
+
+    /** As {@link #send}, but a response whose body is too long or breaks off still counts by its status. */
+    public Future<Integer> sendForStatus(final RequestOptions options, final String body, final Duration timeout) {
+        return call(options, body, timeout, response -> read(response)
+                .map(Response::status)
+                .otherwise(response.statusCode()));
+    }
+
+    private <T> Future<T> call(
+            final RequestOptions options,
+            final String body,
+            final Duration timeout,
+            final Function<HttpClientResponse, Future<T>> reader) {
+        final long timeoutMs = Math.max(1, timeout.toMillis());
+        final RequestOptions bounded = new RequestOptions(options).setFollowRedirects(false);
+        if (bounded.getConnectTimeout() <= 0) {
+            // An expired call must not keep its place in the pool's queue.
+            bounded.setConnectTimeout(timeoutMs);
+        }
+        final Promise<T> outcome = Promise.promise();
+        final Future<HttpClientRequest> connected = http.request(bounded);
+        final long timer = vertx.setTimer(timeoutMs, id -> {
+            final IOException late = BoundedHttpClient.timedOut(timeout);
+            if (outcome.tryFail(connected.succeeded() ? late : new NotSentException(late))) {
+                connected.onSuccess(HttpClientRequest::reset);
+            }
+        });
+        connected.onFailure(failure -> outcome.tryFail(new NotSentException(failure)));
+        connected.onSuccess(request -> {
+            if (!outcome.future().isComplete()) {
+                // The reader is attached on the event loop, before any of the body can arrive.
+                (body == null ? request.send() : request.send(body))
+                        .compose(reader)
+                        .onSuccess(outcome::tryComplete)
+                        .onFailure(failure -> outcome.tryFail(BoundedHttpClient.asIoException(failure)));
+            }
+        });
+        return outcome.future().andThen(result -> vertx.cancelTimer(timer));
+    }
+
+    private Future<Response> read(final HttpClientResponse response) {
+        final Promise<Response> outcome = Promise.promise();
+        final Buffer body = Buffer.buffer();
+        response.exceptionHandler(outcome::tryFail);
+        response.endHandler(end -> outcome.tryComplete(new Response(response.statusCode(), body)));
+        response.handler(part -> {
+            if (part.length() <= maxBytes - body.length()) {
+                body.appendBuffer(part);
+            } else if (outcome.tryFail(new ResponseTooLargeException(maxBytes))) {
+                response.request().reset();
+            }
+        });
+        return outcome.future();
+    }
+}
