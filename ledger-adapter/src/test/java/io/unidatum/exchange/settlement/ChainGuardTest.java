@@ -23,7 +23,7 @@ class ChainGuardTest {
             final ChainGuard guard = new ChainGuard(SettlementHarness.fastContext(), client, 0, Optional.empty());
             guard.doWork(0);
             // A block that came after the node had read its height, and whose news was faster.
-            guard.seen(new NodeBlock(FAR_AHEAD, "hash", "previous", List.of()));
+            guard.seen(new NodeBlock(FAR_AHEAD, "hash", "previous", List.of(), List.of()));
             await().until(() -> guard.doWork(0) == 1);
             assertThat(guard.verdict()).isNull();
 

@@ -47,6 +47,10 @@ public record HeldItem(Kind kind, String id, String network, Long account, Strin
         return new HeldItem(Kind.WITHDRAWAL, Long.toString(id), network, account, asset, amount);
     }
 
+    public static HeldItem block(final String id, final String network) {
+        return new HeldItem(Kind.BLOCK, id, network, null, null, null);
+    }
+
     public static HeldItem pause(final long id, final String asset) {
         return new HeldItem(Kind.PAUSE, Long.toString(id), null, null, asset, null);
     }

@@ -252,8 +252,8 @@ public final class DecoinNodeClient implements AutoCloseable {
      * @return in the node's order.
      */
     public CompletableFuture<List<NodeTransaction>> transactions(final String address) {
-        return announced(get("/transactions/" + address)
-                .thenApply(response -> NodeAnswers.transactions(NodeAnswers.json(response))));
+        return announced(
+                get("/transactions/" + address).thenApply(response -> NodeAnswers.history(NodeAnswers.json(response))));
     }
 
     /** Everybody's transfers that wait for a block, in their order. */

@@ -8,6 +8,7 @@ import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
+import java.util.regex.Pattern;
 
 /** What a node's answers say. Those of the wrong kind are a {@link NodeException} in a {@link CompletionException}. */
 final class NodeAnswers {
@@ -15,6 +16,7 @@ final class NodeAnswers {
     private static final BigDecimal MOST = BigDecimal.valueOf(Long.MAX_VALUE);
     private static final int OK = 200;
     private static final int MAX_DETAIL = 200;
+    private static final Pattern ID = Pattern.compile("[0-9a-f]{64}");
 
     private NodeAnswers() {}
 
@@ -37,12 +39,15 @@ final class NodeAnswers {
             throw notUnderstood("a block", node);
         }
         final List<NodeTransaction> transactions = new ArrayList<>();
+        final List<NodeBlock.Unreadable> unreadable = new ArrayList<>();
         final long height = node.path("index").longValue();
         for (final JsonNode entry : node.path("transactions")) {
-            if (!entry.hasNonNull("transaction_id")
-                    || !entry.has("recipient")
-                    || !entry.path("amount").isNumber()) {
-                throw notUnderstood("a transaction in block " + height, entry);
+            if (!isUnderstood(entry)) {
+                unreadable.add(new NodeBlock.Unreadable(
+                        entry.path("transaction_id").textValue(),
+                        entry.path("recipient").textValue(),
+                        shortened(entry.toString())));
+                continue;
             }
             final NodeTransaction transaction = transaction(entry);
             // What is in a block is confirmed there, whether the block says so of each or not.
@@ -55,10 +60,41 @@ final class NodeAnswers {
                     height));
         }
         return new NodeBlock(
-                height, node.path("hash").asText(), node.path("previous_hash").asText(), List.copyOf(transactions));
+                height,
+                node.path("hash").asText(),
+                node.path("previous_hash").asText(),
+                List.copyOf(transactions),
+                List.copyOf(unreadable));
+    }
+
+    /** A deposit's id and sender are stored, and PostgreSQL refuses a NUL character. */
+    private static boolean isUnderstood(final JsonNode entry) {
+        final JsonNode amount = entry.path("amount");
+        return ID.matcher(entry.path("transaction_id").asText()).matches()
+                && entry.path("sender").isTextual()
+                && entry.path("sender").asText().indexOf(0) < 0
+                && (entry.path("recipient").isTextual()
+                        || entry.path("recipient").isNull())
+                && amount.isNumber()
+                && Double.isFinite(amount.doubleValue())
+                && amount.doubleValue() >= 0;
+    }
+
+    /** A history of another shape must not count as proof that nothing was paid. */
+    static List<NodeTransaction> history(final JsonNode list) {
+
+        for (final JsonNode entry : list) {
+            if (!entry.hasNonNull("transaction_id") || !entry.has("sender")) {
+                throw notUnderstood("a transaction in a history", entry);
+            }
+        }
+        return transactions(list);
     }
 
     static List<NodeTransaction> transactions(final JsonNode list) {
+        if (!list.isArray()) {
+            throw notUnderstood("a list of transactions", list);
+        }
         final List<NodeTransaction> transactions = new ArrayList<>();
         for (final JsonNode node : list) {
             transactions.add(transaction(node));

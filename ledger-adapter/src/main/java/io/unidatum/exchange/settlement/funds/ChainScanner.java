@@ -28,14 +28,18 @@ final class ChainScanner {
     private final FundsContext context;
     private final TransferService transfers;
     private final ScanRecords records;
+    private final UnreadableBlocks unreadable;
     private final List<CompletableFuture<Optional<NodeBlock>>> asked = new ArrayList<>();
     private ScanRecords.Position position;
     private long nextMs;
+    private CompletableFuture<Optional<NodeBlock>> retry;
+    private long nextRetryMs;
 
     ChainScanner(final FundsContext context, final TransferService transfers) {
         this.context = context;
         this.transfers = transfers;
         records = new ScanRecords(transfers.chain(), transfers.takesMinted());
+        unreadable = new UnreadableBlocks(records);
     }
 
     /** {@return height of the next block to look at, -1 before it is known} */
@@ -47,6 +51,7 @@ final class ChainScanner {
         if (!transfers.isTrusted()) {
             // What was asked of a node that is not trusted any more does not count.
             asked.clear();
+            retry = null;
             return 0;
         }
         if (position == null) {
@@ -54,10 +59,31 @@ final class ChainScanner {
             position = transfers.database().transact(connection -> records.loadOrCreate(connection, nodeHeight));
             return 1;
         }
+        retryHeld(nowMs);
         if (!asked.isEmpty()) {
             return asked.stream().allMatch(CompletableFuture::isDone) ? collect(nowMs) : 0;
         }
         return nowMs < nextMs ? 0 : ask(nowMs);
+    }
+
+    private void retryHeld(final long nowMs) throws SQLException {
+        if (retry != null && retry.isDone()) {
+            // After a failure the block stays held, and has its next turn.
+            final NodeBlock block =
+                    retry.exceptionally(failure -> Optional.empty()).join().orElse(null);
+            retry = null;
+            if (block != null) {
+                transfers.database().change(connection -> {
+                    records.record(connection, find(connection, List.of(block)));
+                    unreadable.clear(connection, block);
+                });
+            }
+        } else if (retry == null && nowMs >= nextRetryMs) {
+            nextRetryMs = nowMs + context.retryMs;
+            final Long height =
+                    transfers.database().byIndex(connection -> unreadable.nextRetry(connection, context.retryMs));
+            retry = height == null ? null : transfers.node().block(height);
+        }
     }
 
     private int ask(final long nowMs) {
@@ -109,6 +135,9 @@ final class ChainScanner {
         final List<Found> all = transfers.database().transact(connection -> {
             final List<Found> found = find(connection, blocks);
             records.record(connection, found);
+            for (final NodeBlock block : blocks) {
+                unreadable.hold(connection, block);
+            }
             records.advance(connection, position, end);
             at(found, FundsStep.BEFORE_SCAN_COMMIT);
             return found;

@@ -11,17 +11,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
 
 /**
  * Asks the chain, before a withdrawal is paid, whether one of the exchange's wallets has sent something to its address
  * that the records do not know: then they are older than the chain, as after a restore, and paying could be paying
- * twice.
+ * twice. If the node cannot list an address's history, the blocks since the withdrawal was requested are searched.
  */
 final class PayoutHistory {
     private static final int MAX_QUESTIONS = 16;
     private static final long FORGET_MS = 30_000;
     private static final long FORGET_FAILURE_MS = 3_600_000;
     private static final int MAX_DOUBLINGS = 8;
+
+    /** A block from before the withdrawal was requested. The hour allows for clocks that differ. */
+    private static final String EARLIER_BLOCK = """
+            SELECT block_height FROM settlement_transfers WHERE chain = ? AND state = 'confirmed'
+              AND confirmed_at < (SELECT requested_at FROM withdrawals WHERE withdrawal_id = ?) - interval '1 hour'
+            ORDER BY transfer_id DESC LIMIT 1""";
 
     private final TransferService transfers;
     private final Map<Long, Question> questions = new HashMap<>();
@@ -37,16 +44,15 @@ final class PayoutHistory {
     boolean isClear(final long withdrawalId, final String address, final long nowMs) throws SQLException {
         final Question question = questions.get(withdrawalId);
         if (question == null) {
-            questions.values().removeIf(old -> nowMs - old.askedAtMs() > FORGET_MS);
+            forget(old -> nowMs - old.awaitedAtMs() > FORGET_MS);
             failures.values().removeIf(old -> nowMs - old.retryAtMs() > FORGET_FAILURE_MS);
             if (questions.size() < MAX_QUESTIONS && mayAsk(address, nowMs)) {
-                questions.put(
-                        withdrawalId,
-                        new Question(address, nowMs, transfers.node().transactions(address)));
+                ask(withdrawalId, address, nowMs);
             }
             return false;
         }
         if (!question.answer().isDone()) {
+            questions.put(withdrawalId, new Question(address, nowMs, question.isSearch(), question.answer()));
             return false;
         }
         questions.remove(withdrawalId);
@@ -56,7 +62,11 @@ final class PayoutHistory {
                     .map(NodeTransaction::id)
                     .distinct()
                     .toList();
-            failures.remove(address);
+            if (question.isSearch()) {
+                failures.put(address, new Failure(1, nowMs, true, null));
+            } else {
+                failures.remove(address);
+            }
             final long known = ids.isEmpty() ? 0 : transfers.database().transact(connection -> known(connection, ids));
             if (known != ids.size()) {
                 transfers.stop("a wallet has sent something to " + address
@@ -66,35 +76,67 @@ final class PayoutHistory {
             }
             return known == ids.size();
         } catch (final CompletionException ex) {
-            onFailure(address, "no history of " + address + ": " + ex.getCause(), nowMs);
+            onFailure(question, "no history of " + address + ": " + ex.getCause(), nowMs);
             return false;
         }
     }
 
-    /** Why the node keeps failing to list an address's history; empty if it does not. */
+    /** Why neither an address's history nor the blocks could be read; empty unless both have failed. */
     Optional<String> doubt(final String address) {
-        return Optional.ofNullable(failures.get(address))
-                .filter(failure -> failure.count() > 1)
-                .map(Failure::message);
+        return Optional.ofNullable(failures.get(address)).map(Failure::doubt);
+    }
+
+    /** Ends the pause after an address's failures. */
+    void retry(final String address, final long nowMs) {
+        failures.computeIfPresent(address, (key, old) -> new Failure(1, nowMs, old.isSearchNext(), old.doubt()));
     }
 
     /** What was asked before the node was suspected does not count. */
     void forget() {
-        questions.clear();
+        forget(question -> true);
+    }
+
+    private void forget(final Predicate<Question> isObsolete) {
+        questions.values().stream().filter(isObsolete).forEach(question -> question.answer()
+                .cancel(false));
+        questions.values().removeIf(isObsolete);
+    }
+
+    /** A search takes a request for each block, so only one runs at a time. */
+    private void ask(final long withdrawalId, final String address, final long nowMs) throws SQLException {
+        if (!failures.containsKey(address) || !failures.get(address).isSearchNext()) {
+            questions.put(
+                    withdrawalId,
+                    new Question(address, nowMs, false, transfers.node().transactions(address)));
+        } else if (!isInFlight(Question::isSearch)) {
+            final long from = transfers
+                    .database()
+                    .byIndex(connection -> Sql.number(connection, EARLIER_BLOCK, transfers.chain(), withdrawalId));
+            questions.put(
+                    withdrawalId,
+                    new Question(address, nowMs, true, BlockSearch.start(transfers.node(), address, from)));
+        }
+    }
+
+    private boolean isInFlight(final Predicate<Question> which) {
+        return questions.values().stream().filter(which).anyMatch(question -> !question.answer()
+                .isDone());
     }
 
     private boolean mayAsk(final String address, final long nowMs) {
         return !failures.containsKey(address)
                 || nowMs >= failures.get(address).retryAtMs()
-                        && questions.values().stream()
-                                .noneMatch(question -> question.address().equals(address));
+                        && !isInFlight(question -> question.address().equals(address));
     }
 
     /** Only the first failure makes the node suspect. Checking it stops all payouts, and customers choose addresses. */
-    private void onFailure(final String address, final String message, final long nowMs) {
-        final int before = failures.containsKey(address) ? failures.get(address).count() : 0;
-        failures.put(address, new Failure(before + 1, nowMs + (retryMs << Math.min(before, MAX_DOUBLINGS)), message));
-        if (before == 0) {
+    private void onFailure(final Question question, final String message, final long nowMs) {
+        final Failure before = failures.getOrDefault(question.address(), Failure.NONE);
+        final long retryAtMs = nowMs + (retryMs << Math.min(before.count(), MAX_DOUBLINGS));
+        final boolean isSearchNext = before.count() > 0 && !question.isSearch();
+        final String doubt = question.isSearch() ? message : before.doubt();
+        failures.put(question.address(), new Failure(before.count() + 1, retryAtMs, isSearchNext, doubt));
+        if (before.count() == 0) {
             transfers.recheck(message);
         }
     }
@@ -106,7 +148,11 @@ final class PayoutHistory {
                 (Object) ids.toArray(String[]::new));
     }
 
-    private record Failure(int count, long retryAtMs, String message) {}
+    /** Its doubt is null until a search has failed too. */
+    private record Failure(int count, long retryAtMs, boolean isSearchNext, String doubt) {
+        static final Failure NONE = new Failure(0, 0, false, null);
+    }
 
-    private record Question(String address, long askedAtMs, CompletableFuture<List<NodeTransaction>> answer) {}
+    private record Question(
+            String address, long awaitedAtMs, boolean isSearch, CompletableFuture<List<NodeTransaction>> answer) {}
 }

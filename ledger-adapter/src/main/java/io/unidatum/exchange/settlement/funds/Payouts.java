@@ -16,11 +16,9 @@ import io.unidatum.exchange.settlement.TransferService.Payout;
 import io.unidatum.exchange.settlement.decoin.DecoinAddress;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,9 +45,6 @@ final class Payouts {
     private final TransferService transfers;
     private final ClusterCommands commands;
     private final PayoutHistory history;
-
-    /** A release counts only for these, and once: an older one may come from a backup, and have been paid since. */
-    private final Set<Long> heldSinceStart = new HashSet<>();
 
     private long nextMs;
     private long after;
@@ -95,8 +90,10 @@ final class Payouts {
         if (unpaid.isEmpty()) {
             commands.trouble(null);
         }
+        final boolean isPaused = !unpaid.isEmpty()
+                && transfers.database().byIndex(WithdrawalPauses::assets).contains("DEC");
         for (final Withdrawal withdrawal : unpaid) {
-            work += pay(withdrawal, nowMs);
+            work += pay(withdrawal, isPaused, nowMs);
         }
         if (unpaid.size() == PAGE) {
             after = unpaid.get(PAGE - 1).id();
@@ -113,7 +110,7 @@ final class Payouts {
         return work;
     }
 
-    private int pay(final Withdrawal withdrawal, final long nowMs) throws SQLException {
+    private int pay(final Withdrawal withdrawal, final boolean isPaused, final long nowMs) throws SQLException {
         if (!DecoinAddress.isValid(withdrawal.address())) {
             return fail(withdrawal, "not a DeCoin address: DEC or DECMS and 40 hex digits, lower case", nowMs);
         }
@@ -125,8 +122,16 @@ final class Payouts {
             return fail(withdrawal, hazard.get(), nowMs);
         }
         if (withdrawal.is(HeldItem.State.REJECTED)) {
-            heldSinceStart.remove(withdrawal.id());
-            return fail(withdrawal, "rejected by the operator", nowMs);
+            return isClear(withdrawal, nowMs)
+                    ? fail(withdrawal, "rejected by the operator", nowMs)
+                    : await(
+                            withdrawal,
+                            WaitReason.REFUND,
+                            "withdrawal " + withdrawal.id()
+                                    + " is not given back until the chain shows that it was not paid");
+        }
+        if (isPaused) {
+            return 0;
         }
         final long networkFee = Math.min(context.networkFee, withdrawal.fee());
         final OptionalInt payer = transfers.payer(withdrawal.account(), withdrawal.amount() + networkFee);
@@ -162,30 +167,24 @@ final class Payouts {
         return 1;
     }
 
-    /** Whether the chain, or else two operators, vouch that it has not been paid. */
+    /** Whether the chain shows that it has not been paid. No decision of operators replaces that. */
     private boolean isClear(final Withdrawal withdrawal, final long nowMs) throws SQLException {
-        if (withdrawal.is(HeldItem.State.RELEASED) && heldSinceStart.remove(withdrawal.id())) {
-            return true;
-        }
         if (history.isClear(withdrawal.id(), withdrawal.address(), nowMs)) {
-            heldSinceStart.remove(withdrawal.id());
             return !withdrawal.is(HeldItem.State.HELD)
                     || transfers.database().transact(connection -> HeldItems.clear(connection, withdrawal.item()));
         }
         final Optional<String> doubt = history.doubt(withdrawal.address());
         if (doubt.isEmpty()) {
             asking = true;
-        } else if (!heldSinceStart.contains(withdrawal.id())) {
+        } else if (withdrawal.hold() == null || withdrawal.is(HeldItem.State.RELEASED)) {
             transfers.database().transact(connection -> {
                 HeldItems.reopen(connection, withdrawal.item());
-                HeldItems.hold(
-                        connection,
-                        withdrawal.item(),
-                        "the address's history cannot be checked",
-                        doubt.get() + "; before deciding, make sure that the chain has no payment for this withdrawal");
+                HeldItems.hold(connection, withdrawal.item(), "the address's history cannot be checked", doubt.get());
                 return null;
             });
-            heldSinceStart.add(withdrawal.id());
+            if (withdrawal.is(HeldItem.State.RELEASED)) {
+                history.retry(withdrawal.address(), nowMs);
+            }
         }
         return false;
     }
@@ -212,9 +211,7 @@ final class Payouts {
     }
 
     private List<Withdrawal> unpaid(final Connection connection) throws SQLException {
-        if (WithdrawalPauses.assets(connection).contains("DEC")) {
-            return List.of();
-        }
+
         return Sql.list(
                 connection,
                 UNPAID,

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.settlement.funds;
 
 import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.settlement.decoin.DecoinAddress;
 import io.unidatum.exchange.settlement.decoin.NodeTransaction;
 import java.math.BigDecimal;
 import java.sql.Connection;
@@ -51,12 +52,14 @@ record ScanRecords(int chain, boolean takesMinted) {
     /** {@return accounts by deposit address, for those of the addresses that are some} */
     Map<String, Long> accounts(final Connection connection, final List<String> addresses) throws SQLException {
         final Map<String, Long> accounts = new HashMap<>();
-        if (!addresses.isEmpty()) {
+        // The node accepts any text as a recipient, even one that PostgreSQL refuses.
+        final String[] valid = addresses.stream().filter(DecoinAddress::isValid).toArray(String[]::new);
+        if (valid.length > 0) {
             Sql.each(
                     connection,
                     "SELECT address, account_id FROM deposit_addresses WHERE address = ANY (?)",
                     row -> accounts.put(row.getString(1), row.getLong(2)),
-                    (Object) addresses.toArray(String[]::new));
+                    (Object) valid);
         }
         return accounts;
     }

@@ -91,6 +91,9 @@ final class ChainView {
     }
 
     private void takeBlock(final JsonNode block) {
+        if (!block.path("transactions").isArray()) {
+            throw new CompletionException(new IllegalStateException("block " + nextHeight + " has an unknown shape"));
+        }
         if (lastHash != null && !lastHash.equals(block.path("previous_hash").asText())) {
             throw new CompletionException(new IllegalStateException("block " + nextHeight
                     + " of the node does not follow the block before, which the records have: it is another chain"));

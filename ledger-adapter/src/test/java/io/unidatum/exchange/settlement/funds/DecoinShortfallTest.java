@@ -28,12 +28,14 @@ class DecoinShortfallTest {
             exchange.requestWithdrawal(FundsHarness.FIRST, ScriptedExchange.DEC, FundsHarness.DEC, 0, address);
             harness.runUntil("screened", () -> harness.number("SELECT count(*) FROM withdrawal_checks") == 1);
             harness.runFor(200);
+            exchange.requestWithdrawal(FundsHarness.FIRST, ScriptedExchange.DEC, 1, 0, "DEC" + "0".repeat(40));
+            harness.runUntil("refunded", () -> exchange.ends() == 1);
             assertThat(harness.number("SELECT count(*) FROM settlement_transfers WHERE kind = 'payout'"))
                     .isZero();
 
             runs.release("ann");
             runs.release("ben");
-            harness.runUntil("paid", () -> exchange.ends() == 1);
+            harness.runUntil("paid", () -> exchange.ends() == 2);
             assertThat(harness.balance(address)).isEqualTo(FundsHarness.DEC);
         }
     }

@@ -212,6 +212,41 @@ class DepositTest {
         assertThat(harness.ledger(FIRST)).isEqualTo(111 * DEC);
     }
 
+    @Test
+    void shouldHoldABlockWithAnUnreadableDepositAndReadOn() throws Exception {
+        final String address = harness.depositAddress(FIRST);
+        harness.node().faults().rewriteBlocks(json -> json.replace("\"amount\":" + 7 * DEC, "\"amount\":\"seven\""));
+        harness.start();
+        harness.pay(address, 7 * DEC);
+        harness.pay(address, DEC);
+        runUntilCredited(1);
+        runUntilHeld();
+        assertThat(harness.ledger(FIRST)).isEqualTo(101 * DEC);
+
+        harness.crash();
+        harness.execute("UPDATE held_items SET attempts = 1000");
+        harness.node().faults().clear();
+        harness.start();
+        decide(State.RELEASED);
+        runUntilCredited(2);
+        assertThat(harness.ledger(FIRST)).isEqualTo(108 * DEC);
+        assertThat(harness.number("SELECT count(*) FROM held_items")).isZero();
+        assertThat(harness.number("SELECT sum(repeated) FROM chain_deposits")).isZero();
+    }
+
+    @Test
+    void shouldReadPastAStrangersRecipientThatPostgresRefuses() throws Exception {
+        final String address = harness.depositAddress(FIRST);
+        final String stranger = harness.outsider();
+        harness.node().faults().rewriteBlocks(json -> json.replace(stranger, "DEC\\u0000"));
+        harness.start();
+        harness.pay(stranger, DEC);
+        harness.pay(address, DEC);
+
+        runUntilCredited(1);
+        assertThat(harness.number("SELECT count(*) FROM held_items")).isZero();
+    }
+
     private void runUntilHeld() {
         harness.runUntil("held", () -> harness.number("SELECT count(*) FROM held_items_open") == 1);
     }

@@ -154,25 +154,49 @@ class WithdrawalTest {
     }
 
     @Test
-    void shouldHoldWithdrawalsToAnAddressWithoutAHistoryAndPayTheOthers() throws Exception {
+    void shouldNeitherPayNorRefundOnADecisionAloneWhileTheChainCannotBeChecked() throws Exception {
         final String unreadable = harness.outsider();
-        harness.node().faults().unreadableHistory(unreadable);
+        harness.node()
+                .faults()
+                .unreadableHistory(unreadable)
+                .rewriteBlocks(json -> json.replace(unreadable + "\",\"amount", unreadable + "\",\"value"));
+        harness.pay(unreadable, 10 * DEC);
         harness.start();
+        harness.runUntil("mined", () -> harness.balance(unreadable) > 0);
         final long released = exchange.requestWithdrawal(FIRST, ScriptedExchange.DEC, DEC, FEE, unreadable);
         final long rejected = exchange.requestWithdrawal(FIRST, ScriptedExchange.DEC, 2 * DEC, FEE, unreadable);
-        exchange.requestWithdrawal(FIRST, ScriptedExchange.DEC, 4 * DEC, FEE, unreadable);
-        exchange.requestWithdrawal(FIRST + 1, ScriptedExchange.DEC, DEC, FEE, harness.outsider());
-        runUntilEnded(1);
-        harness.runUntil("held", () -> harness.number("SELECT count(*) FROM held_items_open") == 3);
+        harness.runUntil("held", () -> harness.number("SELECT count(*) FROM held_items_open") == 2);
 
         final PayoutViews views = new PayoutViews(harness.dataSource(), FIRST);
         views.decide(released, HeldItem.State.RELEASED);
         views.decide(rejected, HeldItem.State.REJECTED);
+        exchange.requestWithdrawal(FIRST + 1, ScriptedExchange.DEC, DEC, FEE, harness.outsider());
+        runUntilEnded(1);
+        assertThat(views.withdrawal(released))
+                .containsEntry("reason", "held because the address's history cannot be checked");
+        assertThat(views.withdrawal(rejected)).containsEntry("reason", "waiting for proof that nothing was paid");
+
+        harness.node().faults().clear().unreadableHistory(unreadable);
+        views.decide(released, HeldItem.State.RELEASED);
         runUntilEnded(3);
-        assertThat(harness.balance(unreadable)).isEqualTo(DEC);
-        harness.node().faults().clear();
-        runUntilEnded(4);
-        assertThat(harness.balance(unreadable)).isEqualTo(5 * DEC);
+        assertThat(harness.balance(unreadable)).isEqualTo(11 * DEC);
+    }
+
+    /** The wallets' balances agree with the records here, so only the search can find the payment. */
+    @Test
+    void shouldFindAForgottenPayoutInTheBlocksIfTheHistoryIsUnreadable() throws Exception {
+        final String address = harness.outsider();
+        harness.start();
+        exchange.requestWithdrawal(FIRST, ScriptedExchange.DEC, DEC, FEE, address);
+        runUntilEnded(1);
+        harness.execute("UPDATE settlement_transfers SET tx_id = repeat('f', 64) WHERE kind = 'payout'");
+        harness.node().faults().unreadableHistory(address);
+
+        exchange.requestWithdrawal(FIRST, ScriptedExchange.DEC, DEC, FEE, address);
+
+        harness.runUntil("stopped", () -> "STOPPED".equals(harness.health().get("state")));
+        assertThat(harness.health().toString()).contains("a wallet has sent something to " + address);
+        assertThat(harness.balance(address)).isEqualTo(DEC);
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.unidatum.exchange.devnet;
 
+import java.util.function.UnaryOperator;
+
 /**
  * Switches that make a running development node misbehave, for tests and drills. Any thread; effective at once for
  * requests that arrive afterwards.
@@ -30,6 +32,7 @@ public final class DevnetFaults {
     private volatile boolean restart;
     private volatile int peers;
     private volatile String unreadable;
+    private volatile UnaryOperator<String> blockText = UnaryOperator.identity();
 
     DevnetFaults(final int transfersPerSecond) {
         this.transfersPerSecond = transfersPerSecond;
@@ -50,6 +53,12 @@ public final class DevnetFaults {
     /** Makes requests for one address's history fail, as a very long one does; null for none. */
     public DevnetFaults unreadableHistory(final String address) {
         unreadable = address;
+        return this;
+    }
+
+    /** Changes the JSON of each block that is served. */
+    public DevnetFaults rewriteBlocks(final UnaryOperator<String> change) {
+        blockText = change;
         return this;
     }
 
@@ -104,7 +113,8 @@ public final class DevnetFaults {
                 .answerDelayMs(0)
                 .mining(true)
                 .peers(0)
-                .unreadableHistory(null);
+                .unreadableHistory(null)
+                .rewriteBlocks(UnaryOperator.identity());
     }
 
     /** Takes the order to restart, once; returns true if there was one. For the node's own thread. */
@@ -115,6 +125,10 @@ public final class DevnetFaults {
             jammed = false;
         }
         return ordered;
+    }
+
+    String served(final String block) {
+        return blockText.apply(block);
     }
 
     boolean isUnreadable(final String address) {

@@ -3,6 +3,7 @@ package io.unidatum.exchange.devnet;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import io.unidatum.exchange.devnet.DevnetFaults.Fault;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -131,7 +132,9 @@ record NodeRoutes(Vertx vertx, NodeState state, DevnetFaults faults, NodePace pa
     }
 
     private void block(final RoutingContext ctx, final Optional<Block> block) {
-        final Optional<ObjectNode> found = block.map(value -> NodeJson.block(value, NodeState.VALIDATOR));
+        final Optional<JsonNode> found = block.map(
+                        value -> NodeJson.block(value, NodeState.VALIDATOR).toString())
+                .map(text -> JsonNodeFactory.instance.rawValueNode(new RawValue(faults.served(text))));
         answer(ctx, found.isPresent() ? OK : NOT_FOUND, found.orElse(NodeJson.detail("Block not found")));
     }
 
