@@ -6,8 +6,8 @@ import java.sql.SQLException;
 
 /**
  * Bounds what one account's failed payouts cost. The customer gets amount and fee back, but the exchange has paid the
- * gas. The vault also counts the amount against {@code hourly_limit}: it reads no chain, and if it believed reports of
- * failures, whoever controls the ledger could pay out without a limit.
+ * gas. The amount also counts against {@code hourly_limit} until the vault has verified the failure with the nodes,
+ * which it may not be able to reach.
  */
 final class FailedPayouts {
     private static final int MAX_PER_DAY = 3;

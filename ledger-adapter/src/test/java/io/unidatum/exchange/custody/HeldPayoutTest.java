@@ -40,7 +40,7 @@ class HeldPayoutTest extends PayingHarness {
         runUntil(HELD, "2");
         assertThat(views.withdrawal(released))
                 .containsEntry("reason", "held because earlier withdrawals have failed on the network");
-        withdrawAsBob(OTHER);
+        withdrawAsBob(ETH, "ETH", ONE);
         mineUntil(STATES, "3 3 3 3 3 3 3 3 1 1 2");
 
         views.decide(released, HeldItem.State.RELEASED);
@@ -50,16 +50,17 @@ class HeldPayoutTest extends PayingHarness {
     }
 
     @Test
+    void shouldGiveOthersTheHourlyLimitThatAFailedPayoutTook() throws Exception {
+        failInABlock(10_000 * ONE);
+
+        withdrawAsBob(USD, "USD", 10_000 * ONE);
+
+        mineUntil(STATES, "3 2");
+    }
+
+    @Test
     void shouldNotLetARefundUseUpTheHourlyLimitAgain() throws Exception {
-        anvil.call("evm_setAutomine", false);
-        withdraw(USD, 2_200 * ONE, OUTSIDE);
-        runUntil(SENT, "1");
-        final String code =
-                anvil.call("eth_getCode", EthereumDevnet.TOKEN, "latest").asText();
-        anvil.call("anvil_setCode", EthereumDevnet.TOKEN, "0x5f5ffd");
-        anvil.mine(1);
-        anvil.call("anvil_setCode", EthereumDevnet.TOKEN, code);
-        mineUntil(STATES, "3");
+        failInABlock(2_200 * ONE);
         withdraw(USD, 2_200 * ONE, OUTSIDE);
         runUntil(HELD, "1");
 
@@ -113,11 +114,24 @@ class HeldPayoutTest extends PayingHarness {
         assertThat(views.withdrawal(limited)).containsEntry("reason", WaitReason.SIGNATURE.text());
     }
 
-    private void withdrawAsBob(final String address) throws SQLException {
-        final long id = exchange.requestWithdrawal(BOB, ETH, ONE, 0, address);
+    private void failInABlock(final long dollars) throws Exception {
+        anvil.call("evm_setAutomine", false);
+        final long id = withdraw(USD, dollars, OUTSIDE);
+        runUntil(SENT, "1");
+        final String code =
+                anvil.call("eth_getCode", EthereumDevnet.TOKEN, "latest").asText();
+        anvil.call("anvil_setCode", EthereumDevnet.TOKEN, "0x5f5ffd");
+        anvil.mine(1);
+        anvil.call("anvil_setCode", EthereumDevnet.TOKEN, code);
+        mineUntil(STATES, "3");
+        vault.end(id);
+    }
+
+    private void withdrawAsBob(final int asset, final String name, final long amount) throws SQLException {
+        final long id = exchange.requestWithdrawal(BOB, asset, amount, 0, OTHER);
         final String timeNs = text("SELECT (extract(epoch FROM requested_at) * 1e9)::bigint FROM withdrawals"
                 + " WHERE withdrawal_id = " + id);
-        vault.request(new Payment.Withdrawal(id, BOB, ONE, Long.parseLong(timeNs)), "ETH", address);
+        vault.request(new Payment.Withdrawal(id, BOB, amount, Long.parseLong(timeNs)), name, OTHER);
         decide(id, "accepted");
     }
 }

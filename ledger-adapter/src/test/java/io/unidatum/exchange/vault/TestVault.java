@@ -2,6 +2,7 @@ package io.unidatum.exchange.vault;
 
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.Payment;
+import io.unidatum.exchange.network.ethereum.PaymentOutcome;
 import io.unidatum.exchange.network.keys.MasterSeed;
 import io.unidatum.exchange.runtime.StatusServer;
 import java.io.IOException;
@@ -23,7 +24,8 @@ public final class TestVault implements AutoCloseable {
 
     public TestVault(final MasterSeed seed, final NetworkSettings network, final Path signed) throws IOException {
         file = SignedFile.open(signed, 1_000);
-        final Vault vault = new Vault(seed, List.of(network), open, file, SystemEpochClock.INSTANCE);
+        final Vault vault =
+                new Vault(seed, List.of(network), open, file, PaymentOutcome::of, SystemEpochClock.INSTANCE);
         final AssetTotals totals = new AssetTotals(SystemEpochClock.INSTANCE);
         totals.begin(0);
         final StatementSigner statements =

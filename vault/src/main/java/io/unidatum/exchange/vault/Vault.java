@@ -29,6 +29,7 @@ final class Vault {
 
     private final Map<String, Signer> signers = new HashMap<>();
     private final WithdrawalRules rules;
+    private final HourlyLimits limits;
     private final SignedFile file;
     private final EpochClock clock;
 
@@ -43,10 +44,12 @@ final class Vault {
             final List<NetworkSettings> networks,
             final Map<Long, OpenWithdrawal> journal,
             final SignedFile file,
+            final HourlyLimits.Chain chain,
             final EpochClock clock) {
         this.file = file;
         this.clock = clock;
-        rules = new WithdrawalRules(networks, journal, file, clock);
+        rules = new WithdrawalRules(networks, journal, file);
+        limits = new HourlyLimits(file, rules::isOpen, chain, clock);
         for (final NetworkSettings network : networks) {
             if (network.payoutKey() == null) {
                 continue;
@@ -81,7 +84,7 @@ final class Vault {
             try {
                 final Optional<Payment> before = rules.signedFor(id);
                 if (before.isEmpty()) {
-                    outputs.add(rules.output(request.network, id, outputs));
+                    outputs.add(rules.output(request.network, id, outputs, limits));
                 } else if (!before.get().exists() || before.get().network().equals(request.network)) {
                     return before.get();
                 } else {

@@ -2,6 +2,7 @@ package io.unidatum.exchange.vault;
 
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
+import io.unidatum.exchange.network.ethereum.PaymentOutcome;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.FactMetrics;
 import io.unidatum.exchange.runtime.Metrics;
@@ -44,7 +45,8 @@ public final class VaultServer implements AutoCloseable {
         ctx.restNs = REST_NS;
         driver = ClientDriver.launch(ctx);
         withdrawals = new OpenWithdrawals(context.members, driver.aeronDirectoryName(), context.ownHost);
-        vault = new Vault(context.seed, context.networks, withdrawals.all(), file, SystemEpochClock.INSTANCE);
+        vault = new Vault(
+                context.seed, context.networks, withdrawals.all(), file, PaymentOutcome::of, SystemEpochClock.INSTANCE);
         final SignedCopy copy = context.standby == null
                 ? null
                 : new SignedCopy(context.file, vault, context.standby.toString(), context.secret);

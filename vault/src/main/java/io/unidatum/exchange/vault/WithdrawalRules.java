@@ -5,22 +5,15 @@ import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.Payment;
 import io.unidatum.exchange.network.Payment.Output;
 import io.unidatum.exchange.network.address.Destination;
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.agrona.concurrent.EpochClock;
 
 /** Whom the vault pays: the journal says to which address and how much, the operator how much in an hour. */
-record WithdrawalRules(
-        List<NetworkSettings> networks, Map<Long, OpenWithdrawal> journal, SignedFile file, EpochClock clock) {
-    private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
-    private static final int SCALE = 8;
-
+record WithdrawalRules(List<NetworkSettings> networks, Map<Long, OpenWithdrawal> journal, SignedFile file) {
     /** Not the generated one: the networks' URLs can hold passwords. */
     @Override
     public String toString() {
@@ -72,7 +65,8 @@ record WithdrawalRules(
      *
      * @param besides what else leaves by the same payment.
      */
-    Output output(final String networkName, final long id, final List<Output> besides) throws Refusal {
+    Output output(final String networkName, final long id, final List<Output> besides, final HourlyLimits limits)
+            throws Refusal {
         final OpenWithdrawal open = open(id);
         final Destination destination = Destination.parse(open.address());
         final NetworkSettings network = destination.among(networks, open.asset());
@@ -89,18 +83,10 @@ record WithdrawalRules(
                         .orElseThrow(() -> new Refusal(asset.asset() + " has fewer decimals on " + networkName)),
                 open.withdrawal(),
                 false);
-        if (asset.hourlyLimit() != null) {
-            final Stream<Output> earlier =
-                    file.from(networkName, clock.time() - HOUR_MS).flatMap(payment -> payment.outputs().stream());
-            final BigDecimal sum = Stream.concat(earlier, Stream.concat(besides.stream(), Stream.of(output)))
-                    .filter(each -> each.withdrawal() != null && each.asset().equals(asset.asset()))
-                    .map(each -> BigDecimal.valueOf(each.withdrawal().amount(), SCALE))
-                    .reduce(BigDecimal.ZERO, BigDecimal::add);
-            if (sum.compareTo(asset.hourlyLimit()) > 0) {
-                throw new Refusal("more than hourly_limit, "
-                        + asset.hourlyLimit().toPlainString() + " " + asset.asset() + ", would leave within an hour");
-            }
-        }
+        limits.allow(
+                network,
+                asset,
+                Stream.concat(besides.stream(), Stream.of(output)).toList());
         return output;
     }
 

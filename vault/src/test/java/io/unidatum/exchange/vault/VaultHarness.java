@@ -5,6 +5,7 @@ import io.unidatum.exchange.network.Payment;
 import io.unidatum.exchange.network.PaymentRequest;
 import io.unidatum.exchange.network.Price;
 import io.unidatum.exchange.network.TestNetwork;
+import io.unidatum.exchange.network.ethereum.PaymentOutcome;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -30,12 +31,15 @@ abstract class VaultHarness {
     SignedFile file;
     Vault vault;
 
+    /** What the nodes report of every payment. */
+    volatile PaymentOutcome outcome = PaymentOutcome.UNKNOWN;
+
     abstract List<NetworkSettings> networks();
 
     @BeforeEach
     final void open() throws IOException {
         file = SignedFile.open(folder.resolve("signed"), nowMs);
-        vault = new Vault(TestNetwork.SEED, networks(), journal, file, () -> nowMs);
+        vault = new Vault(TestNetwork.SEED, networks(), journal, file, (network, payment) -> outcome, () -> nowMs);
     }
 
     @AfterEach

@@ -2,6 +2,7 @@ package io.unidatum.exchange.vault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.Payment;
@@ -9,6 +10,7 @@ import io.unidatum.exchange.network.PaymentRequest;
 import io.unidatum.exchange.network.Price;
 import io.unidatum.exchange.network.TestNetwork;
 import io.unidatum.exchange.network.address.Addresses;
+import io.unidatum.exchange.network.ethereum.PaymentOutcome;
 import io.unidatum.exchange.network.file.NetworkFile;
 import io.unidatum.exchange.network.keys.MasterSeed;
 import java.math.BigInteger;
@@ -122,6 +124,25 @@ class VaultTest extends VaultHarness {
     }
 
     @Test
+    void shouldDiscountRevertedPayoutsByAtMostOneLimit() throws Exception {
+        outcome = PaymentOutcome.REVERTED;
+        request(1, "USD", 10_000 * ONE, OUTSIDE);
+        request(2, "USD", 5_000 * ONE, OUTSIDE);
+        request(3, "USD", 5_000 * ONE, OUTSIDE);
+        request(4, "USD", ONE, OUTSIDE);
+        vault.pay(asking(PRICE, 1L));
+        journal.remove(1L);
+        assertRefused(2, "more than hourly_limit");
+        awaitPayment(2);
+        journal.remove(2L);
+
+        // The vault looks both payments up anew, the larger one first.
+        restart();
+        awaitPayment(3);
+        assertRefused(4, "more than hourly_limit");
+    }
+
+    @Test
     void shouldMoveMoneyOnlyToOwnAddresses() throws Exception {
         final PaymentRequest request = asking(PRICE);
         request.asset = "ETH";
@@ -202,8 +223,19 @@ class VaultTest extends VaultHarness {
 
     @Test
     void shouldNotBeginWithAnotherSeed() {
-        assertThatThrownBy(() -> new Vault(MasterSeed.of(new byte[32]), networks(), journal, file, () -> nowMs))
+        assertThatThrownBy(() -> new Vault(
+                        MasterSeed.of(new byte[32]),
+                        networks(),
+                        journal,
+                        file,
+                        (network, payment) -> outcome,
+                        () -> nowMs))
                 .hasMessageContaining("the seed is not that of ethereum");
+    }
+
+    private void awaitPayment(final long withdrawal) {
+        await().ignoreException(Refusal.class)
+                .until(() -> vault.pay(asking(PRICE, withdrawal)).exists());
     }
 
     private void assertRefused(final long withdrawal, final String why) {
