@@ -6,12 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.unidatum.exchange.network.Btcd;
 import io.unidatum.exchange.network.TestNetwork;
 import io.unidatum.exchange.network.address.Addresses;
+import io.unidatum.exchange.network.bitcoin.BitcoinChain;
+import io.unidatum.exchange.network.bitcoin.BitcoinTransfer;
+import io.unidatum.exchange.settlement.reconciliation.GuardedRuns;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -190,6 +195,32 @@ class BitcoinTest extends NetworkHarness {
     }
 
     @Test
+    void shouldPauseOnlyOnceCoinsHaveLeftWithoutAWithdrawal() throws Exception {
+        final GuardedRuns runs = new GuardedRuns(dataSource, false);
+        execute("INSERT INTO balances VALUES (%d, %d, %d, 0, 1)".formatted(ALICE, BTC, 20 * ONE));
+        btcd.pay(address(BOB), 3 * ONE);
+        btcd.mine(2);
+        runUntil(DEPOSITS, "credited");
+        withdraw(BTC, 5 * ONE, OUTSIDE);
+        runUntil(SENT, "1");
+        assertThat(pausedAfterTwoRuns(runs)).as("with a payment in the pool").isEmpty();
+        btcd.mine(1);
+        assertThat(pausedAfterTwoRuns(runs)).as("with a payment in a block").isEmpty();
+
+        spendBobsCoinElsewhere(3 * ONE);
+        btcd.mine(1);
+        assertThat(pausedAfterTwoRuns(runs)).containsExactly("BTC");
+        withdraw(BTC, ONE, TAPROOT);
+        runUntil(STATES, "2 1");
+        runFor(3);
+        assertThat(text(SENT)).isEqualTo("1");
+
+        runs.release("ann");
+        runs.release("ben");
+        runUntil(SENT, "2");
+    }
+
+    @Test
     void shouldNotPayWithACoinThatOnlyPostgresHas() throws Exception {
         execute("UPDATE network_coins SET units = units + 1");
         withdraw(BTC, ONE, OUTSIDE);
@@ -261,6 +292,25 @@ class BitcoinTest extends NetworkHarness {
         assertThat(balance(BOB, BTC)).isEqualTo(deposited);
         assertThat(btcd.received(Integer.MAX_VALUE)).containsAllEntriesOf(owed);
         assertReconciled();
+    }
+
+    private Set<String> pausedAfterTwoRuns(final GuardedRuns runs) throws Exception {
+        reconcile(false);
+        runs.run(List.of(settings), Set.of(settings.name()));
+        runs.run(List.of(settings), Set.of(settings.name()));
+        return runs.paused();
+    }
+
+    private void spendBobsCoinElsewhere(final long units) throws Exception {
+        final BitcoinTransfer.Input coin = new BitcoinTransfer.Input(
+                text("SELECT coin_id FROM network_coins WHERE account_id = " + BOB),
+                units,
+                settings.keys(TestNetwork.SEED).deposits().descend(0, (int) BOB).secret());
+        final BitcoinTransfer.Output output = new BitcoinTransfer.Output(OUTSIDE, units - 1_000);
+        new Nodes(settings)
+                .first()
+                .post(BitcoinTransfer.sign(List.of(coin), List.of(output), BitcoinChain.REGTEST)
+                        .raw());
     }
 
     private void addCoin(final long units) throws Exception {
