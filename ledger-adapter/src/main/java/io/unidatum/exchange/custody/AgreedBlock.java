@@ -58,7 +58,10 @@ record AgreedBlock(
             }
             version.doubts().forEach(doubt -> doubts.putIfAbsent(doubt.transaction(), doubt.reason()));
         }
-        final Votes<Change> changes = Votes.of(versions, version -> sums(version.changes(), isOurs));
+        final Map<String, Change> fees = lowestFees(versions, wallets);
+        final Votes<Change> changes = Votes.of(versions, version -> sums(version.changes(), isOurs).stream()
+                .map(change -> change.isFee() ? fees.getOrDefault(change.transaction(), change) : change)
+                .toList());
         final Set<List<String>> senders = Stream.concat(changes.unanimous().stream(), changes.others().stream())
                 .filter(Change::isFee)
                 .map(fee -> List.of(fee.transaction(), fee.address()))
@@ -100,6 +103,16 @@ record AgreedBlock(
                         .filter(each -> ids.contains(each.transaction()))
                         .toList(),
                 remaining);
+    }
+
+    /** The wallets' fees by transaction. A node that cannot serve a large receipt gives only an upper bound. */
+    private static Map<String, Change> lowestFees(final List<Block> versions, final List<String> wallets) {
+        return versions.stream()
+                .flatMap(version -> version.changes().stream())
+                .filter(change -> change.isFee() && wallets.contains(change.address()))
+                .collect(Collectors.toMap(
+                        Change::transaction, fee -> fee, BinaryOperator.minBy(Comparator.comparing(fee -> fee.units()
+                                .abs()))));
     }
 
     /** Adds up the parts of a payment, whose order and number may differ between tracers. */

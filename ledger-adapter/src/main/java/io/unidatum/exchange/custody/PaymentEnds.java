@@ -169,7 +169,7 @@ final class PaymentEnds {
         final Predicate<Block> pays = block -> block.pays(id, output.address(), output.asset());
         final boolean isPaid = session.nodes().confirm(mined.height(), true, pays);
         if (!isPaid
-                && !session.nodes().confirm(mined.height(), true, pays.negate().and(block -> block.has(id)))) {
+                && !session.nodes().confirm(mined.height(), true, pays.negate().and(block -> block.hasOutcome(id)))) {
             session.waits(id, "the nodes do not confirm what " + id + " did in block " + mined.height());
             return false;
         }

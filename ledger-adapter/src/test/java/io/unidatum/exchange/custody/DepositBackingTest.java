@@ -40,6 +40,17 @@ class DepositBackingTest extends PayingHarness {
         runUntil(() -> watch.health().get("status"), "UP");
     }
 
+    /** Writing to storage before it self-destructs makes anvil 1.7.1 trace a frame without recipient or value. */
+    @Test
+    void shouldCreditAContractWhoseSelfDestructIsTracedAsBlank() throws Exception {
+        anvil.call("anvil_setCode", OUTSIDE, "0x5f5f5f5f3473" + address(ALICE).substring(2) + "5af1" + "5f55" + "30ff");
+        anvil.send(OUTSIDE, ETHER, "");
+        reconcile(false);
+
+        assertThat(text("SELECT reason FROM network_doubts")).isNull();
+        mineUntil(() -> shown(ALICE), List.of("credited 1"));
+    }
+
     @Test
     void shouldBlameTheTracedOneOfTwoDepositsInABlock() throws Exception {
         anvil.call("evm_setAutomine", false);

@@ -27,6 +27,12 @@ public record Block(
         return changes.stream().anyMatch(change -> change.transaction().equals(transaction));
     }
 
+    /** Whether the node has reported a transaction's outcome, so that a payment that is missing has not happened. */
+    public boolean hasOutcome(final String transaction) {
+        return has(transaction)
+                && doubts.stream().noneMatch(doubt -> doubt.transaction().equals(transaction) && !doubt.hasReceipt());
+    }
+
     /** Whether a transaction has brought an address some of an asset. Its success alone does not say so. */
     public boolean pays(final String transaction, final String address, final String asset) {
         return changes.stream()

@@ -28,12 +28,16 @@ record BlockBody(
         Map<String, Transaction> transactions,
         List<Withdrawal> withdrawals) {
     private static final Set<String> HEADER = Set.of("number", "hash", "parentHash", "gasUsed");
-    private static final Set<String> TRANSACTION = Set.of("hash", "from", "to", "value");
+    private static final Set<String> TRANSACTION = Set.of("hash", "from", "to", "value", "gas", "gasPrice");
     private static final Set<String> WITHDRAWAL = Set.of("index", "address", "amount");
     private static final BigInteger GWEI = BigInteger.TEN.pow(9);
 
-    /** A transaction, whose recipient is null if it creates a contract. */
-    record Transaction(String id, String from, String to, BigInteger value) {
+    /**
+     * A transaction, whose recipient is null if it creates a contract.
+     *
+     * @param maxFee its fee if it has used all of its gas; 0 if the node does not say.
+     */
+    record Transaction(String id, String from, String to, BigInteger value, BigInteger maxFee) {
         static Transaction read(final JsonParser parser) throws IOException {
             return of(Fields.read(parser, TRANSACTION));
         }
@@ -43,7 +47,8 @@ record BlockBody(
                     fields.word("hash"),
                     fields.address("from"),
                     fields.has("to") ? fields.address("to") : null,
-                    fields.number("value"));
+                    fields.number("value"),
+                    fields.numberOrZero("gas").multiply(fields.numberOrZero("gasPrice")));
         }
     }
 

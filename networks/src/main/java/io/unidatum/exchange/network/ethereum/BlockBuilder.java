@@ -36,6 +36,10 @@ final class BlockBuilder {
         ether = settings.coin().asset();
     }
 
+    boolean isFromWallet(final BlockBody.Transaction transaction) {
+        return wallets.contains(address(transaction.from()));
+    }
+
     void addFee(final BlockBody.Transaction transaction, final BigInteger fee) {
         changes.add(new Change(transaction.id(), address(transaction.from()), ether, fee.negate(), true));
     }
@@ -54,6 +58,7 @@ final class BlockBuilder {
             // Wallets have no code and make no calls, but a faulty tracer can repeat their payment as one.
             trace.inner().stream()
                     .filter(movement -> !wallets.contains(address(movement.from())))
+                    .filter(movement -> !mayInflateTheReserve(movement))
                     .forEach(movement -> add(transaction.id(), ether, movement));
         }
     }
@@ -77,6 +82,15 @@ final class BlockBuilder {
         final List<Arrival> arrivals = new ArrayList<>();
         sums.forEach((key, units) -> arrivals.add(new Arrival(key.transaction(), key.address(), key.asset(), units)));
         return new Block(body.height(), body.hash(), body.parent(), arrivals, changes, List.of(), Map.of(), doubts);
+    }
+
+    /**
+     * Tracers have invented such payments, and unlike a deposit, the reserve is not checked against a balance. If the
+     * payment is real, reconciliation notes it as a surplus.
+     */
+    private boolean mayInflateTheReserve(final Movement movement) {
+        return movement.isSelfDestruct()
+                && (wallets.contains(address(movement.to())) || movement.to().equalsIgnoreCase(settings.coldAddress()));
     }
 
     private void add(final String id, final String asset, final Movement movement) {

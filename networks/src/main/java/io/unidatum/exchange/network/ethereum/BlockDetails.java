@@ -9,6 +9,7 @@ import io.unidatum.exchange.network.ethereum.BlockBody.Transaction;
 import io.unidatum.exchange.network.ethereum.CallTraces.Trace;
 import io.unidatum.exchange.network.ethereum.Receipts.Receipt;
 import io.unidatum.exchange.network.ethereum.Receipts.TokenTransfer;
+import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -123,6 +124,8 @@ final class BlockDetails {
                 block.addDoubt(id, null, false, "the node at " + node.place() + " does not report it in a known form");
             } else if (receipts.containsKey(id)) {
                 add(block, transaction, receipts.get(id));
+            } else if (block.isFromWallet(transaction) && hasPaidWithALargeReceipt(transaction)) {
+                addPayout(block, transaction);
             } else {
                 addWithoutReceipt(block, transaction);
             }
@@ -143,7 +146,29 @@ final class BlockDetails {
         }
     }
 
-    /** Logs and trace tell everything but the fee. Only strangers' transactions have receipts that are too large. */
+    /** Only events make a receipt large, and a transaction that fails has none. */
+    private boolean hasPaidWithALargeReceipt(final Transaction transaction) {
+        final String id = transaction.id();
+        return receiptFailures.get(id).isTooLarge()
+                && (!traces.containsKey(id) || traces.get(id).succeeded())
+                && (transaction.value().signum() > 0 || logs != null && logs.containsKey(id));
+    }
+
+    /** The recipient chooses the size of a payout's receipt. Without it, the highest possible fee is booked. */
+    private void addPayout(final BlockBuilder block, final Transaction transaction) {
+        final String id = transaction.id();
+        final List<TokenTransfer> transfers = logs == null ? List.of() : logs.getOrDefault(id, List.of());
+        add(block, transaction, new Receipt(id, body.hash(), true, BigInteger.ZERO, transaction.maxFee(), transfers));
+        if (logs == null) {
+            block.addDoubt(
+                    id,
+                    transaction,
+                    true,
+                    "its events are unknown: " + receiptFailures.get(id).getMessage());
+        }
+    }
+
+    /** Logs and trace tell everything but the fee, which matters only in the exchange's own transactions. */
     private void addWithoutReceipt(final BlockBuilder block, final Transaction transaction) {
         final String id = transaction.id();
         final Trace trace = traces.get(id);
@@ -156,7 +181,7 @@ final class BlockDetails {
         final boolean knowsEther =
                 trace != null || !isTraced && transaction.value().signum() == 0;
         final NodeException failure = receiptFailures.get(id);
-        if (logs == null || !knowsEther || !failure.isTooLarge()) {
+        if (logs == null || !knowsEther || !failure.isTooLarge() || block.isFromWallet(transaction)) {
             block.addDoubt(id, transaction, false, "it has no usable receipt: " + failure.getMessage());
         }
     }

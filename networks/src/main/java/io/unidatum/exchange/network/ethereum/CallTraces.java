@@ -137,16 +137,25 @@ final class CallTraces {
             }
         }
 
+        /** The tracer of anvil 1.7.1 leaves the frame blank if a contract that names itself has moved nothing. */
+        private boolean isBlankSelfDestruct() {
+            return "selfdestruct".equals(fields.text("type"))
+                    && fields.text("from").matches("0x0{40}")
+                    && !fields.has("to")
+                    && !fields.has("value");
+        }
+
         /** Returns false if it is unclear what the call moved. */
         private boolean addMovement(final List<Movement> movements) {
             final String type = fields.text("type");
-            if (OTHERS.contains(type) || "0x0".equals(fields.text("value"))) {
+            if (OTHERS.contains(type) || "0x0".equals(fields.text("value")) || isBlankSelfDestruct()) {
                 return true;
             }
             try {
                 final BigInteger value = fields.number("value");
                 if (value.signum() > 0) {
-                    movements.add(new Movement(fields.address("from"), fields.address("to"), value));
+                    movements.add(new Movement(
+                            fields.address("from"), fields.address("to"), value, "selfdestruct".equals(type)));
                 }
                 return CARRIERS.contains(type);
             } catch (final NodeException ex) {

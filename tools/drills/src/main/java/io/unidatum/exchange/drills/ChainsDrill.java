@@ -174,6 +174,7 @@ final class ChainsDrill implements AutoCloseable {
     private void unpause(final AwkwardDeposits awkward) throws IOException, SQLException {
         awkward.unpause();
         database.execute("UPDATE held_items SET attempts = 1 WHERE kind = 'deposit'");
+        database.execute("UPDATE network_doubts SET attempts = 0, retry_at = now()");
     }
 
     /** One of the nodes has a quirk until the next fault has passed. */

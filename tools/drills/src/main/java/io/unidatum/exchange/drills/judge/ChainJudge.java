@@ -73,7 +73,12 @@ public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration
         final Database database = new Database(exchange);
         final Map<String, Long> credited = new HashMap<>();
         database.pairs(SUMS.formatted(sequence)).forEach((key, sum) -> credited.put(key, Long.valueOf(sum)));
-        return balances.violations(targets, credited, database.pairs(HELD).keySet());
+        final List<String> wrong = new ArrayList<>(
+                balances.violations(targets, credited, database.pairs(HELD).keySet()));
+        // The nodes are sound again, so a transaction that stays set aside is one that the exchange cannot read.
+        database.pairs("SELECT block_height, reason FROM network_doubts")
+                .forEach((height, reason) -> wrong.add("block " + height + " is still set aside, since " + reason));
+        return wrong;
     }
 
     /** A pause takes two reconciliations, so two more have to finish before its absence means anything. */
