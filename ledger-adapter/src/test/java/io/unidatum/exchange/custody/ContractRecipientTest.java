@@ -12,8 +12,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Contracts that are paid by the wallets, or pay them, can neither stop a network nor falsify its books. */
 class ContractRecipientTest extends PayingHarness {
     private static final String EMITS_8_KB = "0x6120005fa0";
+    private static final String FAILS_IF_THE_CALL_DID = "5860060157fe5b";
     private static final String MINTS_A_TOKEN = "0x6340c10f195f52" + "30602052" + "6007604052" + "5f5f6044601c5f73"
-            + EthereumDevnet.TOKEN.substring(2) + "5af1";
+            + EthereumDevnet.TOKEN.substring(2) + "5af1" + FAILS_IF_THE_CALL_DID;
 
     @ParameterizedTest(name = "traces: {0}")
     @ValueSource(booleans = {true, false})
@@ -47,6 +48,7 @@ class ContractRecipientTest extends PayingHarness {
             anvil.call("anvil_setCode", OUTSIDE, MINTS_A_TOKEN);
             withdraw(ETH, ONE, OUTSIDE);
             runUntil("SELECT count(*) FROM network_flows WHERE paid > 0", "1");
+            assertThat(anvil.balance(OUTSIDE, true)).isPositive();
 
             node.lie("eth_get.*Receipts?", ".+", "{\"error\":{\"code\":-32603,\"message\":\"internal error\"}}");
             anvil.mine(1);
