@@ -248,6 +248,8 @@ paths:
                 client_order_id: {type: string, maxLength: 36, description: "Your own id for the limit order: printable ASCII, unique among your open orders"}
                 stop_client_order_id: {type: string, maxLength: 36, description: "Your own id for an OCO's stop order"}
                 reject_if_triggered: {type: boolean, description: "WOULD_TRIGGER instead of triggering at once if the last price has reached stop_price"}
+                persistent: {type: boolean, description: "Recommended for a stop that protects a holding: it stays open until it is filled, shrinks as its take profit fills, and outlasts a cancel of the take profit. Only for stops"}
+                keep_on_disconnect: {type: boolean, description: "Cancel-on-disconnect leaves the order open"}
       responses:
         "201": {$ref: "#/components/responses/OrderPair"}
         default: {$ref: "#/components/responses/Error"}
@@ -1430,6 +1432,8 @@ components:
         self_trade_prevention: {$ref: "#/components/schemas/SelfTradePrevention"}
         client_order_id: {type: string, maxLength: 36, description: "Your own id for the order: printable ASCII, unique among your open orders"}
         reject_if_triggered: {type: boolean, description: "WOULD_TRIGGER instead of triggering at once if the last price has reached stop_price"}
+        persistent: {type: boolean, description: "Recommended for a stop that protects a holding: it stays open until it is filled, shrinks as its take profit fills, and outlasts a cancel of the take profit. Only for stops"}
+        keep_on_disconnect: {type: boolean, description: "Cancel-on-disconnect leaves the order open"}
         take_profit: {$ref: "#/components/schemas/Exit"}
         stop_loss: {$ref: "#/components/schemas/Exit"}
     Exit:
@@ -1437,11 +1441,15 @@ components:
       description: >-
         An order of the other side that wakes up as the entry fills, for as much as has filled. A stop_loss needs
         stop_price; a take_profit with price alone is a limit order. With stop_price and no price it becomes a market
-        order. Not in a batch.
+        order. Not in a batch. The entry's reject_if_triggered and keep_on_disconnect apply to it too. Its
+        self_trade_prevention defaults to the one given for the entry, else to cancel_oldest for a stop_loss.
       properties:
         price: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "The exit's limit price, in the quote asset"}
         stop_price: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "The exit triggers when the last trade price reaches this price, in the quote asset"}
         client_order_id: {type: string, maxLength: 36, description: "Your own id for the exit"}
+        self_trade_prevention: {$ref: "#/components/schemas/SelfTradePrevention"}
+        persistent: {type: boolean, description: "Recommended for a stop that protects a holding: it stays open until it is filled, shrinks as its take profit fills, and outlasts a cancel of the take profit. Only for stops"}
+        keep_on_disconnect: {type: boolean, description: "Cancel-on-disconnect leaves the order open"}
     Amendment:
       type: object
       properties:
@@ -1477,6 +1485,8 @@ components:
         list_type: {type: string, enum: [bracket, oto, oco]}
         entry_order_id: {type: string, description: Of an exit}
         waiting_for_entry: {type: boolean, description: "True while an exit's entry has not woken it up"}
+        persistent: {type: boolean, description: "True for a stop that outlasts its take profit"}
+        keep_on_disconnect: {type: boolean, description: "Cancel-on-disconnect leaves the order open"}
         exits: {type: array, items: {$ref: "#/components/schemas/Order"}, description: Only in the response to a new order with exits}
         mass_quote: {type: boolean}
         waiting_for_trigger: {type: boolean}
@@ -1704,6 +1714,8 @@ components:
         self_trade_prevention: {$ref: "#/components/schemas/SelfTradePrevention"}
         stop_client_order_id: {type: string, maxLength: 36, description: "Your own id for an OCO's stop order"}
         reject_if_triggered: {type: boolean, description: "WOULD_TRIGGER instead of triggering at once if the last price has reached stop_price"}
+        persistent: {type: boolean, description: "Recommended for a stop that protects a holding: it stays open until it is filled, shrinks as its take profit fills, and outlasts a cancel of the take profit. Only for stops"}
+        keep_on_disconnect: {type: boolean, description: "Cancel-on-disconnect leaves the order open"}
     OrderPair:
       type: object
       required: [orders, sequence]

@@ -296,6 +296,8 @@
       <field name="Account" required="N"/>
       <field name="HandlInst" required="N"/>
       <field name="RejectIfTriggered" required="N"/>
+      <field name="Persistent" required="N"/>
+      <field name="KeepOnDisconnect" required="N"/>
     </component>
   </components>
   <fields>
@@ -524,6 +526,8 @@
     <field number="25101" name="CancelOnDisconnect" type="BOOLEAN"/>
     <field number="25102" name="GracePeriod" type="INT"/>
     <field number="25103" name="RejectIfTriggered" type="BOOLEAN"/>
+    <field number="25104" name="Persistent" type="BOOLEAN"/>
+    <field number="25105" name="KeepOnDisconnect" type="BOOLEAN"/>
     <field number="25201" name="NoFurtherKeys" type="NUMINGROUP"/>
     <field number="25202" name="FurtherKey" type="STRING"/>
     <field number="25203" name="FurtherSignature" type="STRING"/>

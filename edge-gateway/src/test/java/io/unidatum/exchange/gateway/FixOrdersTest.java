@@ -308,6 +308,26 @@ class FixOrdersTest {
     }
 
     @Test
+    void shouldMoveAPersistentStopAndCancelItWithItsList() {
+        trader.send(
+                "E",
+                "25014=keep1|1385=1",
+                "11=keep2|55=DEC53USD|54=2|40=2|38=1|44=900",
+                "11=keep3|55=DEC53USD|54=2|40=3|38=1|99=2|25104=Y|25105=Y");
+        final String stop = "/api/v1/orders/" + FixTrader.text(trader.report("keep3", '0'), 37);
+        assertThat(rest.as(ACCOUNT).get(stop).text("keep_on_disconnect")).isEqualTo("true");
+
+        trader.send("G", "11=keep4|41=keep3|55=DEC53USD|54=2|40=3|38=1|99=3");
+        trader.report("keep4", '5');
+        assertThat(rest.as(ACCOUNT).get(stop).text("stop_price")).isEqualTo("3");
+        trader.send("F", "11=keep5|25015=keep1|55=DEC53USD");
+
+        final Message ended =
+                trader.await(message -> FixTrader.text(message, 429).equals("5"));
+        assertThat(fields(ended, 25014, 431)).containsExactly("keep1", "6");
+    }
+
+    @Test
     void shouldTakeExitsOverRestAndListsOverTheSpotApi() {
         final RestClient buyer = rest.as(53007);
         final String entry = """

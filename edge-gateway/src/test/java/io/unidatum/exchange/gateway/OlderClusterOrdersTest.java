@@ -73,6 +73,11 @@ class OlderClusterOrdersTest {
                 }
                 assertThat(trader.put(ORDERS + "/" + id, "{\"price\":0.000009}").code())
                         .isEqualTo("ORDER_TOO_SMALL");
+
+                final String stop = """
+                        {"symbol":"DEC/USD","side":"sell","type":"stop","quantity":1,"stop_price":95,
+                        "persistent":true}""";
+                assertThat(trader.post(ORDERS, stop).code()).isEqualTo("UNSUPPORTED");
             }
         }
     }

@@ -33,7 +33,7 @@ class BookHistoryTest implements JournalHandler, MarketListener {
     void booksAreTheStateMachinesAfterEveryCommand() {
         Property.tries(30).check(seeds(), seed -> {
             final BookHistoryTest follower = new BookHistoryTest();
-            final RandomHistory history = new RandomHistory(seed, EncodingVersions.LISTS_AND_LIMITS, follower::append);
+            final RandomHistory history = new RandomHistory(seed, EncodingVersions.LASTING_STOPS, follower::append);
             follower.deliverFrom(0);
             for (int i = 0; i < COMMANDS; i++) {
                 final int known = follower.journal.size();
@@ -48,7 +48,7 @@ class BookHistoryTest implements JournalHandler, MarketListener {
     void booksFromAnImageInTheMiddleAreThoseOfTheWholeJournal() {
         Property.tries(20).check(seeds(), seed -> {
             final BookHistoryTest follower = new BookHistoryTest();
-            final RandomHistory history = new RandomHistory(seed, EncodingVersions.LISTS_AND_LIMITS, follower::append);
+            final RandomHistory history = new RandomHistory(seed, EncodingVersions.LASTING_STOPS, follower::append);
             history.run(new Random(seed).nextInt(COMMANDS));
             final ImageLoader loader = new ImageLoader(() -> new Markets(follower));
             history.machine().takeSnapshot((buffer, offset, length) -> {

@@ -124,6 +124,7 @@ final class OrderAsOf {
                 details.terms(),
                 OrderTypes.isConditional(latest.type()) && !wasTriggered,
                 wasTriggered ? details.triggeredNs() : 0,
-                isPending);
+                isPending,
+                details.exitOptions());
     }
 }

@@ -73,7 +73,8 @@ public final class RejectTable {
                         400,
                         reason,
                         "stop_price must be a multiple of tick_size. It can be amended only while the order "
-                                + "waits for its trigger, and not for trailing stops");
+                                + "waits, and not for trailing stops; a triggered stop-loss takes only one that the "
+                                + "last price has reached");
             case INVALID_DISPLAY_QUANTITY ->
                 of(
                         400,
@@ -94,7 +95,11 @@ public final class RejectTable {
                         reason,
                         "trailing_offset must be a multiple of tick_size, and the resulting trigger price above 0");
             case INVALID_OCO ->
-                of(400, reason, "a sell's price must be above its stop_price, a buy's below: swap or change them");
+                of(
+                        400,
+                        reason,
+                        "a sell's price must be above its stop_price, a buy's below: swap or change them. "
+                                + "A persistent stop to buy also needs a higher limit than its take profit");
             case WOULD_TRIGGER -> of(422, reason, "the last price has already reached the stop price: choose another");
             case INVALID_EXIT ->
                 of(

@@ -153,6 +153,7 @@ final class MessageEncoder {
                 .massQuote(view.massQuote())
                 .rejectIfTriggered(view.rejectIfTriggered())
                 .pending(view.isPending());
+        view.exitOptions().encode(order.flags());
         return framed(order.encodedLength());
     }
 

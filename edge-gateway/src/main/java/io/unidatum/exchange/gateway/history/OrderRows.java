@@ -6,6 +6,7 @@ import io.unidatum.exchange.gateway.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.view.OrderDetails;
 import io.unidatum.exchange.gateway.view.OrderFilter;
 import io.unidatum.exchange.gateway.view.OrderRecord;
+import io.unidatum.exchange.protocol.ExitOptions;
 import io.unidatum.exchange.protocol.OrderListing;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.protocol.SpecialTerms;
@@ -126,7 +127,8 @@ public final class OrderRows {
                         list(rows)),
                 triggeredNs == 0 && OrderTypes.isConditional(OrderType.get(rows.getShort("order_type"))),
                 triggeredNs,
-                OrderFlagsDecoder.pending(flags));
+                OrderFlagsDecoder.pending(flags),
+                ExitOptions.of(flags));
     }
 
     private static OrderListing list(final ResultSet rows) throws SQLException {

@@ -45,7 +45,8 @@ final class AcceptedOrders {
                 request.terms().in(list),
                 OrderTypes.isConditional(request.type()),
                 0,
-                list.isExit(orderId));
+                list.isExit(orderId),
+                request.exitOptions());
         final long quantity =
                 request.quantity() == 0 ? result.filledQuantity() + result.leavesQuantity() : request.quantity();
         return new OrderRecord(

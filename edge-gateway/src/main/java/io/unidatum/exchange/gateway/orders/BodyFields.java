@@ -23,6 +23,8 @@ public final class BodyFields {
             "post_only",
             "reduce_only",
             "reject_if_triggered",
+            "persistent",
+            "keep_on_disconnect",
             "take_profit",
             "stop_loss");
 
@@ -41,7 +43,9 @@ public final class BodyFields {
             "stop_client_order_id",
             "post_only",
             "reduce_only",
-            "reject_if_triggered");
+            "reject_if_triggered",
+            "persistent",
+            "keep_on_disconnect");
 
     /** Of new terms of an order. */
     public static final KnownNames AMENDMENT = KnownNames.of("price", "quantity", "stop_price");
@@ -70,7 +74,8 @@ public final class BodyFields {
     static final KnownNames BATCHED_CANCEL = KnownNames.of("op", "order_id", "client_order_id");
     static final KnownNames BATCHED_AMENDMENT =
             KnownNames.of("op", "order_id", "client_order_id", "price", "quantity", "stop_price");
-    static final KnownNames EXIT = KnownNames.of("price", "stop_price", "client_order_id");
+    static final KnownNames EXIT = KnownNames.of(
+            "price", "stop_price", "client_order_id", "self_trade_prevention", "persistent", "keep_on_disconnect");
     static final KnownNames LEVEL = KnownNames.of("price", "quantity");
 
     private BodyFields() {}

@@ -98,6 +98,7 @@ record Command(DirectBuffer buffer, int length) {
                 .postOnly(order.postOnly())
                 .reduceOnly(order.reduceOnly())
                 .rejectIfTriggered(order.rejectIfTriggered());
+        order.exitOptions().encode(encoder.flags());
     }
 
     static Command oco(final Header header, final OcoRequest oco) {
@@ -118,6 +119,7 @@ record Command(DirectBuffer buffer, int length) {
                 .postOnly(oco.postOnly())
                 .reduceOnly(oco.reduceOnly())
                 .rejectIfTriggered(oco.rejectIfTriggered());
+        oco.exitOptions().encode(encoder.flags());
         return of(command);
     }
 

@@ -186,6 +186,11 @@ public final class CommandSender {
         return smallest.encodingVersion() >= EncodingVersions.LISTS_AND_LIMITS;
     }
 
+    /** Whether the cluster takes the options of exits, and amendments of linked exits. */
+    boolean knowsLastingStops() {
+        return smallest.encodingVersion() >= EncodingVersions.LASTING_STOPS;
+    }
+
     boolean knowsReplace() {
         return smallest.encodingVersion() >= EncodingVersions.LASTING_STOPS;
     }

@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.protocol.ExitOptions;
 import io.unidatum.exchange.protocol.SpecialTerms;
 import io.unidatum.exchange.sbe.common.OrderType;
+import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -27,8 +29,13 @@ final class ExitParser {
     static List<NewOrderRequest> parse(final ObjectNode order, final NewOrderRequest entry) {
         return Stream.of(TAKE_PROFIT, STOP_LOSS)
                 .filter(field -> Fields.isGiven(order, field))
-                .map(field -> exit(order.get(field), field, entry))
+                .map(field -> exit(order.get(field), field, entry)
+                        .rejectingIfTriggered(Fields.flag(order, "reject_if_triggered")))
                 .toList();
+    }
+
+    static ExitOptions options(final ObjectNode json) {
+        return new ExitOptions(Fields.flag(json, "persistent"), Fields.flag(json, "keep_on_disconnect"));
     }
 
     private static NewOrderRequest exit(final JsonNode given, final String field, final NewOrderRequest entry) {
@@ -43,18 +50,23 @@ final class ExitParser {
                     RejectReason.INVALID_EXIT.name(),
                     field + " must be an object such as {\"" + needed + "\": \"100\"}");
         }
+        final SelfTradePrevention prevention = OrderWords.prevention(json);
+        // An entry that outlives its connection would still end with its exits.
+        final boolean keepOnDisconnect =
+                Fields.flag(json, "keep_on_disconnect") || entry.exitOptions().keepOnDisconnect();
         return new NewOrderRequest(
-                entry.instrument(),
-                entry.side() == Side.BUY ? Side.SELL : Side.BUY,
-                type(isLoss, price, stopPrice),
-                TimeInForce.GTC,
-                entry.prevention(),
-                false,
-                false,
-                price,
-                0,
-                SpecialTerms.NONE.withStopPrice(stopPrice),
-                Fields.clientOrderId(json, "client_order_id"));
+                        entry.instrument(),
+                        entry.side() == Side.BUY ? Side.SELL : Side.BUY,
+                        type(isLoss, price, stopPrice),
+                        TimeInForce.GTC,
+                        prevention == SelfTradePrevention.NULL_VAL ? entry.prevention() : prevention,
+                        false,
+                        false,
+                        price,
+                        0,
+                        SpecialTerms.NONE.withStopPrice(stopPrice),
+                        Fields.clientOrderId(json, "client_order_id"))
+                .with(new ExitOptions(Fields.flag(json, "persistent"), keepOnDisconnect));
     }
 
     private static OrderType type(final boolean isLoss, final long price, final long stopPrice) {

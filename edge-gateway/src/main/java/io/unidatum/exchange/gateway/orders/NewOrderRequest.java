@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.orders;
 
 import io.unidatum.exchange.gateway.view.Instrument;
+import io.unidatum.exchange.protocol.ExitOptions;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.protocol.SpecialTerms;
 import io.unidatum.exchange.sbe.common.OrderType;
@@ -30,7 +31,8 @@ public record NewOrderRequest(
         long quantity,
         SpecialTerms terms,
         String clientOrderId,
-        boolean rejectIfTriggered) {
+        boolean rejectIfTriggered,
+        ExitOptions exitOptions) {
     /** An order that triggers at once if the last price has reached its stop price. */
     public NewOrderRequest(
             final Instrument instrument,
@@ -56,7 +58,8 @@ public record NewOrderRequest(
                 quantity,
                 terms,
                 clientOrderId,
-                false);
+                false,
+                ExitOptions.NONE);
     }
 
     /** The same order, rejected or not if it would trigger at once. Only an order that has a trigger can be. */
@@ -73,6 +76,24 @@ public record NewOrderRequest(
                 quantity,
                 terms,
                 clientOrderId,
-                rejects && OrderTypes.isConditional(type));
+                rejects && OrderTypes.isConditional(type),
+                exitOptions);
+    }
+
+    public NewOrderRequest with(final ExitOptions options) {
+        return new NewOrderRequest(
+                instrument,
+                side,
+                type,
+                timeInForce,
+                prevention,
+                postOnly,
+                reduceOnly,
+                price,
+                quantity,
+                terms,
+                clientOrderId,
+                rejectIfTriggered,
+                options);
     }
 }

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.orders;
 
 import io.unidatum.exchange.gateway.view.Instrument;
+import io.unidatum.exchange.protocol.ExitOptions;
 import io.unidatum.exchange.protocol.SpecialTerms;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
@@ -30,7 +31,8 @@ public record OcoRequest(
         long expireTime,
         String clientOrderId,
         String stopClientOrderId,
-        boolean rejectIfTriggered) {
+        boolean rejectIfTriggered,
+        ExitOptions exitOptions) {
     OcoRequest triggeringAtOnce() {
         return new OcoRequest(
                 instrument,
@@ -46,7 +48,8 @@ public record OcoRequest(
                 expireTime,
                 clientOrderId,
                 stopClientOrderId,
-                false);
+                false,
+                exitOptions);
     }
 
     public NewOrderRequest limitLeg(final long linkedOrderId) {
@@ -83,6 +86,7 @@ public record OcoRequest(
                         quantity,
                         new SpecialTerms(trigger, 0, expireTime, 0, 0, 0, linkedOrderId),
                         name)
-                .rejectingIfTriggered(rejectIfTriggered);
+                .rejectingIfTriggered(rejectIfTriggered)
+                .with(exitOptions.forLeg(type));
     }
 }

@@ -12,6 +12,8 @@ import io.unidatum.exchange.gateway.view.Instrument;
 import io.unidatum.exchange.gateway.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.gateway.view.ReadModel;
+import io.unidatum.exchange.protocol.ExitOptions;
+import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -95,6 +97,7 @@ public final class OrderEntry {
 
     /** Until the cluster knows the flag, the last price that is known here decides. */
     private NewOrderRequest sendable(final NewOrderRequest order) {
+        checkExitOptions(order);
         if (!order.rejectIfTriggered() || judgesTriggers()) {
             return order;
         }
@@ -107,6 +110,16 @@ public final class OrderEntry {
             throw RejectTable.of(RejectReason.WOULD_TRIGGER).exception();
         }
         return order.rejectingIfTriggered(false);
+    }
+
+    private void checkExitOptions(final NewOrderRequest order) {
+        if (order.exitOptions().persistent() && !OrderTypes.stopsLoss(order.type())) {
+            throw ApiError.unsupported("only a stop can be persistent: with exits, set it on the stop-loss");
+        }
+        if (!order.exitOptions().equals(ExitOptions.NONE) && !sender.knowsLastingStops()) {
+            throw ApiError.unsupported(
+                    "this exchange has not switched persistent and keep_on_disconnect on yet: leave them out");
+        }
     }
 
     private OcoRequest sendable(final OcoRequest oco) {
@@ -169,6 +182,7 @@ public final class OrderEntry {
 
     /** Sends a list. A reject is an outcome, not a failure. */
     CompletableFuture<Submission> submit(final CommandOrigin origin, final OrderListRequest list) {
+        list.orders().forEach(this::checkExitOptions);
         if (!sender.knowsLists()) {
             final OcoRequest pair = list.asPair();
             if (pair == null) {
@@ -320,6 +334,12 @@ public final class OrderEntry {
     }
 
     private CompletableFuture<PlacedOrder> changed(final OrderName target, final CommandResult result) {
+        if (result.rejectReason() == RejectReason.UNSUPPORTED && sender.knowsLists()) {
+            return CompletableFuture.failedFuture(ApiError.unsupported(
+                    sender.knowsLastingStops()
+                            ? "this order is linked: only the prices of exits and persistent pairs can be amended"
+                            : "this order is linked to another and cannot be amended"));
+        }
         if (result.rejectReason() == RejectReason.UNKNOWN_ORDER) {
             return orders.closedOrder(result.account(), target.orderId(), target.clientOrderId())
                     .thenApply(closed -> {

@@ -65,6 +65,7 @@ public record OrderListRequest(ListType type, String clientListId, List<NewOrder
                         limit.terms().expireTime(),
                         limit.clientOrderId(),
                         stop.clientOrderId(),
-                        stop.rejectIfTriggered());
+                        stop.rejectIfTriggered(),
+                        stop.exitOptions());
     }
 }

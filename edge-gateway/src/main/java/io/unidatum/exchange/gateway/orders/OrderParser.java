@@ -96,7 +96,8 @@ public final class OrderParser {
                                 trailingRate(json),
                                 0),
                         Fields.clientOrderId(json, "client_order_id"))
-                .rejectingIfTriggered(Fields.flag(json, "reject_if_triggered"));
+                .rejectingIfTriggered(Fields.flag(json, "reject_if_triggered"))
+                .with(ExitParser.options(json));
     }
 
     /**
@@ -129,7 +130,8 @@ public final class OrderParser {
                 expireTime(json, timeInForce),
                 clientOrderId,
                 stopClientOrderId,
-                Fields.flag(json, "reject_if_triggered"));
+                Fields.flag(json, "reject_if_triggered"),
+                ExitParser.options(json));
     }
 
     /**

@@ -6,6 +6,7 @@ import io.unidatum.exchange.gateway.orders.OrderListRequest;
 import io.unidatum.exchange.gateway.orders.OrderParser;
 import io.unidatum.exchange.gateway.view.Instrument;
 import io.unidatum.exchange.gateway.view.InstrumentDirectory;
+import io.unidatum.exchange.protocol.ExitOptions;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.protocol.SpecialTerms;
 import io.unidatum.exchange.sbe.common.ListType;
@@ -22,6 +23,9 @@ final class NewLists {
     private final SelfTradePrevention prevention;
     private final String listName;
 
+    /** Our own addition to the API, for the stop of the list. */
+    private final ExitOptions stopOptions;
+
     /** The client's id of the first order, unless it has its own. A retry is known by it. */
     private final String firstName;
 
@@ -34,6 +38,7 @@ final class NewLists {
                 : NewOrders.name(given, request.caller());
         listName = given == null ? "" : given;
         instrument = parameters.market(instruments);
+        stopOptions = new ExitOptions(parameters.flag("persistent", false), false);
         prevention = Words.prevention(parameters.word("selfTradePreventionMode"));
     }
 
@@ -74,7 +79,8 @@ final class NewLists {
                 shared.quantity(),
                 SpecialTerms.NONE.withStopPrice(parameters.requiredAmount("stopPrice")),
                 name("stopClientOrderId", ""),
-                true);
+                true,
+                stopOptions);
         return new OrderListRequest(ListType.OCO, listName, List.of(limit, stop));
     }
 
@@ -84,7 +90,8 @@ final class NewLists {
                 listName,
                 List.of(
                         working(),
-                        NewOrders.read(parameters, "pending", shared("pendingSide", "pendingQuantity"), "")));
+                        NewOrders.read(parameters, "pending", shared("pendingSide", "pendingQuantity"), "")
+                                .with(stopOptions)));
     }
 
     OrderListRequest otoco() {
@@ -116,7 +123,7 @@ final class NewLists {
         if (!OrderTypes.stopsLoss(stop.type())) {
             throw ApiError.unsupported(loss + "Type must be STOP_LOSS or STOP_LOSS_LIMIT");
         }
-        return List.of(first, stop);
+        return List.of(first, stop.with(stopOptions));
     }
 
     private NewOrders.Shared shared(final String side, final String quantity) {

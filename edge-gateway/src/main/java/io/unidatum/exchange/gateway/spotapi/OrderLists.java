@@ -75,12 +75,13 @@ record OrderLists(Core core, OrderOnce once, AccountOrders orders, OrderListJson
                             .equals(core.instruments().require(symbol).symbol())) {
                         throw Trading.rejected();
                     }
-                    // An exit takes its entry along, but not the other way round.
+                    // An exit takes its entry along, but not the other way round; so does a persistent stop
+                    // its take profit.
                     final OrderRecord open = whole.stream()
                             .filter(order -> order.isOpen()
                                     && (order.list().type() == ListType.OCO
                                             || order.list().isExit(order.orderId())))
-                            .findFirst()
+                            .reduce((first, second) -> second.isPersistentStop() ? second : first)
                             .orElseThrow(Trading::rejected);
                     return core.entry().cancel(request.origin(), OrderName.of(open.orderId()));
                 })

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.client.view.OrderView;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.Times;
+import io.unidatum.exchange.protocol.ExitOptions;
 import io.unidatum.exchange.protocol.OrderListing;
 import io.unidatum.exchange.protocol.SpecialTerms;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
@@ -26,7 +27,8 @@ public record OrderDetails(
         SpecialTerms terms,
         boolean waiting,
         long triggeredNs,
-        boolean pending) {
+        boolean pending,
+        ExitOptions exitOptions) {
     private static final long UNITS_PER_PPM_IN_BPS = 1_000_000;
 
     static OrderDetails of(final OrderView order) {
@@ -38,7 +40,8 @@ public record OrderDetails(
                 order.specialTerms(),
                 order.isWaiting(),
                 order.triggeredTime(),
-                order.isPending());
+                order.isPending(),
+                order.exitOptions());
     }
 
     void put(final ObjectNode json, final long orderId, final boolean isOpen) {
@@ -68,6 +71,12 @@ public record OrderDetails(
         }
         if (pending && isOpen) {
             json.put("waiting_for_entry", true);
+        }
+        if (exitOptions.persistent()) {
+            json.put("persistent", true);
+        }
+        if (exitOptions.keepOnDisconnect()) {
+            json.put("keep_on_disconnect", true);
         }
         if (massQuote) {
             json.put("mass_quote", true);

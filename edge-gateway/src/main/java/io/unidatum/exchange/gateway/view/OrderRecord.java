@@ -181,6 +181,11 @@ public record OrderRecord(
         return isOpen() && details != null && details.pending();
     }
 
+    /** Whether it is a stop that outlasts a cancel of its take profit. */
+    public boolean isPersistentStop() {
+        return details != null && details.exitOptions().persistent();
+    }
+
     /** Whether an order's own account had it cancelled; else the exchange's rules did. */
     public static boolean isByOwner(final CancelReason reason) {
         return switch (reason) {

@@ -107,7 +107,17 @@ final class StopLossInvariant {
         if (stop.listType == ListType.BRACKET) {
             return stop.entry.filled + stop.adjustment - sold;
         }
-        return stop.entry == null || stop.entry.isFilled ? stop.accepted.quantity() + stop.adjustment - sold : 0;
+        return stop.entry == null || stop.entry.isFilled ? initialQuantity(stop) + stop.adjustment - sold : 0;
+    }
+
+    /** An exit that its entry pays for gets less than its quantity if the exchange has reduced that entry. */
+    private static long initialQuantity(final Order stop) {
+        final long quantity = stop.accepted.quantity();
+        final boolean isPaidByEntry = stop.entry != null
+                && stop.entry.accepted.side() == Side.BUY
+                && stop.accepted.side() == Side.SELL
+                && quantity <= stop.entry.accepted.quantity();
+        return isPaidByEntry ? Math.min(quantity, stop.entry.filled) : quantity;
     }
 
     private static boolean isExcused(final Order stop) {

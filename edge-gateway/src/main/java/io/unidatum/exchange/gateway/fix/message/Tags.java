@@ -53,6 +53,8 @@ public final class Tags {
     public static final int GRACE_PERIOD = 25102;
 
     public static final int REJECT_IF_TRIGGERED = 25103;
+    public static final int PERSISTENT = 25104;
+    public static final int KEEP_ON_DISCONNECT = 25105;
 
     /** Trigger price of an order that waits. */
     public static final int TRIGGER_PRICE = 1102;

@@ -17,6 +17,7 @@ import io.unidatum.exchange.gateway.view.OrderRecord;
 import io.unidatum.exchange.sbe.common.Side;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import quickfix.FieldNotFound;
 import quickfix.IncorrectTagValue;
@@ -45,13 +46,45 @@ record OrderChanges(Core core) {
             final var origin = session.origin("change", name);
             final boolean isSure = !message.isSetField(Tags.CANCEL_RESTRICTIONS)
                     && !(message.isSetField(OrderID.FIELD) && message.isSetField(OrigClOrdID.FIELD));
-            final Supplier<CompletableFuture<PlacedOrder>> cancel = () -> instrument == null
-                    ? core.entry().cancel(origin, target)
-                    : core.entry().cancel(origin, target, instrument);
-            return isSure
-                    ? cancel.get()
-                    : session.lookUp(requireMeant(session, message, target), meant -> cancel.get());
+            final Function<OrderName, CompletableFuture<PlacedOrder>> cancel = order -> instrument == null
+                    ? core.entry().cancel(origin, order)
+                    : core.entry().cancel(origin, order, instrument);
+            if (isSure && !namesList(message)) {
+                return cancel.apply(target);
+            }
+            final CompletableFuture<OrderRecord> meant =
+                    isSure ? orderNow(origin.account(), target) : requireMeant(session, message, target);
+            return session.lookUp(namesList(message) ? meant.thenCompose(this::lastOfList) : meant, known -> {
+                if (!namesList(message) || known == null || !known.isPersistentStop()) {
+                    return cancel.apply(target);
+                }
+                // A persistent stop outlasts the other orders of its list, but takes them along.
+                final OrderName stop = OrderName.of(known.orderId());
+                final Changes.Change redirected = new Changes.Change(number, stop, Execution.Kind.CANCELLED, name);
+                session.client().execute(() -> session.changes().add(redirected));
+                return cancel.apply(stop);
+            });
         });
+    }
+
+    private static boolean namesList(final Message message) {
+        return !message.isSetField(OrderID.FIELD)
+                && (message.isSetField(ListID.FIELD) || message.isSetField(Tags.ORIGINAL_CLIENT_LIST_ID));
+    }
+
+    private CompletableFuture<OrderRecord> lastOfList(final OrderRecord order) {
+        return order == null || order.list().id() == 0
+                ? CompletableFuture.completedFuture(order)
+                : orderNow(
+                        order.account(),
+                        OrderName.of(order.list().id() + order.list().size() - 1));
+    }
+
+    /** The order as the read model has it; null if it is not known there. */
+    private CompletableFuture<OrderRecord> orderNow(final long account, final OrderName name) {
+        return core.readModel()
+                .orderNow(account, name.orderId(), name.clientOrderId())
+                .exceptionally(failure -> null);
     }
 
     /** Makes sure that an order is the one, and stands as, the client thinks. One that is not known here may be it. */
@@ -63,11 +96,8 @@ record OrderChanges(Core core) {
         final String restriction =
                 message.getOptionalString(Tags.CANCEL_RESTRICTIONS).orElse("");
         final long account = session.client().caller().account();
-        final CompletableFuture<OrderRecord> lookup = restriction.isEmpty()
-                ? core.readModel()
-                        .orderNow(account, target.orderId(), target.clientOrderId())
-                        .exceptionally(failure -> null)
-                : asOfNow(account, target);
+        final CompletableFuture<OrderRecord> lookup =
+                restriction.isEmpty() ? orderNow(account, target) : asOfNow(account, target);
         return lookup.thenCompose(known -> {
             final boolean isOwnName = known == null
                     || name.isEmpty()

@@ -8,6 +8,7 @@ import io.unidatum.exchange.gateway.orders.NewOrderRequest;
 import io.unidatum.exchange.gateway.orders.OrderParser;
 import io.unidatum.exchange.gateway.view.InstrumentDirectory;
 import io.unidatum.exchange.protocol.Decimal8;
+import io.unidatum.exchange.protocol.ExitOptions;
 import io.unidatum.exchange.protocol.OrderTerms;
 import io.unidatum.exchange.protocol.OrderTerms.Term;
 import io.unidatum.exchange.protocol.OrderTypes;
@@ -117,9 +118,9 @@ record OrderReader(InstrumentDirectory instruments) {
                                 bips * SpecialTerms.PPM_PER_BIP,
                                 0),
                         name)
-                .rejectingIfTriggered(fields.getOptionalString(Tags.REJECT_IF_TRIGGERED)
-                        .orElse("N")
-                        .equals("Y"));
+                .rejectingIfTriggered(Words.isYes(fields, Tags.REJECT_IF_TRIGGERED))
+                .with(new ExitOptions(
+                        Words.isYes(fields, Tags.PERSISTENT), Words.isYes(fields, Tags.KEEP_ON_DISCONNECT)));
     }
 
     /** The new terms of an order; what is missing stays as it is. */
