@@ -148,6 +148,15 @@ class BinaryGatewayTest {
     }
 
     @Test
+    void shouldSendASnapshotToAClientWhoseSequenceIsBeyondTheJournal() throws Exception {
+        try (BinaryTrader maker = new BinaryTrader(
+                new BinaryClientContext().testAccount(ACCOUNT).eventsAfter(1L << 52), gateway.binaryPort())) {
+            await().until(() -> !maker.heard.isEmpty());
+            assertThat(maker.heard).startsWith("start SNAPSHOT");
+        }
+    }
+
+    @Test
     @SuppressWarnings("try")
     void shouldGoOnAtAnotherGatewayUnderTheSameRequestIdsAndTheSameLogicalConnection() throws Exception {
         final EdgeGateway first = SANDBOX.gateway(ctx -> ctx.binary.port = 0);

@@ -15,8 +15,10 @@ import java.net.http.WebSocketHandshakeException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.zip.CRC32;
@@ -195,7 +197,39 @@ class WebSocketTest {
             }
             assertThat(client.next().get("type").asText()).isEqualTo("subscribed");
         }
+        assertThat(rest.as(33010).post("/api/v1/orders", order).status()).isEqualTo(201);
+        assertResumesWithinASnapshot(33010, count + 1);
         rest.as(33010).delete("/api/v1/orders?all=true");
+    }
+
+    private void assertResumesWithinASnapshot(final long account, final int openOrders) {
+        final String subscribe = "{\"type\":\"subscribe\",\"channel\":\"account\",\"account\":\"" + account + "\"";
+        final JsonNode snapshot;
+        try (WsClient client = WsClient.connect(gateway.webSocketPort())) {
+            client.send(subscribe + "}");
+            snapshot = client.next("account");
+        }
+        final Set<String> known = new HashSet<>(snapshot.get("orders").findValuesAsText("order_id"));
+        try (WsClient client = WsClient.connect(gateway.webSocketPort())) {
+            client.send(subscribe + ",\"from_sequence\":" + snapshot.get("sequence") + "}");
+            client.next("subscribed");
+            rest.as(account).delete("/api/v1/orders/" + known.iterator().next());
+            JsonNode order;
+            do {
+                order = client.next(message -> event(message, "order")).get("order");
+                known.add(order.get("order_id").asText());
+            } while (!"cancelled".equals(order.get("status").asText()));
+        }
+        assertThat(known.size()).isEqualTo(openOrders);
+    }
+
+    @Test
+    void shouldNotWaitForASequenceBeyondTheJournal() {
+        try (WsClient client = WsClient.connect(gateway.webSocketPort())) {
+            client.send("{\"type\":\"subscribe\",\"channel\":\"account\",\"account\":\"33009\",\"from_sequence\":"
+                    + (1L << 52) + "}");
+            assertThat(client.next("error").get("code").asText()).isEqualTo("CANNOT_RESUME");
+        }
     }
 
     @Test

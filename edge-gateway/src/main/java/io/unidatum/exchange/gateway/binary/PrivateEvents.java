@@ -64,9 +64,12 @@ final class PrivateEvents implements AccountFeed.Recorder {
         synchronized (followed) {
             followed.add(account);
         }
-        return readModel.ask(account, after, VIEW_WAIT, current -> {
-            first.accept(beginning(current, account, after));
-            return null;
+        return readModel.isBeyondJournal(after).thenCompose(isBeyond -> {
+            final long known = isBeyond ? 0 : after;
+            return readModel.ask(account, known, VIEW_WAIT, current -> {
+                first.accept(beginning(current, account, known));
+                return null;
+            });
         });
     }
 

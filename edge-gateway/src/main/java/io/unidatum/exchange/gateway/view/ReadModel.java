@@ -175,6 +175,16 @@ public final class ReadModel {
         return agent.journalEnd();
     }
 
+    /**
+     * Whether the journal ends before a sequence that a client has seen, as it does after a restore. Waiting for such a
+     * sequence is futile. False if the cluster does not respond.
+     */
+    public CompletableFuture<Boolean> isBeyondJournal(final long sequence) {
+        return sequence <= Math.max(0, agent.sequence())
+                ? CompletableFuture.completedFuture(false)
+                : journalEnd().handle((end, failure) -> failure == null && sequence > end);
+    }
+
     /** What an account's mass quotes have open in an instrument: bids and asks, each best first. */
     public CompletableFuture<List<OrderRecord>> quotes(
             final long account, final int instrumentId, final long minSequence, final Duration wait) {

@@ -85,27 +85,36 @@ public final class AccountStreams implements AccountListener {
     CompletableFuture<Beginning> open(
             final ReadModel readModel, final long account, final long from, final Duration wait) {
         follow(account);
-        return AccountFacts.ask(readModel, account, from, wait, current -> {
-            current.require();
-            final String warning = readModel.warning();
-            if (from == 0) {
-                final Message snapshot = snapshot(current, warning);
-                recent.begin(snapshot);
-                return new Beginning(snapshot.texts(), current.sequence(), warning);
+        return readModel.isBeyondJournal(from).thenCompose(isBeyond -> {
+            if (isBeyond) {
+                throw cannotResume();
             }
-            final List<Message> missed = recent.from(account, from);
-            if (missed == null) {
-                throw new ApiException(
-                        409,
-                        "CANNOT_RESUME",
-                        "this gateway does not have all messages from there on: subscribe without "
-                                + "from_sequence for a snapshot; GET /api/v1/account/fills has the fills in "
-                                + "between");
-            }
-            final List<AccountText> texts =
-                    missed.stream().flatMap(message -> message.texts().stream()).toList();
-            return new Beginning(texts, current.sequence(), warning);
+            return AccountFacts.ask(
+                    readModel, account, from, wait, current -> beginning(current.require(), from, readModel.warning()));
         });
+    }
+
+    private Beginning beginning(final AccountFacts account, final long from, final String warning) {
+        if (from == 0) {
+            final Message snapshot = snapshot(account, warning);
+            recent.begin(snapshot);
+            return new Beginning(snapshot.texts(), account.sequence(), warning);
+        }
+        final List<Message> missed = recent.from(account.id(), from);
+        if (missed == null) {
+            throw cannotResume();
+        }
+        final List<AccountText> texts =
+                missed.stream().flatMap(message -> message.texts().stream()).toList();
+        return new Beginning(texts, account.sequence(), warning);
+    }
+
+    private static ApiException cannotResume() {
+        return new ApiException(
+                409,
+                "CANNOT_RESUME",
+                "this gateway does not have all messages from there on: subscribe without from_sequence for a "
+                        + "snapshot; GET /api/v1/account/fills has the fills in between");
     }
 
     private synchronized void follow(final long account) {

@@ -18,10 +18,18 @@ final class RecentMessages {
     private final Map<Long, Kept> accounts = new HashMap<>();
     private long size;
 
+    /** The rest of a snapshot is only for clients that resume from that snapshot's sequence. */
+    private record Entry(AccountStreams.Message message, boolean isRestOfSnapshot) {
+        boolean isNeededFrom(final long sequence) {
+            return isRestOfSnapshot ? message.sequence() == sequence : message.sequence() >= sequence;
+        }
+    }
+
     /** Messages of one account. */
     private static final class Kept {
-        private final Deque<AccountStreams.Message> messages = new ArrayDeque<>();
+        private final Deque<Entry> messages = new ArrayDeque<>();
         private long missingUpTo;
+        private long lastSnapshot;
         private long size;
     }
 
@@ -29,22 +37,35 @@ final class RecentMessages {
         this.maxSize = maxSize;
     }
 
-    /** Begins to keep an account's messages, unless it does already: with the snapshot, they say all. */
+    /**
+     * Begins to keep an account's messages with its first snapshot. Of a later one, it keeps the orders that follow the
+     * first text: a client that is cut off among them already has the snapshot's sequence.
+     */
     void begin(final AccountStreams.Message snapshot) {
-        if (!accounts.containsKey(snapshot.account())) {
-            final Kept kept = new Kept();
+        Kept kept = accounts.get(snapshot.account());
+        final List<AccountText> texts = snapshot.texts();
+        if (kept == null) {
+            kept = new Kept();
             kept.missingUpTo = snapshot.sequence() - 1;
             accounts.put(snapshot.account(), kept);
             add(snapshot);
+        } else if (texts.size() > 1 && kept.lastSnapshot != snapshot.sequence()) {
+            final List<AccountText> rest = List.copyOf(texts.subList(1, texts.size()));
+            add(new AccountStreams.Message(snapshot.account(), snapshot.sequence(), rest), true);
         }
+        kept.lastSnapshot = snapshot.sequence();
     }
 
     void add(final AccountStreams.Message message) {
+        add(message, false);
+    }
+
+    private void add(final AccountStreams.Message message, final boolean isRestOfSnapshot) {
         final Kept kept = accounts.get(message.account());
         if (kept == null) {
             return;
         }
-        kept.messages.addLast(message);
+        kept.messages.addLast(new Entry(message, isRestOfSnapshot));
         kept.size += message.size();
         size += message.size();
         if (kept.messages.size() > MAX_MESSAGES) {
@@ -62,7 +83,7 @@ final class RecentMessages {
     }
 
     private void removeOldest(final Kept kept) {
-        final AccountStreams.Message oldest = kept.messages.removeFirst();
+        final AccountStreams.Message oldest = kept.messages.removeFirst().message();
         kept.size -= oldest.size();
         size -= oldest.size();
         kept.missingUpTo = Math.max(kept.missingUpTo, oldest.sequence());
@@ -81,7 +102,8 @@ final class RecentMessages {
         return kept == null || sequence <= kept.missingUpTo
                 ? null
                 : kept.messages.stream()
-                        .filter(message -> message.sequence() >= sequence)
+                        .filter(entry -> entry.isNeededFrom(sequence))
+                        .map(Entry::message)
                         .toList();
     }
 }

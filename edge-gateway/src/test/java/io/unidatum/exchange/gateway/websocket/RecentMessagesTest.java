@@ -51,6 +51,20 @@ class RecentMessagesTest {
         assertThat(recent.from(2, 101)).isNull();
     }
 
+    @Test
+    void shouldKeepTheRestOfALaterSnapshotOnceAndOnlyForThoseWhoResumeFromIt() {
+        final AccountText rest = new AccountText.Written("rest");
+        final AccountStreams.Message later =
+                new AccountStreams.Message(1, 105, List.of(new AccountText.Written("first"), rest));
+        recent.begin(message(1, 100));
+        recent.add(message(1, 101));
+        recent.begin(later);
+        recent.begin(later);
+
+        assertThat(recent.from(1, 105)).containsExactly(new AccountStreams.Message(1, 105, List.of(rest)));
+        assertThat(sequences(1, 101)).containsExactly(101L);
+    }
+
     private List<Long> sequences(final long account, final long sequence) {
         return recent.from(account, sequence).stream()
                 .map(AccountStreams.Message::sequence)

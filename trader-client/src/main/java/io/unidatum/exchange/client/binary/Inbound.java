@@ -12,6 +12,7 @@ import io.unidatum.exchange.sbe.session.LogoutDecoder;
 import io.unidatum.exchange.sbe.session.OrderUpdateDecoder;
 import io.unidatum.exchange.sbe.session.ProtectionUpdateDecoder;
 import io.unidatum.exchange.sbe.session.RejectDecoder;
+import io.unidatum.exchange.sbe.session.StreamKind;
 import io.unidatum.exchange.sbe.session.TransferUpdateDecoder;
 import java.io.IOException;
 import org.agrona.DirectBuffer;
@@ -80,6 +81,10 @@ final class Inbound {
             }
             case EventsStartDecoder.TEMPLATE_ID -> {
                 start.wrapAndApplyHeader(buffer, 0, header);
+                if (start.kind() == StreamKind.SNAPSHOT) {
+                    // The listener now forgets what it knew, so there is nothing to resume until the snapshot ends.
+                    target.onEventsThrough(0);
+                }
                 events.onEventsStart(start.kind(), start.sequence());
             }
             case EventsThroughDecoder.TEMPLATE_ID -> {
