@@ -19,6 +19,7 @@ security:
 #   x-read-only      it changes nothing, although it is not a GET
 #   x-repeatable     repeating it does no harm, although it takes no Idempotency-Key
 #   x-places-orders  new orders get a client_order_id if they have none
+#   x-not-null       query parameters that may be left out, but not passed as null: that would widen the request
 #   x-variants       further methods with fewer parameters, none of which may be null
 paths:
   /health:
@@ -152,6 +153,7 @@ paths:
     delete:
       summary: Cancel one order by order_id or client_order_id, or all orders that match the other parameters
       operationId: cancelOrders
+      x-not-null: [order_id, client_order_id]
       x-variants:
         - operationId: cancelOrderByClientId
           summary: Cancel the one order with this client_order_id
@@ -329,6 +331,7 @@ paths:
     post:
       summary: Block the account and cancel all its orders; only an operator can undo the block
       operationId: killSwitch
+      x-not-null: [sub_account]
       tags: [Account]
       parameters: [{$ref: "#/components/parameters/idempotencyKey"}, {$ref: "#/components/parameters/subAccount"}]
       requestBody:

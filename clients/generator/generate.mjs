@@ -1,15 +1,10 @@
-// node generate.mjs DOCS PYTHON_FOLDER TYPESCRIPT_FOLDER
+// Writes the TypeScript SDK's generated sources.
 import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { readModel } from './model.mjs';
-import { pythonFiles } from './python.mjs';
 import { typescriptFiles } from './typescript.mjs';
 
-function write(folder, files) {
-    mkdirSync(folder, { recursive: true });
-    for (const [name, text] of Object.entries(files)) writeFileSync(`${folder}/${name}`, text);
-}
-
-const [docs, python, typescript] = process.argv.slice(2);
-const model = readModel(docs);
-write(python, pythonFiles(model));
-write(typescript, await typescriptFiles(model));
+const folder = join(import.meta.dirname, '../typescript/src/generated');
+const files = await typescriptFiles(readModel(join(import.meta.dirname, '../../docs')));
+mkdirSync(folder, { recursive: true });
+for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);

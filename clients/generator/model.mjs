@@ -1,4 +1,5 @@
-// Reads openapi.yaml and asyncapi.yaml into what the SDKs are written from: named schemas and a list of operations.
+// Reads openapi.yaml and asyncapi.yaml into named schemas and a list of operations. The Python SDK has its own reader,
+// so that installing one SDK does not need the other's language.
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 
@@ -6,8 +7,8 @@ const METHODS = ['get', 'put', 'post', 'delete', 'patch'];
 const TRADING = ['cancelAllAfter', 'killSwitch', 'setMakerProtection'];
 
 export const pascal = (name) => name.replace(/(?:^|[_-])(\w)/g, (_, letter) => letter.toUpperCase());
-export const snake = (name) => name.replace(/([a-z0-9])([A-Z])/g, '$1_$2').replaceAll('-', '_').toLowerCase();
-export const nameOf = (reference) => reference.$ref.split('/').at(-1);
+const snake = (name) => name.replace(/([a-z0-9])([A-Z])/g, '$1_$2').replaceAll('-', '_').toLowerCase();
+const nameOf = (reference) => reference.$ref.split('/').at(-1);
 
 export function readModel(docs) {
     const rest = parse(readFileSync(`${docs}/openapi.yaml`, 'utf8'));
@@ -48,18 +49,20 @@ export function readModel(docs) {
         schemas[`${name}Message`] = withoutInnerReferences(schema);
     }
 
-    function operationOf(path, method, operation) {
-        const name = operation.operationId;
-        const fields = [...rest.paths[path].parameters ?? [], ...operation.parameters ?? []].map(follow).map((given) => ({
+    function operationOf(path, method, operation, variant) {
+        const { operationId: name, summary, description } = variant ?? operation;
+        const parameters = [...rest.paths[path].parameters ?? [], ...operation.parameters ?? []].map(follow);
+        const fields = parameters.filter((given) => !variant?.without.includes(given.name)).map((given) => ({
             key: snake(given.name).replace(/^x_/, ''),
             name: given.name,
             in: given.in,
-            required: given.required ?? false,
-            schema: given.schema.$ref ? given.schema : { description: given.description, ...given.schema },
+            required: variant?.required.includes(given.name) ?? given.required ?? false,
+            schema: { ...flat(given.schema), ...given.description && { description: given.description } },
         }));
         const body = operation.requestBody && flat(follow(operation.requestBody).content['application/json'].schema);
         if (body && !body.properties) throw new Error(`${name}: the request body must be an object with properties`);
         for (const [key, schema] of Object.entries(body?.properties ?? {})) {
+            if (schema['x-session-only']) continue;
             fields.push({ key, name: key, in: 'body', required: body.required?.includes(key) ?? false, schema });
         }
         const input = {
@@ -70,25 +73,30 @@ export function readModel(docs) {
         };
         const success = follow(Object.entries(operation.responses).find(([status]) => status.startsWith('2'))[1]);
         const output = Object.values(success.content ?? {})[0]?.schema ?? { type: 'string' };
-        const result = output.$ref ? nameOf(output) : `${pascal(name)}Result`;
+        const result = variant?.result ?? (output.$ref ? nameOf(output) : `${pascal(name)}Result`);
         schemas[result] ??= output;
         schemas[`${pascal(name)}Arguments`] = input;
         const answer = flat(output).properties ?? {};
         // A schema that several operations share may have a field that only one of them returns.
         const ownFields = (_, node) => (node?.['x-only-in'] ?? name) === name ? node : undefined;
         const trades = operation.tags.includes('Orders') || TRADING.includes(name);
+        const readOnly = method === 'get' || operation['x-read-only'] === true;
+        const filters = fields.filter((field) => field.in === 'query').map((field) => field.key);
         return {
             name,
-            summary: operation.summary,
+            summary,
+            description,
             method: method.toUpperCase(),
             path,
             fields: fields.map((field) => ({ key: field.key, name: field.name, in: field.in })),
             input: inlined(input),
             result,
             rows: answer.next_before || answer.next_after ? Object.keys(answer).find((key) => answer[key].items) : undefined,
-            repeatable: method !== 'post' || 'idempotency_key' in input.properties,
+            repeatable: readOnly || 'idempotency_key' in input.properties || operation['x-repeatable'] === true,
+            placesOrders: operation['x-places-orders'] === true,
+            notNull: variant ? filters : operation['x-not-null'] ?? [],
             // A change that is not known to be trading needs the highest permission, so a new one is safe by default.
-            needs: method === 'get' ? 'read' : trades ? 'trade' : 'withdraw',
+            needs: readOnly ? 'read' : trades ? 'trade' : 'withdraw',
             confidential: /"\w*(secret|password)":/.test(JSON.stringify(inlined([input, output]), ownFields)),
         };
     }
@@ -96,8 +104,9 @@ export function readModel(docs) {
     const operations = Object.entries(rest.paths).flatMap(([path, item]) => METHODS
         // Logging in and managing keys takes a browser's session, not an API key.
         .filter((method) => item[method] && !item[method].tags.includes('People'))
-        .map((method) => operationOf(path, method, item[method])));
-    return { schemas, operations, flat };
+        .flatMap((method) => [undefined, ...item[method]['x-variants'] ?? []]
+            .map((variant) => operationOf(path, method, item[method], variant))));
+    return { schemas, operations };
 }
 
 /** listFills has iterFills beside it, which reads all pages. */

@@ -15,21 +15,25 @@ class Relay:
     def __init__(self, url: str) -> None:
         self.passes_request: Filter = lambda _: True
         self.passes_response: Filter = lambda _: True
+        self.cut_at: bytes | None = None
+        """The first response that has these bytes ends just before them, and its connection with it."""
         self._target = urlsplit(url)
         self._sockets: list[socket.socket] = []
+        self._lock = threading.Lock()
         self._server = socket.create_server(("127.0.0.1", 0))
         self.url = f"http://127.0.0.1:{self._server.getsockname()[1]}"
         threading.Thread(target=self._accept, daemon=True).start()
 
     def cut(self) -> None:
-        sockets, self._sockets = self._sockets, []
-        for one in sockets:
-            with contextlib.suppress(OSError), one:
-                one.shutdown(socket.SHUT_RDWR)
+        with self._lock:
+            while self._sockets:
+                with contextlib.suppress(OSError):
+                    self._sockets.pop().shutdown(socket.SHUT_RDWR)
 
     def close(self) -> None:
         self._sockets.append(self._server)
         self.cut()
+        self._server.close()
 
     def _accept(self) -> None:
         with contextlib.suppress(OSError):
@@ -40,15 +44,29 @@ class Relay:
                 except OSError:
                     near.close()
                     continue
-                self._sockets += [near, far]
-                for way in (near, far, True), (far, near, False):
-                    threading.Thread(target=self._copy, args=way, daemon=True).start()
+                with self._lock:
+                    self._sockets += [near, far]
+                threading.Thread(target=self._serve, args=(near, far), daemon=True).start()
+
+    def _serve(self, near: socket.socket, far: socket.socket) -> None:
+        responses = threading.Thread(target=self._copy, args=(far, near, False), daemon=True)
+        responses.start()
+        self._copy(near, far, True)
+        responses.join()
+        # Only now, since a descriptor that is closed while a thread uses it may be given to another socket.
+        with self._lock:
+            near.close()
+            far.close()
 
     def _copy(self, source: socket.socket, sink: socket.socket, is_request: bool) -> None:
         with contextlib.suppress(OSError):
             while data := source.recv(65536):
                 if not (self.passes_request if is_request else self.passes_response)(data):
                     return self.cut()
+                if not is_request and (marker := self.cut_at) and marker in data:
+                    self.cut_at = None
+                    sink.sendall(data[: data.index(marker)])
+                    break
                 sink.sendall(data)
         with contextlib.suppress(OSError):
             sink.shutdown(socket.SHUT_RDWR)

@@ -1,67 +1,14 @@
-"""Against the exchange at EXCHANGE_URL, for EXCHANGE_KEY; it trades with the test account OTHER_ACCOUNT."""
+"""Requests, pages and streams in ordinary use."""
 
-import os
-import unittest
 import uuid
-from collections.abc import Callable, Iterator
 from contextlib import closing
 from decimal import Decimal
-from typing import TypeVar
 
-from relay import Relay
-from unidatum import Client, ExchangeError, api
-
-T = TypeVar("T")
-Update = api.AccountMessage | api.WarningMessage
-SYMBOL = "ETH/USD"
-# Below all asks, so it rests.
-BID: api.BatchEntry = {"symbol": SYMBOL, "side": "buy", "type": "limit", "quantity": 1, "price": "0.01"}
-client, other = Client(), Client(test_account=os.environ["OTHER_ACCOUNT"])
+from fixtures import BID, SYMBOL, RelayedTest, bid, client, fill_of, is_snapshot, open_orders, other, trade, until
+from unidatum import Client
 
 
-def bid(by: Client, name: str | None = None, quantity: api.Amount = 1) -> api.Order:
-    return by.place_order(
-        symbol=SYMBOL, side="buy", type="limit", quantity=quantity, price="0.01", client_order_id=name
-    )
-
-
-def trade() -> str:
-    other.place_order(symbol=SYMBOL, side="sell", type="limit", quantity="0.001", price=100_000)
-    order = client.place_order(symbol=SYMBOL, side="buy", type="limit", quantity="0.001", price=100_000)
-    return order["fills"][-1]["trade_id"]
-
-
-def until(stream: Iterator[T], is_last: Callable[[T], bool]) -> list[T]:
-    messages = [next(stream)]
-    while not is_last(messages[-1]):
-        messages.append(next(stream))
-    return messages
-
-
-def fill_of(message: Update) -> str | None:
-    return message["fill"]["trade_id"] if message["type"] == "account" and "fill" in message else None
-
-
-def is_snapshot(message: Update) -> bool:
-    return message["type"] == "account" and message["snapshot"]
-
-
-def open_orders(after: str | None = None) -> list[str]:
-    return [order["order_id"] for order in client.iter_orders(symbol=SYMBOL, status="open", limit=2, after=after)]
-
-
-class SdkTest(unittest.TestCase):
-    def setUp(self) -> None:
-        self.relay = self.enterContext(closing(Relay(client.url)))
-        self.relayed = self.enterContext(closing(Client(self.relay.url)))
-        for one in client, other:
-            self.addCleanup(one.cancel_orders, symbol=SYMBOL)
-
-    def assert_fails(self, code: str, action: Callable[[], object]) -> None:
-        with self.assertRaises(ExchangeError) as caught:
-            action()
-        self.assertEqual(caught.exception.code, code)
-
+class SdkTest(RelayedTest):
     def test_signs_a_query_as_it_is_sent_and_reads_its_own_writes(self) -> None:
         name, requests = f"a+b &c=/'%{uuid.uuid4().hex[:8]}", list[bytes]()
         order = bid(self.relayed, name, Decimal("1E+1"))
@@ -137,7 +84,3 @@ class SdkTest(unittest.TestCase):
         other.replace_quotes(SYMBOL, bids=[("0.09", 1), ("0.1", 2)], asks=[(900_000, 1), (1_000_000, 3)])
         book = until(books, lambda one: ["1000000", "3"] in one["asks"] and ["0.09", "1"] in one["bids"])[-1]
         self.assertEqual((book["snapshot"], book["bids"][-2], book["asks"][-2]), (False, ["0.1", "2"], ["900000", "1"]))
-
-
-if __name__ == "__main__":
-    unittest.main()

@@ -1,5 +1,10 @@
 // Turns the arguments of an operation into requests.
-import { ExchangeError, Session } from "./session.ts";
+import { ExchangeError } from "./errors.ts";
+import type { CallOptions } from "./request.ts";
+import { Session } from "./session.ts";
+import { toText } from "./values.ts";
+
+const ORDER_IDS = ["order_id", "client_order_id"];
 
 export type Permission = "read" | "trade" | "withdraw";
 export type Schema = { type?: string; description?: string; enum?: unknown[]; oneOf?: Schema[]; [keyword: string]: unknown };
@@ -8,6 +13,7 @@ export type Schema = { type?: string; description?: string; enum?: unknown[]; on
 export interface Operation {
   name: string;
   summary: string;
+  description?: string;
   method: string;
   path: string;
   fields: { key: string; name: string; in: string }[];
@@ -16,6 +22,9 @@ export interface Operation {
   /** The field of the result that holds a page's rows. */
   rows?: string;
   repeatable: boolean;
+  placesOrders: boolean;
+  /** The arguments that may be left out, but must not be null or undefined. */
+  notNull: string[];
   needs: Permission;
   /** Whether a secret is among its arguments or in its result. */
   confidential: boolean;
@@ -24,14 +33,11 @@ export interface Operation {
 type Arguments = Record<string, unknown>;
 
 export class Caller extends Session {
-  async call<T>(operation: Operation, given: Arguments): Promise<T> {
-    // A misspelt filter that was dropped would widen a cancel, a misspelt limit an order.
-    const unknown = Object.keys(given).find((key) => !Object.hasOwn(operation.input.properties, key));
-    if (unknown) throw new ExchangeError("UNKNOWN_FIELD", `${operation.name} has no argument ${unknown}`);
-    const values: Arguments = { ...given, min_sequence: given.min_sequence ?? (this.sequence || undefined) };
+  async call<T>(operation: Operation, passed: Arguments | string, options?: CallOptions): Promise<T> {
+    const values = checked(operation, passed);
     const at = (place: string) => operation.fields.filter((field) => field.in === place);
     const present = (place: string) => at(place).filter(({ key }) => values[key] != null);
-    const texts = (place: string) => Object.fromEntries(present(place).map(({ key, name }) => [name, String(values[key])]));
+    const texts = (place: string) => Object.fromEntries(present(place).map(({ key, name }) => [name, toText(values[key], key)]));
     const path = operation.path.replace(/{(\w+)}/g, (_, name: string) => {
       const value = texts("path")[name] ?? "";
       // Without its id, cancelling one order would be cancelling many.
@@ -40,13 +46,19 @@ export class Caller extends Session {
     });
     const query = String(new URLSearchParams(texts("query")));
     const body = at("body").length > 0 ? Object.fromEntries(present("body").map(({ key }) => [key, values[key]])) : undefined;
-    return this.request(operation.method, query ? `${path}?${query}` : path, body, texts("header"), operation.repeatable);
+    return this.request(operation.method, query ? `${path}?${query}` : path, body, texts("header"), operation.repeatable, {
+      ...options,
+      readOnly: operation.needs === "read",
+      placesOrders: operation.placesOrders,
+      readsOwnWrites: "min_sequence" in operation.input.properties && values.min_sequence == null,
+    });
   }
 
-  protected async *rows<T>(operation: Operation, given: Arguments): AsyncGenerator<T, void> {
+  protected async *rows<T>(operation: Operation, passed: Arguments | string, options?: CallOptions): AsyncGenerator<T, void> {
+    const given = checked(operation, passed);
     const cursor = "before" in operation.input.properties && given.after == null ? "before" : "after";
     for (let from = given[cursor]; ; ) {
-      const page = await this.call<Arguments>(operation, { ...given, [cursor]: from });
+      const page = await this.call<Arguments>(operation, { ...given, [cursor]: from }, options);
       // A loop over the rows would not notice that some are missing.
       if (page.warning) throw new ExchangeError("HISTORY_UNAVAILABLE", String(page.warning), 503);
       yield* page[operation.rows!] as T[];
@@ -54,4 +66,20 @@ export class Caller extends Session {
       if (from === undefined) return;
     }
   }
+}
+
+/** Returns the arguments by name. An operation's only required argument may be passed by itself. */
+function checked({ name, input, notNull }: Operation, passed: Arguments | string): Arguments {
+  const isNamed = typeof passed === "object" && passed !== null && !Array.isArray(passed);
+  if (!isNamed && input.required.length !== 1) throw new ExchangeError("INVALID_PARAMETER", `${name} takes an object with its arguments`);
+  const given: Arguments = isNamed ? { ...passed } : { [input.required[0]]: passed };
+  // A misspelt filter that was dropped would widen a cancel, a misspelt limit an order.
+  const unknown = Object.keys(given).find((key) => !Object.hasOwn(input.properties, key));
+  if (unknown) throw new ExchangeError("UNKNOWN_FIELD", `${name} has no argument ${unknown}`);
+  // Dropping an id or a filter would cancel more orders, unless the other id still names just one.
+  const missing = notNull.find((key) => given[key] == null && (key in given || input.required.includes(key)));
+  if (missing && ORDER_IDS.every((key) => given[key] == null)) {
+    throw new ExchangeError("INVALID_PARAMETER", `${missing} is ${given[missing]}, so nothing was sent`);
+  }
+  return given;
 }

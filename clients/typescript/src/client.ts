@@ -1,86 +1,84 @@
 // The generated operations, and the streams.
-import { crc32 } from "node:zlib";
-import { toUnits } from "./decimals.ts";
+import { AccountFeed, type AccountUpdate } from "./account-feed.ts";
+import { Connection, type ConnectionOptions } from "./connection.ts";
+import { Feed } from "./feed.ts";
 import { Operations } from "./generated/operations.ts";
 import type * as api from "./generated/schemas.ts";
-import { ExchangeError } from "./session.ts";
-import { type Request, subscribe } from "./subscription.ts";
+import { BookFeed, TradeFeed } from "./market-feeds.ts";
+import type { CallOptions } from "./request.ts";
+import { Stream } from "./stream.ts";
+import { type StreamOptions, Subscription } from "./subscription.ts";
 
-const CHECKED_LEVELS = 100;
+const MAX_CANDLES = 1000;
 
-/** A method for each operation of openapi.yaml. Streams reconnect by themselves; leaving the loop ends one. */
+export interface ResumeOptions extends StreamOptions {
+  /** An earlier stream's position, or a trade id. */
+  after?: string;
+}
+
+/** A method for each operation of openapi.yaml, and streams that reconnect by themselves. */
 export class Client extends Operations {
-  watchTicker(symbol: string): AsyncGenerator<api.TickerMessage, void> {
-    return subscribe(this, { channel: "ticker", symbol });
-  }
+  readonly #connections = new Set<Connection>();
 
-  watchCandles(symbol: string, interval: api.Interval = "1m"): AsyncGenerator<api.CandlesMessage, void> {
-    return subscribe(this, { channel: "candles", symbol, interval });
-  }
-
-  /** The latest trades, then each new one, once and in order. What the stream missed is read over REST. */
-  async *watchTrades(symbol: string): AsyncGenerator<api.Trade, void> {
-    let last: string | undefined;
-    for await (const message of subscribe<api.TradesMessage>(this, { channel: "trades", symbol })) {
-      const hasGap = last !== undefined && (message.snapshot || "missing_after" in message);
-      last ??= "0";
-      for (const trades of [hasGap ? this.iterTrades({ symbol, after: last }) : [], message.trades]) {
-        for await (const trade of trades) {
-          if (BigInt(trade.trade_id) <= BigInt(last)) continue;
-          last = trade.trade_id;
-          yield trade;
-        }
-      }
+  /** The candles of all pages, oldest first. `limit` is the size of a page. */
+  async *iterCandles(given: api.GetCandlesArguments, options?: CallOptions): AsyncGenerator<api.Candle, void> {
+    const limit = given.limit ?? MAX_CANDLES;
+    for (let from = given.from ?? 0; ; ) {
+      const { candles } = await this.getCandles({ ...given, from, limit }, options);
+      yield* candles;
+      if (candles.length < limit || !candles.at(-1)!.closed) return;
+      from = Date.parse(candles.at(-1)!.start) + 1;
     }
+  }
+
+  watchTicker(symbol: string, options: StreamOptions = {}): Stream<api.TickerMessage> {
+    return this.#watch(new Feed(this, "ticker", { symbol }), options);
+  }
+
+  watchCandles(symbol: string, interval: api.Interval = "1m", options: StreamOptions = {}): Stream<api.CandlesMessage> {
+    return this.#watch(new Feed(this, "candles", { symbol, interval }), options);
+  }
+
+  /** The latest trades, or all since `after`; then each new one, once and in order. */
+  watchTrades(symbol: string, options: ResumeOptions = {}): Stream<api.Trade> {
+    return this.#watch(new TradeFeed(this, symbol, options.after), options);
   }
 
   /** The whole order book after each change, best price first, verified by its checksum. */
-  async *watchOrderBook(symbol: string, depth = 20): AsyncGenerator<api.OrderbookMessage, void> {
-    for (;;) {
-      const sides = { bids: new Map<string, string>(), asks: new Map<string, string>() };
-      for await (const message of subscribe<api.OrderbookMessage>(this, { channel: "orderbook", symbol, depth })) {
-        for (const side of ["bids", "asks"] as const) {
-          if (message.snapshot) sides[side].clear();
-          for (const [price, quantity] of message[side]) {
-            if (quantity === "0") sides[side].delete(price);
-            else sides[side].set(price, quantity);
-          }
-          message[side] = [...sides[side]].sort(([a], [b]) => Number(toUnits(a) - toUnits(b)) * (side === "bids" ? -1 : 1));
-        }
-        const checked = [...message.bids.slice(0, CHECKED_LEVELS), ...message.asks.slice(0, CHECKED_LEVELS)];
-        if (crc32(checked.map((level) => level.join(":")).join("|")) !== message.checksum) {
-          if (message.snapshot) throw new ExchangeError("WRONG_CHECKSUM", `the snapshot of ${symbol} does not match its checksum`);
-          break;
-        }
-        yield message;
-      }
-    }
+  watchOrderBook(symbol: string, depth = 20, options: StreamOptions = {}): Stream<api.OrderbookMessage> {
+    return this.#watch(new BookFeed<api.OrderbookMessage>(this, "orderbook", { symbol, depth }), options);
   }
 
-  /** A snapshot, then each change once. If it cannot resume: a new snapshot, then the fills that were missed. */
-  async *watchAccount(): AsyncGenerator<api.AccountMessage | api.WarningMessage, void> {
-    const request: Request = { channel: "account" };
-    let lastFill = (await this.iterFills({ limit: 1 }).next()).value?.trade_id ?? "0";
-    // Resuming repeats the messages of the last event.
-    const seen = new Set<string>();
-    for await (const message of subscribe<api.AccountMessage | api.WarningMessage>(this, request)) {
-      if (message.type === "warning") {
-        yield message;
-        continue;
-      }
-      const { type, channel, account, sequence } = message;
-      if (sequence !== request.from_sequence) seen.clear();
-      request.from_sequence = sequence;
-      const text = JSON.stringify(message);
-      if (seen.has(text) || (message.fill && BigInt(message.fill.trade_id) <= BigInt(lastFill))) continue;
-      seen.add(text);
-      lastFill = message.fill?.trade_id ?? lastFill;
-      const missed = message.snapshot ? this.iterFills({ after: lastFill, min_sequence: sequence }) : [];
-      yield message;
-      for await (const fill of missed) {
-        lastFill = fill.trade_id;
-        yield { type, channel, account, sequence, snapshot: false, event: "fill", fill };
-      }
-    }
+  /** The best 1,000 orders of each side after each change, in the order in which they trade. */
+  watchLevel3(symbol: string, options: StreamOptions = {}): Stream<api.Level3Message> {
+    return this.#watch(new BookFeed<api.Level3Message>(this, "level3", { symbol }), options);
+  }
+
+  /**
+   * A snapshot, the fills since this call or since `after`, then each change once. If it cannot resume after a
+   * disconnect, a new snapshot follows, and then the fills that were missed.
+   */
+  watchAccount(options: ResumeOptions = {}): Stream<AccountUpdate> {
+    const stream = this.#watch(new AccountFeed(this, options.after), options);
+    // The stream must not take the fill of a later order for its starting point.
+    this.holdOrdersUntil(stream.started);
+    return stream;
+  }
+
+  /** Opens or resumes a logical connection, for cancel-on-disconnect. */
+  async openConnection(options: ConnectionOptions = {}): Promise<Connection> {
+    const connection = new Connection(this, options);
+    this.#connections.add(connection);
+    void connection.ended.then(() => this.#connections.delete(connection));
+    return connection.open();
+  }
+
+  /** Ends requests, streams and logical connections. A later call connects again. */
+  override async close(): Promise<void> {
+    await Promise.all([super.close(), ...[...this.#connections].map((connection) => connection.close())]);
+  }
+
+  #watch<T>(feed: Feed<T>, options: StreamOptions): Stream<T> {
+    return new Stream(new Subscription(feed, options, this.closing));
   }
 }

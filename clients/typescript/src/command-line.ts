@@ -4,11 +4,13 @@ import type { Operation, Permission, Schema } from "./caller.ts";
 import { offered, PERMISSIONS, spelt } from "./commands.ts";
 
 const USAGE = `Usage: unidatum COMMAND [OPTION...] [--allow trade|withdraw]
+       unidatum --version
 
 Prints the response as JSON. Without --allow it only reads; withdraw includes trade.
 Environment: EXCHANGE_URL, EXCHANGE_KEY, and EXCHANGE_SECRET_FILE or EXCHANGE_SECRET; without a key,
 EXCHANGE_TEST_ACCOUNT on a development exchange. Give a key that may trade a spending limit.
-Exit status: 0 done, 1 refused or unreachable, 2 wrong usage, 3 in doubt: it may have taken effect.
+Exit status: 0 done, 1 refused or unreachable, 2 wrong usage, 3 in doubt: it may have taken effect,
+4 a batch was executed in part.
 `;
 
 const isJson = (schema: Schema) => schema.type === "array" || schema.type === "object";
@@ -27,7 +29,13 @@ export function help(operation?: Operation): string {
     `--${spelt(key, "-")} ${schema.type === "boolean" ? "" : isJson(schema) ? "JSON" : "VALUE"}`,
     [operation.input.required.includes(key) && "Required", schema.enum?.join(", "), schema.description].filter(Boolean).join(". "),
   ]);
-  return `${operation.summary}${needs(operation)}\n\n${columns(options)}`;
+  return [operation.summary + needs(operation), operation.description, columns(options)].filter(Boolean).join("\n\n");
+}
+
+/** Separates the command from its options. --allow may come before it, as in a shell alias. */
+export function split(line: string[]): { name: string; words: string[] } {
+  const at = line[0] === "--allow" ? 2 : line[0]?.startsWith("--allow=") ? 1 : 0;
+  return { name: line[at] ?? "help", words: line.toSpliced(at, 1) };
 }
 
 /** Its errors name options but never repeat a value, which may be a secret in the wrong place. */

@@ -1,6 +1,9 @@
 // What the command line and the MCP server share: which operations they offer, and to whom.
+import { createRequire } from "node:module";
 import type { Operation, Permission } from "./caller.ts";
 import { operations } from "./generated/operations.ts";
+
+export const { version } = createRequire(import.meta.url)("../../package.json") as { version: string };
 
 /** Each includes those before it. */
 export const PERMISSIONS: readonly Permission[] = ["read", "trade", "withdraw"];

@@ -1,51 +1,31 @@
 // Signed requests, repeated until their outcome is known. Needs nothing but Node.js.
-import { createHmac, randomUUID } from "node:crypto";
+import { createHmac } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { setTimeout as sleep } from "node:timers/promises";
+import { ExchangeError } from "./errors.ts";
+import { transmit } from "./http.ts";
+import { Request, type RequestOptions, type Response } from "./request.ts";
+import { following, sleep } from "./signals.ts";
+
+export { ExchangeError };
 
 // The exchange remembers an idempotency key for 25 s, and takes a signature for 10 s: a later repetition could arrive
 // as a new request.
 const MAX_RETRY_MS = 14_000;
-export const MAX_ATTEMPTS = 12;
-const NEVER_CONNECTED = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|UND_ERR_CONNECT_TIMEOUT)$|CERT/;
-
-/** Go by `code`. IN_DOUBT: the request may have taken effect. UNREACHABLE: it has not. */
-export class ExchangeError extends Error {
-  readonly code: string;
-  readonly status: number;
-  readonly requestId?: string;
-  retryAfterMs = 0;
-
-  constructor(code: string, message: string, status = 0, requestId?: string) {
-    super(`${code}: ${message}`);
-    this.code = code;
-    this.status = status;
-    this.requestId = requestId;
-  }
-
-  get transient(): boolean {
-    return this.status === 429 || this.status >= 500 || this.code === "UNREACHABLE";
-  }
-}
-
-export const backOff = (attempt: number): number => (Math.min(100 * 2 ** attempt, 4000) * (1 + Math.random())) / 2;
+// A gateway that responds without a warning is at most this far behind the cluster.
+const MAX_LAG_MS = 5000;
 
 /** The address, and the credentials if none are given, come from the environment. */
 export interface Options {
   url?: string;
-  key?: string;
+  key?: string | number | bigint;
   secret?: string;
-  testAccount?: string;
+  testAccount?: string | number;
+  /** The longest silence within one attempt. */
   timeoutMs?: number;
   retryForMs?: number;
+  /** The time without a connection after which a stream fails. */
+  reconnectForMs?: number;
 }
-
-type Answer = {
-  sequence?: number;
-  status?: unknown;
-  results?: { status?: number }[];
-  error?: { code?: string; message?: string };
-};
 
 function credentialsOfEnvironment(): Options {
   const { EXCHANGE_KEY: key, EXCHANGE_SECRET_FILE: file, EXCHANGE_TEST_ACCOUNT: testAccount } = process.env;
@@ -63,10 +43,15 @@ export class Session {
   readonly key: string;
   readonly testAccount?: string;
   readonly timeoutMs: number;
+  readonly reconnectForMs: number;
   /** Of the latest change made through this session. */
   sequence = 0;
   readonly #secret: Buffer;
   readonly #retryForMs: number;
+  readonly #holds = new Set<Promise<void>>();
+  #closer = new AbortController();
+  #sequenceRaisedAt = -Infinity;
+  #lastAcknowledged = 0;
 
   constructor(options: Options = {}) {
     this.url = (options.url || process.env.EXCHANGE_URL || "http://localhost:8000").trim().replace(/\/+$/, "");
@@ -75,13 +60,14 @@ export class Session {
     }
     const given = options.key || options.secret || options.testAccount ? options : credentialsOfEnvironment();
     const secret = given.secret?.trim() ?? "";
-    this.key = given.key?.trim() ?? "";
+    this.key = String(given.key ?? "").trim();
     if ((this.key || secret) && !/^\d{1,20}:[\da-f]{64}$/i.test(`${this.key}:${secret}`)) {
       throw new Error("an API key is a number (EXCHANGE_KEY) with a secret of 64 hex digits (EXCHANGE_SECRET)");
     }
     this.#secret = Buffer.from(secret, "hex");
-    this.testAccount = given.testAccount;
+    this.testAccount = given.testAccount?.toString();
     this.timeoutMs = options.timeoutMs ?? 10_000;
+    this.reconnectForMs = options.reconnectForMs ?? 300_000;
     this.#retryForMs = Math.min(options.retryForMs ?? MAX_RETRY_MS, MAX_RETRY_MS);
   }
 
@@ -90,70 +76,97 @@ export class Session {
   }
 
   /** Returns the response's JSON or text. Unless `repeatable`, it is not sent again once it may have arrived. */
-  async request<T>(method: string, path: string, body?: object, given: Record<string, string> = {}, repeatable = true): Promise<T> {
-    const text = body && JSON.stringify(body);
-    const changes = method !== "GET";
-    const headers = new Headers({ ...(changes && { "Idempotency-Key": randomUUID() }), ...given });
-    const deadline = Date.now() + this.#retryForMs;
-    let inDoubt = false;
-    for (let attempt = 1; ; attempt++) {
-      const mayRepeat = async (waitMs: number) => {
-        if (attempt >= MAX_ATTEMPTS || Date.now() + waitMs > deadline) return false;
-        await sleep(waitMs);
-        return Date.now() <= deadline;
-      };
+  async request<T>(
+    method: string,
+    path: string,
+    body?: object,
+    headers: Record<string, string> = {},
+    repeatable = true,
+    options: RequestOptions = {},
+  ): Promise<T> {
+    const request = new Request(method, path, body, headers, repeatable, options);
+    const call = following(options.signal, this.closing);
+    try {
+      if (request.canFill && this.#holds.size > 0) await Promise.all(this.#holds);
+      call.signal.throwIfAborted();
+      return (await this.#perform(request, options, call.signal)) as T;
+    } finally {
+      call.abort();
+    }
+  }
+
+  /** Ends the requests in flight and their retries. A later call connects again. */
+  async close(): Promise<void> {
+    this.#closer.abort();
+    this.#closer = new AbortController();
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  protected get closing(): AbortSignal {
+    return this.#closer.signal;
+  }
+
+  /** Delays the requests that can cause a fill; cancels and reads go ahead. */
+  protected holdOrdersUntil(event: Promise<void>): void {
+    this.#holds.add(event);
+    void event.then(() => this.#holds.delete(event));
+  }
+
+  async #perform(request: Request, options: RequestOptions, signal: AbortSignal): Promise<Response> {
+    const deadline = Date.now() + Math.min(this.#retryForMs, options.retryForMs ?? Infinity);
+    const mayRepeat = async (delayMs: number) => {
+      if (!(Date.now() + delayMs <= deadline)) return false;
+      await sleep(delayMs, signal);
+      return Date.now() <= deadline && !signal.aborted;
+    };
+    for (;;) {
+      const minSequence = options.readsOwnWrites ? this.sequence : 0;
       try {
-        const answer = await this.#send(method, path, text, headers);
-        if (changes) {
-          this.sequence = Math.max(this.sequence, answer.sequence ?? 0);
-          inDoubt = answer.results?.some((entry) => entry.status === 504) ?? false;
-          if (inDoubt && (await mayRepeat(backOff(attempt)))) continue;
-        }
-        return answer as T;
+        const response = await this.#attempt(request, minSequence, signal);
+        if (!request.changes) return response;
+        this.#acknowledge(response.sequence ?? 0);
+        if (!(await mayRepeat(request.delayAfterResponse(response)))) return response;
       } catch (error) {
         if (!(error instanceof ExchangeError)) throw error;
-        inDoubt ||= changes && error.status >= 500 && error.status !== 503;
-        const waitMs = Math.max(error.retryAfterMs, backOff(attempt));
-        if (error.transient && (repeatable || !inDoubt) && (await mayRepeat(waitMs))) continue;
-        // These errors say nothing about an earlier attempt.
-        if (inDoubt && (error.transient || error.status === 401)) {
-          const advice = `check whether the request took effect before you send it again (${error.message})`;
-          throw new ExchangeError("IN_DOUBT", advice, 504, error.requestId);
-        }
-        throw error;
+        if (error.code === "SEQUENCE_NOT_REACHED" && minSequence) await this.#lowerIfLost(minSequence, signal);
+        if (await mayRepeat(request.delayAfterError(error))) continue;
+        if (!request.inDoubt) signal.throwIfAborted();
+        throw request.failure(error);
       }
     }
   }
 
-  async #send(method: string, path: string, body: string | undefined, headers: Headers): Promise<Answer> {
+  #acknowledge(sequence: number): void {
+    this.#lastAcknowledged = sequence || this.#lastAcknowledged;
+    if (sequence <= this.sequence) return;
+    this.sequence = sequence;
+    this.#sequenceRaisedAt = performance.now();
+  }
+
+  /** Stops waiting for a sequence that a current gateway lacks: the exchange was restored to an earlier one. */
+  async #lowerIfLost(awaited: number, signal: AbortSignal): Promise<void> {
+    if (performance.now() - this.#sequenceRaisedAt <= MAX_LAG_MS) return;
+    const current = await this.#attempt(new Request("GET", "/api/v1/account/balance"), 0, signal).catch(() => undefined);
+    if (current?.sequence === undefined || current.warning || current.sequence >= awaited || awaited !== this.sequence) return;
+    const writtenSince = this.#lastAcknowledged < awaited ? this.#lastAcknowledged : 0;
+    this.sequence = Math.max(current.sequence, writtenSince);
+  }
+
+  #attempt(request: Request, minSequence: number, signal: AbortSignal): Promise<Response> {
+    const { method, headers, text: body, idempotencyKey } = request;
+    const path = minSequence ? `${request.path}${request.path.includes("?") ? "&" : "?"}min_sequence=${minSequence}` : request.path;
     if (body) headers.set("Content-Type", "application/json");
     if (this.key) {
-      const [now, once] = [String(Date.now()), headers.get("Idempotency-Key")];
+      const now = String(Date.now());
       headers.set("X-API-Key", this.key);
       headers.set("X-Timestamp", now);
-      headers.set("X-Signature", this.sign([now, method, path, ...(once ? [once] : []), body ?? ""].join("\n")));
+      headers.set("X-Signature", this.sign([now, method, path, ...(idempotencyKey ? [idempotencyKey] : []), body ?? ""].join("\n")));
     } else if (this.testAccount) {
       headers.set("X-Test-Account", this.testAccount);
     }
-    let response: Response;
-    let answer: Answer;
-    try {
-      // A redirect would take the signed request elsewhere.
-      const signal = AbortSignal.timeout(this.timeoutMs);
-      response = await fetch(this.url + path, { method, headers, body, signal, redirect: "manual" });
-      answer = (await (response.headers.get("Content-Type")?.includes("json") ? response.json() : response.text())) as Answer;
-    } catch (failure) {
-      const { code = "", message } = ((failure as Error).cause ?? failure) as NodeJS.ErrnoException;
-      throw new ExchangeError("UNREACHABLE", `no response from ${this.url}: ${message || code}`, NEVER_CONNECTED.test(code) ? 0 : 504);
-    }
-    if (response.ok || (path === "/health" && answer.status)) return answer;
-    const error = new ExchangeError(
-      answer.error?.code ?? `HTTP_${response.status}`,
-      answer.error?.message ?? `${this.url} did not answer as an exchange does`,
-      response.status,
-      response.headers.get("X-Request-Id") ?? undefined,
-    );
-    error.retryAfterMs = Number(response.headers.get("Retry-After")) * 1000 || 0;
-    throw error;
+    return transmit(this.url, path, { method, headers, body, signal }, this.timeoutMs);
   }
 }

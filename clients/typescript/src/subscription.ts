@@ -1,60 +1,133 @@
 // One WebSocket subscription that outlives its connections.
 import { on } from "node:events";
-import { setTimeout as sleep } from "node:timers/promises";
 import WebSocket from "ws";
-import { backOff, ExchangeError, MAX_ATTEMPTS, type Session } from "./session.ts";
+import { ExchangeError } from "./errors.ts";
+import type { Feed, Message } from "./feed.ts";
+import { backOff } from "./request.ts";
+import { following, sleep } from "./signals.ts";
 
 // Three heartbeats.
 const SILENCE_MS = 45_000;
 // Beyond so many unread messages the socket is paused, and the gateway treats us as a slow client.
 const MAX_QUEUED = 1000;
-const TRANSIENT = ["UNREACHABLE", "CANNOT_RESUME", "MARKET_DATA_UNAVAILABLE", "STARTING", "SEQUENCE_NOT_REACHED", "OVERLOADED", "INTERNAL"];
+// After a restore, the exchange may never reach the sequence again.
+const NOT_RESUMABLE = ["CANNOT_RESUME", "SEQUENCE_NOT_REACHED"];
+const TRANSIENT = [
+  ...NOT_RESUMABLE,
+  "HISTORY_LOST",
+  "IN_DOUBT",
+  "INTERNAL",
+  "MARKET_DATA_UNAVAILABLE",
+  "NO_LEADER",
+  "OVERLOADED",
+  "RATE_LIMITED",
+  "SHUTTING_DOWN",
+  "STARTING",
+];
 
-export type Request = { channel: string; from_sequence?: number; [field: string]: unknown };
-type Message = { type: string; channel?: string; code: string; message: string; connection_id: string };
+export interface StreamOptions {
+  /** Ends the stream without an error. */
+  signal?: AbortSignal;
+  /** The time without a connection after which the stream fails; by default, the client's setting. */
+  reconnectForMs?: number;
+  /** Called once per outage: what the stream delivered is now stale. By default, a process warning is emitted. */
+  onDisconnect?: (error: ExchangeError) => void;
+  onReconnect?: () => void;
+}
 
-/** Yields the channel's messages. Each new connection sends `request` as it is by then. */
-export async function* subscribe<T>(session: Session, request: Request): AsyncGenerator<T, void> {
-  for (let failures = 0; ; failures++) {
+export class Subscription<T> {
+  readonly feed: Feed<T>;
+  readonly #options: StreamOptions;
+  readonly #stopper: AbortController;
+  #socket?: WebSocket;
+  #isLive = false;
+  #downSince?: number;
+  #failures = 0;
+
+  constructor(feed: Feed<T>, options: StreamOptions, closing?: AbortSignal) {
+    this.feed = feed;
+    this.#options = options;
+    this.#stopper = following(options.signal, closing);
+    this.signal.addEventListener("abort", () => this.#socket?.terminate());
+  }
+
+  get signal(): AbortSignal {
+    return this.#stopper.signal;
+  }
+
+  get connected(): boolean {
+    return this.#isLive && this.#socket?.readyState === WebSocket.OPEN;
+  }
+
+  stop(): void {
+    this.#stopper.abort();
+  }
+
+  /** Does nothing without a connection. */
+  send(message: object): void {
+    if (this.connected) this.#socket!.send(JSON.stringify(message));
+  }
+
+  /** Yields what the feed makes of the messages, until it is stopped. */
+  async *items(): AsyncGenerator<T, void> {
+    while (!this.signal.aborted) {
+      try {
+        for await (const message of this.#connection()) {
+          if (message.type === "subscribed" || "cancel_on_disconnect" in message) this.#onEstablished();
+          if (!this.feed.accepts(message)) continue;
+          this.#isLive = true;
+          yield* this.feed.read(message, this.signal);
+        }
+      } catch (error) {
+        if (!this.signal.aborted) await sleep(this.#delayAfter(error), this.signal);
+      }
+    }
+  }
+
+  async *#connection(): AsyncGenerator<Message> {
+    const { url, timeoutMs } = this.feed.client;
+    const socket = new WebSocket(`${url.replace(/^http/, "ws")}/api/v1/websocket`, { handshakeTimeout: timeoutMs, maxPayload: 4 << 20 });
+    this.#socket = socket;
+    const silence = setTimeout(() => socket.terminate(), SILENCE_MS).unref();
+    // The loop below reports errors; one that comes after it must not end the program.
+    socket.on("message", () => silence.refresh()).on("error", () => undefined);
     try {
-      for await (const message of connection(session, request)) {
-        if (message.type === "subscribed" || message.type === "heartbeat") failures = 0;
-        else if (message.channel === request.channel) yield message as T;
+      for await (const [text] of on(socket, "message", { close: ["close"], highWaterMark: MAX_QUEUED, signal: this.signal })) {
+        const message = JSON.parse(String(text));
+        if (message.type === "error") throw new ExchangeError(message.code, message.message);
+        if (message.type === "welcome") this.feed.greet(message).forEach((request) => socket.send(JSON.stringify(request)));
+        yield message;
       }
+      throw new Error("the connection was closed");
     } catch (failure) {
-      const error = failure instanceof ExchangeError ? failure : new ExchangeError("UNREACHABLE", `no stream from ${session.url}: ${failure}`);
-      if (error.code === "CANNOT_RESUME") delete request.from_sequence;
-      if (!TRANSIENT.includes(error.code) || failures >= MAX_ATTEMPTS) throw error;
+      throw failure instanceof ExchangeError ? failure : new ExchangeError("UNREACHABLE", `no stream from ${url}: ${failure}`);
+    } finally {
+      this.#isLive = false;
+      clearTimeout(silence);
+      socket.terminate();
     }
-    await sleep(backOff(failures));
   }
-}
 
-async function* connection(session: Session, request: Request): AsyncGenerator<Message> {
-  const url = `${session.url.replace(/^http/, "ws")}/api/v1/websocket`;
-  const socket = new WebSocket(url, { handshakeTimeout: session.timeoutMs, maxPayload: 4 << 20 });
-  const silence = setTimeout(() => socket.terminate(), SILENCE_MS);
-  // The loop below reports errors; one that comes after it must not end the program.
-  socket.on("message", () => silence.refresh()).on("error", () => undefined);
-  try {
-    for await (const [text] of on(socket, "message", { close: ["close"], highWaterMark: MAX_QUEUED })) {
-      const message = JSON.parse(String(text)) as Message;
-      if (message.type === "error") throw new ExchangeError(message.code, message.message);
-      if (message.type === "welcome") {
-        if (request.channel === "account") socket.send(JSON.stringify({ type: "auth", ...credentials(session, message) }));
-        socket.send(JSON.stringify({ type: "subscribe", ...request }));
-      }
-      yield message;
+  #onEstablished(): void {
+    const wasDown = this.#downSince !== undefined;
+    this.#isLive = true;
+    this.#downSince = undefined;
+    this.#failures = 0;
+    if (wasDown) this.#options.onReconnect?.();
+  }
+
+  /** Returns the milliseconds until the next connection, or throws the error if there is to be none. */
+  #delayAfter(error: unknown): number {
+    if (!(error instanceof ExchangeError && (error.transient || TRANSIENT.includes(error.code)))) throw error;
+    if (NOT_RESUMABLE.includes(error.code)) delete this.feed.parameters.from_sequence;
+    const { onDisconnect, reconnectForMs = this.feed.client.reconnectForMs } = this.#options;
+    if (this.#downSince === undefined) {
+      this.#downSince = performance.now();
+      if (onDisconnect) onDisconnect(error);
+      else process.emitWarning(`unidatum: the ${this.feed.channel} stream is disconnected: ${error.message}`);
     }
-    throw new Error("the connection was closed");
-  } finally {
-    clearTimeout(silence);
-    socket.terminate();
+    const left = this.#downSince + reconnectForMs - performance.now();
+    if (left > 0) return Math.min(left, backOff(this.#failures++));
+    throw error;
   }
-}
-
-function credentials(session: Session, welcome: Message): object {
-  if (!session.key) return { account: session.testAccount };
-  const timestamp = Date.now();
-  return { api_key: session.key, timestamp, signature: session.sign(`${timestamp}\nAUTH\n${welcome.connection_id}\n`) };
 }

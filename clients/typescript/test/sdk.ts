@@ -2,12 +2,8 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { afterEach, describe, it } from "node:test";
 import { inspect } from "node:util";
-import { type api, Client, fromUnits, toUnits } from "unidatum";
-import { bid, cancelAll, client, other, Relay, symbol, trade, until } from "./setup.ts";
-
-type Update = api.AccountMessage | api.WarningMessage;
-const fillOf = (message: Update) => (message.type === "account" ? message.fill?.trade_id : undefined);
-const isSnapshot = (message: Update) => message.type === "account" && message.snapshot;
+import { Client, fromUnits, toUnits } from "unidatum";
+import { bid, cancelAll, client, fillOf, isSnapshot, other, Relay, symbol, trade, until } from "./setup.ts";
 
 describe("the SDK", () => {
   afterEach(cancelAll);

@@ -1,80 +1,85 @@
 """The generated operations, and the streams."""
 
-import zlib
-from collections.abc import Generator
-from decimal import Decimal
-from typing import Any
+from collections.abc import Callable, Iterator
+from operator import index
+from typing import Any, Unpack
 
-from . import api
+from . import api, blocking
+from .account_feed import AccountFeed
+from .caller import candles
+from .connection import Connection, ConnectionFeed
+from .feed import Feed
+from .link import BlockingLink
+from .market_feeds import BookFeed, TradeFeed
 from .operations import Operations
-from .session import ExchangeError
-from .subscription import subscribe
-
-CHECKED_LEVELS = 100
+from .stream import Stream
+from .subscription import StreamOptions, Subscription
 
 
 class Client(Operations):
-    """A method for each operation of openapi.yaml. Streams reconnect by themselves; close() ends one."""
+    """A method for each operation of openapi.yaml, and streams that reconnect by themselves."""
 
-    def watch_ticker(self, symbol: str) -> Generator[api.TickerMessage, None, None]:
-        return subscribe(self, {"channel": "ticker", "symbol": symbol})
+    def iter_candles(
+        self,
+        symbol: str,
+        *,
+        interval: api.Interval = "1m",
+        from_: api.Moment = 0,
+        to: api.Moment | None = None,
+        limit: int = 1000,
+    ) -> Iterator[api.Candle]:
+        """The candles of all pages, oldest first. `limit` is the size of a page."""
+        query = {"symbol": symbol, "interval": interval, "from": from_, "to": to, "limit": limit}
+        return blocking.iterate(candles(self, query))
 
-    def watch_candles(self, symbol: str, interval: api.Interval = "1m") -> Generator[api.CandlesMessage, None, None]:
-        return subscribe(self, {"channel": "candles", "symbol": symbol, "interval": interval})
+    def watch_ticker(self, symbol: str, **options: Unpack[StreamOptions]) -> Stream[api.TickerMessage]:
+        return self._watch(Feed(self, "ticker", symbol=symbol), options)
 
-    def watch_trades(self, symbol: str) -> Generator[api.Trade, None, None]:
-        """The latest trades, then each new one, once and in order. What the stream missed is read over REST."""
-        last: str | None = None
-        for message in subscribe(self, {"channel": "trades", "symbol": symbol}):
-            trades: list[api.Trade] = message["trades"]
-            if last is not None and (message["snapshot"] or "missing_after" in message):
-                trades = [*self.iter_trades(symbol, after=last), *trades]
-            last = last or "0"
-            for trade in trades:
-                if int(trade["trade_id"]) > int(last):
-                    last = trade["trade_id"]
-                    yield trade
+    def watch_candles(
+        self, symbol: str, interval: api.Interval = "1m", **options: Unpack[StreamOptions]
+    ) -> Stream[api.CandlesMessage]:
+        return self._watch(Feed(self, "candles", symbol=symbol, interval=interval), options)
 
-    def watch_order_book(self, symbol: str, depth: int = 20) -> Generator[api.OrderbookMessage, None, None]:
+    def watch_trades(
+        self, symbol: str, *, after: str | int | None = None, **options: Unpack[StreamOptions]
+    ) -> Stream[api.Trade]:
+        """The latest trades, or all since the position or trade id `after`; then each new one, once and in order."""
+        return self._watch(TradeFeed(self, symbol, after), options)
+
+    def watch_order_book(
+        self, symbol: str, depth: int = 20, **options: Unpack[StreamOptions]
+    ) -> Stream[api.OrderbookMessage]:
         """The whole order book after each change, best price first, verified by its checksum."""
-        while True:
-            sides: dict[str, dict[str, str]] = {"bids": {}, "asks": {}}
-            for message in subscribe(self, {"channel": "orderbook", "symbol": symbol, "depth": depth}):
-                for side in sides:
-                    changed = ({} if message["snapshot"] else sides[side]) | dict(message[side])
-                    sides[side] = {price: quantity for price, quantity in changed.items() if quantity != "0"}
-                    prices = sorted(sides[side], key=Decimal, reverse=side == "bids")
-                    message[side] = [[price, sides[side][price]] for price in prices]
-                checked = message["bids"][:CHECKED_LEVELS] + message["asks"][:CHECKED_LEVELS]
-                if zlib.crc32("|".join(map(":".join, checked)).encode()) != message["checksum"]:
-                    if message["snapshot"]:
-                        raise ExchangeError("WRONG_CHECKSUM", f"the snapshot of {symbol} does not match its checksum")
-                    break
-                yield message
+        return self._watch(BookFeed(self, "orderbook", symbol=symbol, depth=index(depth)), options)
 
-    def watch_account(self) -> Generator[api.AccountMessage | api.WarningMessage, None, None]:
-        """A snapshot, then each change once. If it cannot resume: a new snapshot, then the fills that were missed."""
-        request: dict[str, Any] = {"channel": "account"}
-        last_fill = next((fill["trade_id"] for fill in self.iter_fills(limit=1)), "0")
-        # Resuming repeats the messages of the last event.
-        seen: set[str] = set()
-        for message in subscribe(self, request):
-            if message["type"] == "warning":
-                yield message
-                continue
-            if message["sequence"] != request.get("from_sequence"):
-                request["from_sequence"], seen = message["sequence"], set()
-            if repr(message) in seen:
-                continue
-            seen.add(repr(message))
-            head = {key: message[key] for key in ("type", "channel", "account", "sequence")}
-            events = [message]
-            if message["snapshot"]:
-                missed = self.iter_fills(after=last_fill, min_sequence=message["sequence"])
-                events += [head | {"snapshot": False, "event": "fill", "fill": fill} for fill in missed]
-            for event in events:
-                if "fill" in event:
-                    if int(event["fill"]["trade_id"]) <= int(last_fill):
-                        continue
-                    last_fill = event["fill"]["trade_id"]
-                yield event
+    def watch_level3(self, symbol: str, **options: Unpack[StreamOptions]) -> Stream[api.Level3Message]:
+        """The best 1,000 orders of each side after each change, in the order in which they trade."""
+        return self._watch(BookFeed(self, "level3", symbol=symbol), options)
+
+    def watch_account(
+        self, *, after: str | int | None = None, **options: Unpack[StreamOptions]
+    ) -> Stream[api.AccountMessage | api.WarningMessage]:
+        """A snapshot, the fills since this call or since the position or trade id `after`, then each change once.
+
+        If it cannot resume after a disconnect, a new snapshot follows, and then the fills that were missed.
+        """
+        return self._watch(AccountFeed(self, after), options)
+
+    def open_connection(
+        self,
+        *,
+        grace_ms: int = 5000,
+        connection_id: str | int | None = None,
+        on_expired: Callable[[], object] | None = None,
+        **options: Unpack[StreamOptions],
+    ) -> Connection:
+        """Opens or resumes a logical connection. `on_expired` is called if it reopens after its grace period."""
+        feed = ConnectionFeed(self, connection_id, index(grace_ms))
+        connection = Connection(feed, BlockingLink(self), on_expired, options)
+        self._own(connection)
+        return connection.open()
+
+    def _watch(self, feed: Feed, options: StreamOptions) -> Stream[Any]:
+        stream: Stream[Any] = Stream(Subscription(feed, BlockingLink(self), options))
+        self._own(stream)
+        return stream

@@ -4,19 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code clients/build} makes, used as its packages are installed, and a program that only has the address. */
 @Needs({Tool.NODE, Tool.PYTHON})
@@ -54,7 +61,7 @@ class SdksTest {
 
     @Test
     void shouldPassThePythonTests() throws Exception {
-        assertThat(run(ENVIRONMENT, PYTHON, ROOT + "/clients/python/tests/test_sdk.py")
+        assertThat(run(ENVIRONMENT, PYTHON, "-m", "unittest", "discover", "-v", "-s", ROOT + "/clients/python/tests")
                         .successfully())
                 .containsPattern("Ran [1-9]");
     }
@@ -72,6 +79,9 @@ class SdksTest {
 
         assertThat(run(ENVIRONMENT, PYTHON, "-c", example("python")).successfully())
                 .isEqualTo("cancelled\n");
+        assertThat(run(ENVIRONMENT, PYTHON, "-c", example("python(?=\nimport asyncio)"))
+                        .successfully())
+                .isEqualTo("disconnect\n");
         assertThat(run(ENVIRONMENT, "node", "--input-type=module", "-e", example("typescript"))
                         .successfully())
                 .isEqualTo("cancelled\n");
@@ -88,6 +98,107 @@ class SdksTest {
                 .matches("account \\d+: buy [\\d.]+ DEC/USD at [\\d.]+\n");
     }
 
+    @Test
+    void shouldDeliverBothFillsOfATradeWithOneself(final RunningExchange exchange) throws Exception {
+        SharedExchange.createMarket(exchange, 47, "BTC/DEC", "DEC/USD");
+        exchange.run(0, "admin", "status", "BTC/DEC", "auction");
+        final List<FutureTask<Run>> traders = List.of(
+                new FutureTask<>(() -> run(ENVIRONMENT, PYTHON, ROOT + "/clients/python/tests/auction.py")),
+                new FutureTask<>(() -> run(ENVIRONMENT, "node", BUILT + "/test/auction.js")));
+        traders.forEach(trader -> new Thread(trader).start());
+        try {
+            // Each places its ask last.
+            Awaitility.await()
+                    .until(() -> traders.stream().anyMatch(FutureTask::isDone)
+                            || exchange.trader(1001)
+                                            .get("/api/v1/market/BTC-DEC/orderbook")
+                                            .body()
+                                            .path("asks")
+                                            .size()
+                                    == 2);
+        } finally {
+            exchange.run(0, "admin", "status", "BTC/DEC", "open");
+        }
+
+        for (final FutureTask<Run> trader : traders) {
+            assertThat(trader.get().successfully()).isEqualTo("buy sell\n");
+        }
+    }
+
+    @Slow
+    @Needs(Tool.GIT)
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldInstallForPythonWithoutNodeAndPlaceAnOrder(final boolean isFromGit, @TempDir final Path project)
+            throws Exception {
+        final String source = isFromGit ? gitUrl() + "#subdirectory=clients/python" : builtPackage("*.whl");
+        final Path programs = project.resolve("bin");
+        final String python = programs.resolve("python").toString();
+        run(Map.of(), PYTHON, "-m", "venv", project.toString()).successfully();
+        Files.createSymbolicLink(programs.resolve("git"), Tool.GIT.path());
+        final Map<String, String> environment = new HashMap<>(ENVIRONMENT);
+        environment.put("PATH", programs.toString());
+
+        assertThat(runIn(project, environment, python, "-m", "pip", "install", "--no-compile", source)
+                        .successfully())
+                .contains(found("(unidatum-[^-/]+)-py3", builtPackage("*.whl")));
+        assertThat(runIn(project, environment, python, "-c", example("python")).successfully())
+                .isEqualTo("cancelled\n");
+    }
+
+    @Slow
+    @Needs(Tool.GIT)
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldInstallForNodeAndPlaceAnOrder(final boolean isFromGit, @TempDir final Path project) throws Exception {
+        final String source = isFromGit ? gitUrl() : builtPackage("*.tgz");
+        Files.writeString(project.resolve("package.json"), "{}");
+        runIn(project, Map.of(), "npm", "install", "--no-audit", "--no-fund", "--prefer-offline", source)
+                .successfully();
+
+        assertThat(runIn(project, ENVIRONMENT, "node", "--input-type=module", "-e", example("typescript"))
+                        .successfully())
+                .isEqualTo("cancelled\n");
+        assertThat(runIn(project, ENVIRONMENT, project + "/node_modules/.bin/unidatum", "get-balance")
+                        .successfully())
+                .contains("\"balances\"");
+    }
+
+    /** Commits the working tree to a new repository, with uncommitted changes and without build output. */
+    private static String gitUrl() throws IOException, InterruptedException {
+        final Path repository = folder.resolve("exchange.git");
+        if (!Files.exists(repository)) {
+            run(Map.of(), "git", "init", "--bare", repository.toString()).successfully();
+            final Map<String, String> git = Map.of(
+                    "GIT_DIR",
+                    repository.toString(),
+                    "GIT_WORK_TREE",
+                    ROOT.toString(),
+                    "GIT_CONFIG_GLOBAL",
+                    "/dev/null");
+            runIn(ROOT, git, "git", "add", "--all").successfully();
+            runIn(
+                            ROOT,
+                            git,
+                            "git",
+                            "-c",
+                            "user.name=Test",
+                            "-c",
+                            "user.email=test@example.com",
+                            "commit",
+                            "-qm",
+                            "Test")
+                    .successfully();
+        }
+        return "git+file://" + repository;
+    }
+
+    private static String builtPackage(final String pattern) throws IOException {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(BUILT, pattern)) {
+            return files.iterator().next().toString();
+        }
+    }
+
     private static String example(final String language) throws IOException {
         return found("(?s)```" + language + "\n(.*?)```", Files.readString(ROOT.resolve("docs/sdks.md")));
     }
@@ -100,9 +211,14 @@ class SdksTest {
 
     private static Run run(final Map<String, String> environment, final String... command)
             throws IOException, InterruptedException {
+        return runIn(folder, environment, command);
+    }
+
+    private static Run runIn(final Path directory, final Map<String, String> environment, final String... command)
+            throws IOException, InterruptedException {
         final Path output = Files.createTempFile(folder, "output", ".txt");
         final ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(folder.toFile())
+                .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("EXCHANGE_"));

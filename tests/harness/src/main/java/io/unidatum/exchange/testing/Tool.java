@@ -13,6 +13,7 @@ public enum Tool {
     CHROMEDRIVER,
     CHROMIUM,
     COMPOSE_SCHEMA,
+    GIT,
     HAPROXY,
     JQ,
     NODE,

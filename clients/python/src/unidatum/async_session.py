@@ -1,0 +1,97 @@
+"""A session for asyncio."""
+
+import asyncio
+import ssl
+import weakref
+from collections.abc import Mapping
+from typing import Any, Protocol, Self
+
+import httpx
+
+from .base_session import MAX_IDLE_SECONDS, BaseSession, Response
+from .errors import ExchangeError
+from .request import Request
+
+MAX_CONNECTIONS = 100
+
+
+class Closeable(Protocol):
+    async def aclose(self) -> None: ...
+
+
+class AsyncSession(BaseSession):
+    """The tasks of one event loop may share one. Cancelling a task ends the retries of its request."""
+
+    _http: httpx.AsyncHTTPTransport | None
+    _loop: asyncio.AbstractEventLoop | None
+    _resources: weakref.WeakSet[Closeable]
+    _starting_streams: set[asyncio.Task[None]]
+
+    async def request(
+        self,
+        method: str,
+        path: str,
+        body: Mapping[str, object] | None = None,
+        headers: Mapping[str, str] | None = None,
+        repeatable: bool = True,
+    ) -> Any:
+        """Returns the response's JSON or text. Unless `repeatable`, it is not sent again once it may have arrived."""
+        return await self.perform(Request(method, path, body, headers, repeatable))
+
+    async def perform(self, request: Request) -> Any:
+        if request.can_fill and self._starting_streams:
+            # A stream that was opened before this order must not take the order's fill for its starting point.
+            await asyncio.wait(self._starting_streams)
+        try:
+            return await super().perform(request)
+        except asyncio.CancelledError as cancellation:
+            if request.changes:
+                cancellation.add_note(request.advice)
+            raise
+
+    async def aclose(self) -> None:
+        """Ends streams, logical connections and requests. A later call connects again."""
+        self._times_closed += 1
+        await asyncio.gather(*(resource.aclose() for resource in list(self._resources)))
+        http, self._http = self._http, None
+        if http and self._loop is asyncio.get_running_loop():
+            await http.aclose()
+
+    close = aclose
+
+    async def __aenter__(self) -> Self:
+        return self
+
+    async def __aexit__(self, *_: object) -> None:
+        await self.aclose()
+
+    def _reset_process_state(self) -> None:
+        super()._reset_process_state()
+        self._http = self._loop = None
+        self._resources = weakref.WeakSet()
+        self._starting_streams = set()
+
+    async def _sleep(self, seconds: float) -> None:
+        await asyncio.sleep(seconds)
+
+    async def _transmit(self, method: str, path: str, body: bytes | None, headers: dict[str, str]) -> Response:
+        timeouts = {"timeout": httpx.Timeout(self.timeout).as_dict()}
+        request = httpx.Request(method, self.url + path, content=body, headers=headers, extensions=timeouts)
+        try:
+            response = await self._transport().handle_async_request(request)
+            try:
+                return Response(response.status_code, dict(response.headers), await response.aread())
+            finally:
+                await response.aclose()
+        except (httpx.ConnectError, httpx.ConnectTimeout, httpx.PoolTimeout, httpx.ProxyError) as cause:
+            raise ExchangeError("UNREACHABLE", f"cannot connect to {self.url}: {cause!r}") from cause
+        except (httpx.RequestError, OSError) as cause:
+            raise ExchangeError("UNREACHABLE", f"no response from {self.url}: {cause!r}", 504) from cause
+
+    def _transport(self) -> httpx.AsyncHTTPTransport:
+        # Connections belong to their event loop, and each asyncio.run() has a new one.
+        if self._http is None or self._loop is not asyncio.get_running_loop():
+            limits = httpx.Limits(max_connections=MAX_CONNECTIONS, keepalive_expiry=MAX_IDLE_SECONDS)
+            self._http = httpx.AsyncHTTPTransport(verify=ssl.create_default_context(), limits=limits, proxy=self.proxy)
+            self._loop = asyncio.get_running_loop()
+        return self._http

@@ -1,0 +1,172 @@
+"""Signed requests, repeated until their outcome is known. Subclasses supply the I/O."""
+
+import hashlib
+import hmac
+import json
+import os
+import re
+import threading
+import time
+import weakref
+from abc import ABC, abstractmethod
+from pathlib import Path
+from typing import Any, NamedTuple
+from urllib.parse import urlsplit
+
+from .errors import ExchangeError
+from .proxy import proxy_for
+from .request import MAX_RETRY_SECONDS, Request
+
+# Well below the time after which gateways and load balancers close an idle connection.
+MAX_IDLE_SECONDS = 10
+# A gateway that responds without a warning is at most this far behind the cluster.
+MAX_LAG_SECONDS = 5
+
+
+class Response(NamedTuple):
+    status: int
+    headers: dict[str, str]
+    """The names are in lower case."""
+    content: bytes
+
+
+class BaseSession(ABC):
+    def __init__(
+        self,
+        url: str | None = None,
+        key: str | int | None = None,
+        secret: str | None = None,
+        *,
+        test_account: str | int | None = None,
+        timeout: float = 10,
+        retry_for: float = MAX_RETRY_SECONDS,
+        reconnect_for: float = 300,
+    ) -> None:
+        """The address, and the credentials if none are given, come from the environment. Times are in seconds."""
+        self.url = (url or os.environ.get("EXCHANGE_URL") or "http://localhost:8000").strip().rstrip("/")
+        address = urlsplit(self.url)
+        if address.scheme not in ("http", "https") or not address.hostname:
+            raise ValueError("the exchange's address must begin with http:// or https://")
+        if not (key or secret or test_account):
+            key, test_account = os.environ.get("EXCHANGE_KEY"), os.environ.get("EXCHANGE_TEST_ACCOUNT")
+            file = os.environ.get("EXCHANGE_SECRET_FILE")
+            secret = Path(file).read_text() if file else os.environ.get("EXCHANGE_SECRET")
+        self.key, secret = str(key or "").strip(), (secret or "").strip()
+        if (self.key or secret) and not re.fullmatch(r"[0-9]{1,20}:[0-9a-fA-F]{64}", f"{self.key}:{secret}"):
+            raise ValueError("an API key is a number (EXCHANGE_KEY) with a secret of 64 hex digits (EXCHANGE_SECRET)")
+        self._secret = bytes.fromhex(secret)
+        self.test_account = str(test_account) if test_account else None
+        self.timeout, self.reconnect_for = timeout, reconnect_for
+        self._retry_for = min(retry_for, MAX_RETRY_SECONDS)
+        self.proxy = proxy_for(self.url)
+        self.sequence = 0
+        """Of the latest change made through this session."""
+        self._sequence_raised_at = float("-inf")
+        self._last_acknowledged = 0
+        self._times_closed = 0
+        self._reset_process_state()
+        _sessions.add(self)
+
+    def sign(self, text: str) -> str:
+        return hmac.new(self._secret, text.encode(), hashlib.sha256).hexdigest()
+
+    async def perform(self, request: Request) -> Any:
+        """For the SDK's own modules; programs call request() or an operation's method."""
+        # The wall clock, since the monotonic one stands still while a laptop sleeps.
+        deadline = time.time() + self._retry_for
+        times_closed = self._times_closed
+
+        async def may_repeat(delay: float | None) -> bool:
+            if delay is None or self._times_closed != times_closed:
+                return False
+            await self._sleep(delay)
+            return time.time() <= deadline and self._times_closed == times_closed and request.is_wanted()
+
+        while True:
+            min_sequence = self.sequence if request.reads_own_writes else 0
+            try:
+                response = await self._attempt(request, min_sequence)
+            except ExchangeError as error:
+                last = error
+            else:
+                if request.changes and isinstance(response, dict):
+                    self._acknowledge(response.get("sequence", 0))
+                    if await may_repeat(request.delay_after_response(response, deadline)):
+                        continue
+                return response
+            if last.code == "SEQUENCE_NOT_REACHED" and min_sequence:
+                await self._lower_if_lost(min_sequence)
+            if not await may_repeat(request.delay_after_error(last, deadline)):
+                raise request.failure(last)
+
+    @abstractmethod
+    async def _transmit(self, method: str, path: str, body: bytes | None, headers: dict[str, str]) -> Response:
+        """Raises UNREACHABLE, with the status 504 if the request may have arrived."""
+
+    @abstractmethod
+    async def _sleep(self, seconds: float) -> None: ...
+
+    def _reset_process_state(self) -> None:
+        """Creates what a forked child must not share with its parent."""
+        self._lock = threading.RLock()
+
+    def _acknowledge(self, sequence: int) -> None:
+        with self._lock:
+            self._last_acknowledged = sequence or self._last_acknowledged
+            if sequence > self.sequence:
+                self.sequence, self._sequence_raised_at = sequence, time.monotonic()
+
+    async def _lower_if_lost(self, awaited: int) -> None:
+        """Stops waiting for a sequence that a current gateway lacks: the exchange was restored to an earlier one."""
+        if time.monotonic() - self._sequence_raised_at <= MAX_LAG_SECONDS:
+            return
+        try:
+            current = await self._attempt(Request("GET", "/api/v1/account/balance"), 0)
+        except ExchangeError:
+            return
+        with self._lock:
+            if "warning" not in current and current["sequence"] < awaited == self.sequence:
+                written_since = self._last_acknowledged if self._last_acknowledged < awaited else 0
+                self.sequence = max(current["sequence"], written_since)
+
+    async def _attempt(self, request: Request, min_sequence: int) -> Any:
+        path = request.path
+        if min_sequence:
+            path += f"{'&' if '?' in path else '?'}min_sequence={min_sequence}"
+        headers = request.headers | ({"Content-Type": "application/json"} if request.text else {})
+        if self.key:
+            now, once = str(time.time_ns() // 1_000_000), headers.get("Idempotency-Key")
+            signature = self.sign("\n".join([now, request.method, path, *([once] if once else []), request.text]))
+            headers |= {"X-API-Key": self.key, "X-Timestamp": now, "X-Signature": signature}
+        elif self.test_account:
+            headers["X-Test-Account"] = self.test_account
+        return self._decode(path, await self._transmit(request.method, path, request.text.encode() or None, headers))
+
+    def _decode(self, path: str, response: Response) -> Any:
+        text = response.content.decode(errors="replace")
+        try:
+            content = json.loads(text) if "json" in response.headers.get("content-type", "") else text
+        except json.JSONDecodeError as cause:
+            raise ExchangeError("UNREACHABLE", f"no response from {self.url}: {cause}", 504) from cause
+        fields = content if isinstance(content, dict) else {}
+        if response.status < 300 or path == "/health" and "status" in fields:
+            return content
+        told = fields.get("error")
+        if not isinstance(told, dict):
+            told = {"code": f"HTTP_{response.status}", "message": f"{self.url} did not answer as an exchange does"}
+        error = ExchangeError(told["code"], told["message"], response.status, response.headers.get("x-request-id"))
+        wait = response.headers.get("retry-after", "")
+        error.retry_after = float(wait) if wait.isdecimal() else 0
+        raise error
+
+
+_sessions = weakref.WeakSet[BaseSession]()
+
+
+def _after_fork() -> None:
+    for session in _sessions:
+        session._reset_process_state()
+
+
+if hasattr(os, "register_at_fork"):
+    os.register_at_fork(after_in_child=_after_fork)

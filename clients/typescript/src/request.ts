@@ -1,0 +1,99 @@
+// One request across its attempts: decides whether to send it again, and what a failure means.
+import { randomUUID } from "node:crypto";
+import { clientIdsOf, newKey, withClientIds } from "./client-ids.ts";
+import { ExchangeError } from "./errors.ts";
+import { toJson } from "./values.ts";
+
+const MAX_ATTEMPTS = 12;
+
+export const backOff = (attempt: number): number => (Math.min(100 * 2 ** attempt, 4000) * (1 + Math.random())) / 2;
+
+export interface CallOptions {
+  /** Ends the call and its retries. It fails with IN_DOUBT if it may have taken effect, else with the signal's reason. */
+  signal?: AbortSignal;
+  /** Retries for less time than the client does; 0 for a single attempt. */
+  retryForMs?: number;
+}
+
+export interface RequestOptions extends CallOptions {
+  readOnly?: boolean;
+  placesOrders?: boolean;
+  readsOwnWrites?: boolean;
+}
+
+export type Response = {
+  sequence?: number;
+  status?: unknown;
+  warning?: string;
+  results?: { status?: number; error?: { client_order_id?: string } }[];
+  error?: { code?: string; message?: string };
+};
+
+export class Request {
+  readonly method: string;
+  readonly path: string;
+  readonly text?: string;
+  readonly headers: Headers;
+  readonly changes: boolean;
+  inDoubt = false;
+  readonly #repeatable: boolean;
+  readonly #clientOrderIds: (string | undefined)[];
+  #attempts = 0;
+
+  constructor(method: string, path: string, body?: object, headers = {}, repeatable = true, options: RequestOptions = {}) {
+    this.method = method;
+    this.path = path;
+    this.changes = method !== "GET" && !options.readOnly;
+    this.headers = new Headers(headers);
+    if (!this.headers.has("X-Request-Id")) this.headers.set("X-Request-Id", randomUUID());
+    if (this.changes && !this.headers.has("Idempotency-Key")) this.headers.set("Idempotency-Key", newKey());
+    // As plain JSON first, since an order may be an object with its own toJSON.
+    const sent = body && options.placesOrders ? withClientIds(JSON.parse(toJson(body)), this.idempotencyKey!) : body;
+    this.text = sent && toJson(sent);
+    this.#clientOrderIds = clientIdsOf(sent ?? {});
+    this.#repeatable = repeatable;
+  }
+
+  get idempotencyKey(): string | undefined {
+    return this.headers.get("Idempotency-Key") ?? undefined;
+  }
+
+  get canFill(): boolean {
+    return ["POST", "PUT"].includes(this.method) && /^\/api\/v1\/(orders|quotes)/.test(this.path);
+  }
+
+  /** The milliseconds until the next attempt; Infinity if there is to be none. */
+  delayAfterError(error: ExchangeError): number {
+    this.inDoubt ||= this.changes && error.status >= 500 && error.status !== 503;
+    return error.transient && (this.#repeatable || !this.inDoubt) ? Math.max(error.retryAfterMs, this.#delay()) : Infinity;
+  }
+
+  /** A batch is sent again while one of its entries is in doubt. */
+  delayAfterResponse({ results = [] }: Response): number {
+    for (const [index, { status, error }] of results.entries()) {
+      if (status === 504 && error) error.client_order_id ??= this.#clientOrderIds[index];
+    }
+    this.inDoubt = results.some((result) => result.status === 504);
+    return this.inDoubt ? this.#delay() : Infinity;
+  }
+
+  /** The error to throw after the last attempt. */
+  failure(last: ExchangeError): ExchangeError {
+    let error = last;
+    // These errors say nothing about an earlier attempt.
+    if (this.inDoubt && (last.transient || [401, 408].includes(last.status))) {
+      const ids = this.#clientOrderIds.filter(Boolean).join(", ");
+      const names = `${ids && `client_order_id ${ids}; `}idempotency_key ${this.idempotencyKey}`;
+      const advice = `check whether the request took effect before you send it again: ${names} (${last.message})`;
+      error = new ExchangeError("IN_DOUBT", advice, 504, last.requestId);
+    }
+    error.requestId ??= this.headers.get("X-Request-Id")!;
+    error.idempotencyKey = this.idempotencyKey;
+    error.clientOrderIds = this.#clientOrderIds;
+    return error;
+  }
+
+  #delay(): number {
+    return ++this.#attempts < MAX_ATTEMPTS ? backOff(this.#attempts) : Infinity;
+  }
+}
