@@ -115,43 +115,44 @@ abstract class PageModuleCases extends PageCases {
     }
 
     @Test
-    void shouldGiveTheNextPersonAnEmptyOrderForm() {
-        final Object next = browser.use("ticket-fields.js", """
-                const form = document.createElement('form');
-                const terms = { base: 'DEC', quote: 'USD' };
-                form.append(...module.ticketFields(() => {}));
-                module.arrange(form, terms);
-                form.elements.side.value = 'sell';
-                form.elements.life.value = 'IOC';
-                form.elements.reduce_only.checked = true;
-                module.arrange(form, terms);
-                module.reset(form);
-                module.arrange(form, terms);
-                const { side, life, reduce_only: reduces } = module.valuesOf(form);
-                return [side, life, reduces].join(' ');
+    void shouldKeepTheBellsListsUntilLogOut() {
+        final Object lengths = browser.use("news.js", """
+                const listeners = {};
+                const source = { isOpen: true, person: '7', on(topic, listener) { listeners[topic] ??= listener; } };
+                const news = new module.News(source, source, {});
+                const visit = (account) => {
+                  listeners.change();
+                  listeners.open(account);
+                  return news.list.length;
+                };
+                for (const account of ['7', '8']) {
+                  visit(account);
+                  news.add({ id: account, message: 'A deposit', kind: 'done' });
+                }
+                const loggedIn = [visit('7'), visit('8')];
+                document.hasFocus = () => true;
+                source.isOpen = false;
+                listeners.change();
+                source.isOpen = true;
+                return [...loggedIn, visit('7'), visit('8')].join();
                 """);
 
-        assertThat(next).isEqualTo("buy GTC false");
+        assertThat(lengths).isEqualTo("1,1,0,0");
     }
 
     @Test
-    void shouldNotTakeAnAmountOfMoneyForAQuantity() {
-        final Object quantity = browser.use("ticket-fields.js", """
-                const form = document.createElement('form');
-                const terms = { base: 'BTC', quote: 'USD' };
-                form.append(...module.ticketFields(() => {}));
-                form.elements.type.value = 'market';
-                module.arrange(form, terms);
-                form.elements.unit.value = 'quote';
-                form.elements.quantity.value = '100';
-                module.arrange(form, terms);
-                const before = form.elements.quantity.value;
-                form.elements.side.value = 'sell';
-                module.arrange(form, terms);
-                return `${before} then ${form.elements.quantity.value}`;
+    void shouldRebuildARowsButtonsOnlyWhenTheyChange() {
+        final Object seen = browser.use("table.js", """
+                const build = ({ action }) => [new Text(action)];
+                const table = new module.Table('', [{ build, variant: ({ action }) => action }], () => 'one row');
+                const [first, second, third] = ['Change', 'Change', 'Cancel'].map((action) => {
+                  table.show([{ action }]);
+                  return table.rows.querySelector('td').firstChild;
+                });
+                return `${first === second} ${third.data}`;
                 """);
 
-        assertThat(quantity).isEqualTo("100 then ");
+        assertThat(seen).isEqualTo("true Cancel");
     }
 
     @Test

@@ -33,7 +33,7 @@ abstract class PageOrderCases extends PageCases {
         browser.nextTab().size(1440, 900);
         browser.click(".asks [role=option]");
         browser.type("#ticket-quantity", "4");
-        browser.awaitText(".sums", "400.8 USD");
+        browser.awaitText(".sums", "400.80 USD");
         browser.click("order-ticket form .submit");
         browser.awaitText("#notices", "Bought 4 DEC at 100");
         browser.awaitText("trade-list", "100.00");
@@ -79,17 +79,14 @@ abstract class PageOrderCases extends PageCases {
             browser.type("#ticket-quantity", "2.5");
             browser.awaitText(SUBMIT, "Buy 2.5 DEC");
             browser.awaitText(".sums", "Holds");
-            final String said = browser.text(".sums div:nth-child(2) dd");
+            final String said = (String) browser.run("return document.querySelector('.sums').children[1].title");
             browser.click("order-ticket form .submit");
             browser.awaitText("#tab-open", "Open orders (");
             // The stream can be faster than the response, which clears the form.
             browser.awaitText(SUBMIT, "Buy");
 
             final JsonNode usd = trader.get("/api/v1/account/balance").json().at("/balances/1");
-            assertThat(said)
-                    .as(order)
-                    .isEqualTo(
-                            usd.path("held").asText() + " " + usd.path("asset").asText());
+            assertThat(said).as(order).isEqualTo(usd.path("held").asText());
             trader.delete("/api/v1/orders?all=true");
         }
     }
@@ -139,7 +136,6 @@ abstract class PageOrderCases extends PageCases {
         placed(maker, "buy", "limit", "2", "\"price\":2000");
         browser.open(url("?account=1002&market=ETH-USD"));
         browser.awaitText(".bids", "2,000.00");
-        browser.choose("#ticket-type", "market");
         browser.click(".bids [role=option]");
         browser.type("#ticket-price", "200");
         browser.type("#ticket-quantity", "0,125");
@@ -151,7 +147,7 @@ abstract class PageOrderCases extends PageCases {
         browser.type("#ticket-price", "2100");
         browser.awaitText(SUBMIT, "Sell 0.125 ETH at 2,100");
         browser.click("order-ticket form .submit");
-        browser.awaitText("#panel-open", "Limit, GTC 2,100 – 0.125");
+        browser.awaitText("#panel-open", "Limit, GTC 2,100.00 – 0.125");
         browser.awaitText(SUBMIT, "Sell");
         assertThat(browser.run("return document.querySelector('#ticket-quantity').value"))
                 .isEqualTo("");

@@ -2,6 +2,7 @@
 
 import { Source } from './dom.js';
 import { units } from './decimal.js';
+import { explain } from './errors.js';
 import { t } from './texts.js';
 
 const ORDERS_A_MS = 10;
@@ -18,6 +19,8 @@ export class Account extends Source {
     session.on('change', () => this.restart());
     stream.on('account', (message) => (message.snapshot ? this.takeSnapshot(message) : this.isKnown && this.takeEvent(message)));
     setInterval(() => this.isKnown && !document.hidden && this.askFees().catch(() => null), FEES_MS);
+    // A sub-account is blocked with its master, whose events it does not receive.
+    setInterval(() => this.subAccount && !document.hidden && this.ask(), FEES_MS);
     stream.on('warning', ({ warning }) => {
       this.warning = warning;
       this.tell('warning');
@@ -27,7 +30,7 @@ export class Account extends Source {
         session.end();
       }
       if (/KEY|SIGNATURE|CREDENTIALS|TIMESTAMP|PERMITTED|ACCOUNT/.test(code)) {
-        this.problem ??= message;
+        this.problem ??= explain({ code, message });
         this.tell('change');
       }
     });
@@ -42,6 +45,7 @@ export class Account extends Source {
     this.fees = null;
     /** Its name, if it is a sub-account. */
     this.subAccount = null;
+    this.isBlocked = false;
     this.warning = null;
     this.problem = null;
     this.fundsProblem = null;
@@ -117,6 +121,7 @@ export class Account extends Source {
     const isSame = whose === this.session.name;
     if (isSame) {
       this.subAccount = info?.sub_account_name ?? this.subAccount;
+      this.isBlocked = info ? info.status === 'blocked' : this.isBlocked;
       this.closed = closed?.orders ?? this.closed;
       this.tell('info');
       this.tell('change');
@@ -156,6 +161,7 @@ export class Account extends Source {
     } else if (message.event === 'transfer') {
       this.tell('money', message);
     } else if (message.event === 'account_status') {
+      this.isBlocked = message.status === 'blocked';
       this.ask();
     }
     this.changed();

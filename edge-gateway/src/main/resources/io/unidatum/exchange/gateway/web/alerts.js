@@ -9,34 +9,40 @@ const PLACE = 'alerts';
 const MAX_ALERTS = 50;
 
 export class Alerts extends Source {
-  /** Of {id, symbol, price, isAbove}. */
+  /** Of {id, symbol, price, isAbove, afterTrade}; the last is the id of the latest trade when the alert was set. */
   list = recallJson(PLACE, []);
 
   constructor(market, news) {
     super();
     Object.assign(this, { market, news });
-    market.on('ticker', (ticker) => this.check(ticker));
+    market.on('followed-trades', (message) => this.check(message));
+    market.on('symbols', () => this.update((list) => list));
     addEventListener('storage', ({ key }) => key === PLACE && this.update((list) => list));
   }
 
-  add(symbol, price) {
-    const last = this.market.tickers.get(symbol)?.last_price;
+  /** Adds an alert for the market that is shown. */
+  add(price) {
+    const { symbol, lastPrice: last, trades } = this.market;
     if (!last) {
       throw new Error(t`This market has no price yet.`);
     }
     if (this.list.length >= MAX_ALERTS) {
       throw new Error(t`You can have at most ${MAX_ALERTS} alerts.`);
     }
-    this.update((list) => [...list, { id: `alert ${Date.now()} ${price}`, symbol, price: text(price), isAbove: price > units(last) }]);
+    const alert = { id: `alert ${Date.now()} ${price}`, symbol, price: text(price), isAbove: price > units(last) };
+    this.update((list) => [...list, { ...alert, afterTrade: trades[0]?.trade_id }]);
   }
 
   remove(id) {
     this.update((list) => list.filter((alert) => alert.id !== id));
   }
 
-  check({ symbol, last_price: last }) {
-    const isReached = (alert) => alert.symbol === symbol && (alert.isAbove ? units(last) >= units(alert.price) : units(last) <= units(alert.price));
-    if (last && this.list.some(isReached)) {
+  /** Compares with every trade, because a ticker skips the prices in between. A snapshot also has older trades. */
+  check({ symbol, trades, snapshot }) {
+    const since = (id) => (id ? trades.filter((trade) => BigInt(trade.trade_id) > BigInt(id)) : trades.slice(-1));
+    const isReached = (alert) => alert.symbol === symbol && (snapshot ? since(alert.afterTrade) : trades)
+      .some(({ price }) => (alert.isAbove ? units(price) >= units(alert.price) : units(price) <= units(alert.price)));
+    if (this.list.some(isReached)) {
       // Another tab may have told of it already.
       recallJson(PLACE, []).filter(isReached).forEach(({ id, price, isAbove }) => this.news.add({ id, time: new Date().toISOString(), kind: 'info',
         message: isAbove ? t`${symbol} has risen to ${show(price)}.` : t`${symbol} has fallen to ${show(price)}.` }));
@@ -47,6 +53,7 @@ export class Alerts extends Source {
   update(change) {
     this.list = change(recallJson(PLACE, []));
     remember(PLACE, JSON.stringify(this.list));
+    this.market.follow(this.list.map(({ symbol }) => symbol));
     this.tell('change');
   }
 }

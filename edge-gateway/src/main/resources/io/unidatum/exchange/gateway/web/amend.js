@@ -3,17 +3,17 @@
 import { editable, units } from './decimal.js';
 import { h, write } from './dom.js';
 import { dialog } from './dialog.js';
+import { changeableFields } from './exits.js';
 import { change, textsOf } from './orders.js';
 import { t } from './texts.js';
 import { amount } from './ticket-form.js';
-import { plainly, wording } from './ticket-words.js';
+import { wording } from './ticket-words.js';
 
 const NAMES = { price: t`Price`, stop_price: t`Trigger price`, quantity: t`Quantity, including the filled part` };
 
 export function amend(order, page) {
   const terms = page.market.symbols.get(order.symbol);
-  const canMoveTrigger = order.waiting_for_trigger && !order.type.startsWith('trailing');
-  const shown = Object.keys(NAMES).filter((name) => order[name] && (name !== 'stop_price' || canMoveTrigger));
+  const shown = changeableFields(order, page.account.orders);
   const problem = h('p', { class: 'error', role: 'alert' });
   const submit = h('button', { class: `submit ${order.side}` });
 
@@ -24,7 +24,7 @@ export function amend(order, page) {
   /** The button says what the numbers were understood as. */
   const say = () => {
     try {
-      write(submit, t`Change to ${wording(textsOf(read(form)), terms)}`);
+      write(submit, t`Change to ${wording({ quantity: order.quantity, ...textsOf(read(form)) }, terms)}`);
       write(problem, '');
     } catch (error) {
       write(submit, t`Change`);
@@ -44,7 +44,7 @@ export function amend(order, page) {
         box.close();
       }
     } catch (error) {
-      write(problem, plainly(error));
+      write(problem, error.message);
     }
     submit.disabled = false;
   };
@@ -52,7 +52,7 @@ export function amend(order, page) {
   const form = h('form', { onsubmit: save, oninput: say, novalidate: true, autocomplete: 'off' }, ...shown.map((name) => h('div', { class: 'field' },
     h('label', { for: `change-${name}` }, NAMES[name]),
     h('div', { class: 'control' }, h('input', { id: `change-${name}`, name, inputmode: 'decimal', value: editable(order[name]) })))),
-  problem, h('p', { class: 'hint' }, t`The order keeps its place in the queue if you only reduce its quantity.`), submit);
+  problem, shown.includes('quantity') && h('p', { class: 'hint' }, t`The order keeps its place in the queue if you only reduce its quantity.`), submit);
   say();
   const box = dialog(t`Change order ${order.order_id}`, form);
 }

@@ -1,9 +1,8 @@
 // What the tables say of orders, fills and money.
 
-import { money, show, signed, time, toneOf } from './decimal.js';
+import { money, round, show, signed, text, time, toneOf, units } from './decimal.js';
 import { t } from './texts.js';
-import { TYPES } from './ticket-form.js';
-import { reasonOf } from './ticket-words.js';
+import { reasonOf, typeName } from './ticket-words.js';
 
 export const SIDES = { buy: t`Buy`, sell: t`Sell` };
 export const KINDS = { deposit: t`Deposit`, withdrawal: t`Withdrawal`, transfer: t`Transfer`, adjustment: t`Adjustment`, trade: t`Fill`, fee: t`Fee` };
@@ -28,25 +27,47 @@ const tie = ({ entry_order_id: entry, linked_order_id: other }) => (entry ? ` ($
 
 const MARKET = words(t`Market`, ({ symbol }) => symbol);
 const SIDE = words(t`Side`, ({ side }) => SIDES[side], { tone: ({ side }) => (side === 'buy' ? 'up' : 'down') });
-const TYPE = words(t`Type`, (order) => `${TYPES[order.type]?.name ?? order.type}${tie(order)}, ${order.time_in_force}`);
-const PRICE = { name: t`Price`, text: ({ price }) => (price ? show(price) : t`market`) };
+const TYPE = words(t`Type`, (order) => `${typeName(order)}${tie(order)}, ${order.time_in_force}`);
 const QUANTITY = number(t`Quantity`, 'quantity');
+const ORDER = { name: t`Order`, text: (item) => item.order_id, tone: () => 'hint' };
 
-export const OPEN_ORDERS = [when('created_at'), MARKET, SIDE, TYPE, PRICE,
-  { name: t`Trigger`, text: (order) => (order.trailing_offset ?? order.trailing_bps ? t`${show(order.stop_price)}, trailing` : show(order.stop_price)) },
-  QUANTITY, number(t`Filled`, 'filled_quantity')];
+/** Prices have the decimals of their market's tick, as in the book and the chart. */
+function price(market, name, field, absent = '–') {
+  const format = (item) => {
+    const decimals = market.symbols.get(item.symbol)?.priceDecimals;
+    return decimals === undefined ? show(item[field]) : show(text(round(units(item[field]), decimals)), decimals);
+  };
+  return { name, text: (item) => (item[field] ? format(item) : absent), exact: (item) => item[field] && show(item[field]) };
+}
 
-export const CLOSED_ORDERS = [when('updated_at'), MARKET, SIDE, TYPE, PRICE, number(t`Average`, 'average_price'),
-  { name: t`Filled`, text: (order) => t`${show(order.filled_quantity)} of ${show(order.quantity)}` }, FEE,
+const limit = (market) => price(market, t`Price`, 'price', t`market`);
+
+function trigger(market) {
+  const plain = price(market, t`Trigger`, 'stop_price');
+  return { ...plain, text: (order) => (order.type === 'trailing_stop' ? t`${plain.text(order)}, trailing` : plain.text(order)) };
+}
+
+const OPEN_TYPE = { ...TYPE,
+  text: (order) => [TYPE.text(order), order.waiting_for_entry && t`inactive`, order.triggered_at && t`triggered`].filter(Boolean).join(' · '),
+  tone: (order) => (order.waiting_for_entry ? 'hint' : order.triggered_at ? 'caution' : ''),
+  exact: (order) => (order.waiting_for_entry ? t`Becomes active when order ${order.entry_order_id} fills.` : null) };
+
+export const openOrderColumns = (market) => [when('created_at'), MARKET, SIDE, OPEN_TYPE, limit(market), trigger(market),
+  QUANTITY, number(t`Filled`, 'filled_quantity'), ORDER];
+
+export const closedOrderColumns = (market) => [when('updated_at'), MARKET, SIDE, TYPE, limit(market), trigger(market),
+  price(market, t`Average`, 'average_price'),
+  { name: t`Filled`, text: (order) => t`${show(order.filled_quantity)} of ${show(order.quantity)}` }, FEE, ORDER,
   words(t`Status`, (order) => ENDS[order.status] ?? t`Cancelled: ${reasonOf(order)}`)];
 
-export const FILLS = [when('time'), MARKET, SIDE, PRICE, QUANTITY, worth(t`Value`, 'quote_quantity'), FEE,
-  words(t`Role`, ({ role }) => ROLES[role])];
+export const fillColumns = (market) => [when('time'), MARKET, SIDE, limit(market), QUANTITY, worth(t`Value`, 'quote_quantity'), FEE,
+  words(t`Role`, ({ role }) => ROLES[role]), ORDER];
 
 export const ENTRIES = [when('time'), words(t`Type`, (entry) => (isRebate(entry) ? t`Maker rebate` : KINDS[entry.kind] ?? entry.kind)), words(t`Asset`, ({ asset }) => asset),
   { name: t`Amount`, text: (entry) => (isRebate(entry) ? `+${show(entry.amount)}` : signed(entry.amount, entry.asset)),
     exact: ({ amount }) => show(amount), tone: ({ amount }) => toneOf(amount) },
   words(t`Details`, (entry) => entry.symbol ?? entry.reason ?? entry.withdrawal_id ?? entry.transfer_id ?? entry.deposit_id?.slice(0, 16) ?? '–')];
 
-export const POSITIONS = [MARKET, QUANTITY, number(t`Entry price`, 'entry'), number(t`Last price`, 'last_price'),
+export const positionColumns = (market) => [MARKET, QUANTITY,
+  price(market, t`Entry price`, 'entry'), price(market, t`Last price`, 'last_price'),
   gain(t`Unrealised P&L`, 'unrealised_pnl'), gain(t`Realised P&L`, 'realised_pnl')];

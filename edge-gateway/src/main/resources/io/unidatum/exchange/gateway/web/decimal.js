@@ -68,6 +68,12 @@ export function money(amount, asset) {
   return show(text((value / step) * step), IN_CENTS.test(asset) ? 2 : 0);
 }
 
+/** Units that are needed, rounded up, so that the amount shown is always enough. */
+export function moneyAtMost(value, asset) {
+  const step = 10n ** BigInt(DECIMALS - readable(value, asset));
+  return money(text(ceilDiv(value, step) * step), asset);
+}
+
 /** A gain or loss. */
 export const signed = (amount, asset) => `${toneOf(amount) === 'up' ? '+' : ''}${money(amount, asset)}`;
 
@@ -77,6 +83,16 @@ const short = new Intl.NumberFormat(locale, { numberingSystem: 'latn', notation:
 
 /** A volume, such as "1.25M". */
 export const roughly = (amount) => (amount ? short.format(Number(amount)) : '–');
+
+const COLUMN_CHARACTERS = 11;
+const abbreviated = new Intl.NumberFormat(locale,
+  { numberingSystem: 'latn', notation: 'compact', minimumSignificantDigits: 4, maximumSignificantDigits: 4 });
+
+/** A quantity for a narrow column: millions are abbreviated, as in "4.301B", and decimals that do not fit are cut. */
+export function narrow(amount, decimals) {
+  return units(amount) >= 1_000_000n * ONE
+    ? abbreviated.format(Number(amount)) : show(amount, decimals).slice(0, COLUMN_CHARACTERS);
+}
 
 /** An amount without groups, to go on typing at. */
 export const editable = (amount, sign = point) => String(amount).replace('.', sign);

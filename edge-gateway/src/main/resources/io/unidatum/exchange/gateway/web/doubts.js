@@ -40,15 +40,24 @@ export function doubts(order, { terms, ticker, book }, rates) {
   const withMarket = (own, far, other) => (isBuy ? t`Your price ${own} is ${far} % above the market price ${other}.` : t`Your price ${own} is ${far} % below the market price ${other}.`);
   const withTrigger = (own, far, other) => t`Your price ${own} is ${far} % away from your trigger ${other}.`;
   const last = ticker?.last_price ? units(ticker.last_price) : null;
+  const checkLimit = (limit) => {
+    const trigger = order.stopPrice;
+    compare(limit, trigger, withTrigger);
+    const shortfall = limit && trigger ? (isBuy ? trigger - limit : limit - trigger) : 0n;
+    // A stop triggers as the market moves away from such a limit; a take profit, as the market moves towards it.
+    if (shortfall > 0n && (!order.type.startsWith('take_profit') || shortfall * 100n >= trigger * FAR)) {
+      found.push(t`At the trigger ${price(trigger)}, your limit ${price(limit)} is out of reach: the order may never fill.`);
+    }
+  };
   if (isReached(order, ticker)) {
     found.push(t`The last price ${price(last)} has already reached the trigger ${price(order.stopPrice)}: the order would execute at once.`);
   }
   if (order.type === 'limit' || order.type === 'oco') {
     compare(order.price, market, withMarket);
   } else {
-    compare(order.price, order.stopPrice, withTrigger);
+    checkLimit(order.price);
   }
-  compare(order.stopLimitPrice, order.stopPrice, withTrigger);
+  checkLimit(order.stopLimitPrice);
   if (order.type === 'market') {
     const { trade } = preview(order, terms, rates, book, last);
     compare(trade && round(trade.average, decimalsOf(terms.tick_size)), market,

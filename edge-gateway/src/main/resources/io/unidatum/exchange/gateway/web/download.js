@@ -1,9 +1,11 @@
 // Files for accountants. A plain link could not say who asks.
 
 import { h, notify } from './dom.js';
+import { request } from './request.js';
 import { t } from './texts.js';
 
 const YEARS = 6;
+const TIMEOUT_MS = 600_000;
 
 /** The first moment of a day, given as in a date field, in the person's own time zone. */
 export const startOf = (day, later = 0) => {
@@ -15,11 +17,8 @@ export const startOf = (day, later = 0) => {
 export async function download(session, file, { from, to, ...more }, name) {
   const query = new URLSearchParams({ zone: Intl.DateTimeFormat().resolvedOptions().timeZone, ...(from && { from }), ...(to && { to }), ...more });
   const path = `/api/v1/account/${file}.csv?${query}`;
-  const response = await fetch(path, { headers: await session.headers('GET', path, '') });
-  if (!response.ok) {
-    throw new Error((await response.json()).error.message);
-  }
-  save(await response.blob(), name);
+  const headers = await session.headers('GET', path, '');
+  save(await request(path, { headers, timeoutMs: TIMEOUT_MS, read: (response) => response.blob() }), name);
 }
 
 /** Buttons that save a year's files, from their names by file. `more` goes into the query. */

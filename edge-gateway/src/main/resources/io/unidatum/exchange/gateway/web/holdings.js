@@ -2,63 +2,101 @@
 
 import { Source } from './dom.js';
 import { round, text, times, units } from './decimal.js';
+import { entryPrice, positionOf, withinBalances } from './positions.js';
 
 const PAUSE_MS = 1_000;
 const MAX_FILLS = 300;
+/** From this many fills on, positions are based on the exchange's net figures. */
+const MAX_HISTORY = 1_000;
+
+const keyOf = (fill) => `${fill.trade_id} ${fill.order_id}`;
 
 export class Holdings extends Source {
-  asked = [];
+  bought = [];
   fills = [];
+  /** The account's fills in all markets. */
+  history = new Map();
+  hasHistory = false;
 
   constructor(session, api, market, account) {
     super();
-    Object.assign(this, { session, api, market });
+    Object.assign(this, { session, api, market, account });
     session.on('change', () => {
-      this.asked = [];
+      this.bought = [];
+      this.history.clear();
+      this.hasHistory = false;
       this.fills = [];
       this.tell('change');
     });
-    account.on('open', () => this.askAll());
+    account.on('open', () => {
+      this.askHistory();
+      this.askFills();
+    });
     market.on('symbol', () => {
       this.fills = [];
-      this.askAll();
+      this.askFills();
     });
     account.on('fill', (fill) => {
       if (fill && fill.symbol === market.symbol) {
         this.takeFills([fill]);
       }
-      this.timer ??= setTimeout(() => (fill ? this.askPositions() : this.askAll()), PAUSE_MS);
+      if (fill) {
+        this.record([fill]);
+        this.timer ??= setTimeout(() => this.askPositions(), PAUSE_MS);
+      } else {
+        // The stream has reconnected, and may have missed fills.
+        this.askHistory();
+        this.askFills();
+      }
     });
   }
 
-  /** The exchange valued each position when it was asked; the price has moved on. */
+  /** The coins that were bought here and are still in the account, valued at the last price. */
   get positions() {
-    return this.asked.map((position) => {
-      const last = this.market.tickers.get(position.symbol)?.last_price ?? position.last_price;
-      const moved = last && position.last_price ? times(units(position.quantity), units(last) - units(position.last_price)) : 0n;
-      const decimals = this.market.symbols.get(position.symbol)?.priceDecimals ?? 8;
-      return { ...position, last_price: last, entry: position.average_entry_price && text(round(units(position.average_entry_price), decimals)),
-        unrealised_pnl: position.unrealised_pnl && text(units(position.unrealised_pnl) + moved) };
+    const { market, account } = this;
+    const balanceOf = (asset) => units(account.balances.get(asset)?.total ?? '0');
+    return withinBalances(this.bought.filter(({ symbol }) => market.symbols.has(symbol)), balanceOf).map((position) => {
+      const { symbol, quantity, cost, realised } = position;
+      const { quote, priceDecimals } = market.symbols.get(symbol);
+      const last = market.tickers.get(symbol)?.last_price ?? null;
+      const entry = entryPrice(position);
+      return { symbol, quote_asset: quote, quantity: text(quantity), last_price: last, realised_pnl: text(realised),
+        entry: entry ? text(round(entry, priceDecimals)) : null, unrealised_pnl: last && text(times(quantity, units(last)) - cost) };
     });
   }
 
-  async askAll() {
+  async askFills() {
     const { symbol } = this.market;
-    this.askPositions();
     const answer = symbol && await this.ask(`/api/v1/account/fills?symbol=${symbol.replace('/', '-')}&limit=${MAX_FILLS}`);
     if (answer && symbol === this.market.symbol) {
       this.takeFills(answer.fills);
     }
   }
 
+  async askHistory() {
+    this.hasHistory = false;
+    const response = await this.ask(`/api/v1/account/fills?limit=${MAX_HISTORY}`);
+    this.record(response?.fills ?? []);
+    this.hasHistory = Boolean(response);
+    this.askPositions();
+  }
+
+  record(fills) {
+    if (this.history.size < MAX_HISTORY) {
+      fills.forEach((fill) => this.history.set(keyOf(fill), fill));
+    }
+  }
+
   async askPositions() {
     this.timer = null;
-    this.asked = (await this.ask('/api/v1/account/positions'))?.by_symbol ?? this.asked;
+    const response = await this.ask('/api/v1/account/positions');
+    const fills = this.hasHistory && this.history.size < MAX_HISTORY ? [...this.history.values()] : [];
+    this.bought = response?.by_symbol.map((net) => positionOf(net, fills)) ?? this.bought;
     this.tell('change');
   }
 
   takeFills(fills) {
-    const byKey = new Map([...this.fills, ...fills].map((fill) => [`${fill.trade_id} ${fill.order_id}`, fill]));
+    const byKey = new Map([...this.fills, ...fills].map((fill) => [keyOf(fill), fill]));
     this.fills = [...byKey.values()].sort((a, b) => (a.time < b.time ? 1 : -1)).slice(0, MAX_FILLS);
     this.tell('change');
   }

@@ -1,10 +1,10 @@
 // Single keys for what is done all day. They can be switched off, for those whom they disturb.
 
-import { confirmed as askToConfirm, dialog as showDialog } from './dialog.js';
-import { h, notify } from './dom.js';
+import { cancelAll } from './cancel.js';
+import { dialog } from './dialog.js';
+import { h } from './dom.js';
 import { recall, remember } from './store.js';
 import { t } from './texts.js';
-import { plainly } from './ticket-words.js';
 
 const SETTING = 'keys';
 
@@ -56,23 +56,6 @@ export function useKeys(page) {
     }
   });
 }
-
-/** Cancels the account's orders in the market that is shown, after a question. */
-export async function cancelAll({ market, account, api, news }) {
-  const open = [...account.orders.values()].filter((order) => order.symbol === market.symbol);
-  if (open.length === 0 || !(await confirmed(t`Cancel all your orders in ${market.symbol} (${open.length})?`, t`Cancel orders`))) {
-    return;
-  }
-  try {
-    const answer = await news.own(api.delete(`/api/v1/orders?symbol=${market.symbol.replace('/', '-')}`), open);
-    notify(t`Orders cancelled: ${answer.cancelled_orders}.`, 'done');
-  } catch (error) {
-    notify(plainly(error), 'error');
-  }
-}
-
-export const dialog = showDialog;
-export const confirmed = askToConfirm;
 
 export function showKeys() {
   const toggle = h('input', { type: 'checkbox', checked: areKeysOn(), onchange: (event) => switchKeys(event.target.checked) });

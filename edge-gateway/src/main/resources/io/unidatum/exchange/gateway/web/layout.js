@@ -6,11 +6,11 @@ import { recallJson, remember } from './store.js';
 import { isRightToLeft, t } from './texts.js';
 
 const PLACE = 'layout';
-/** Below this the order form needs more of its column. */
-const LOW_SCREEN_PX = 850;
+/** A part that the order form leaves less height than this could show nothing but its title. */
+const MIN_PART_PX = 120;
 /** `splits` is the upper part's share of a column, in percent; the column with the chart takes the width that is left. */
 const STANDARD = { parts: ['chart', 'orders', 'book', 'trades', 'ticket', 'markets'], hidden: [],
-  splits: [64, 64, innerHeight < LOW_SCREEN_PX ? 80 : 64], widths: [300, 280, 320] };
+  splits: [64, 64, 64], widths: [300, 280, 320], isSplitByHand: [false, false, false] };
 const SHARES = [15, 85];
 const WIDTHS = [220, 640];
 
@@ -22,15 +22,31 @@ const standard = () => JSON.parse(JSON.stringify(STANDARD));
 let layout = { ...standard(), ...recallJson(PLACE, {}) };
 const handles = [];
 
+/** Returns a column's parts and split. The order form takes the height that it needs, unless the trader has set one. */
+function fit(column) {
+  const parts = layout.parts.slice(2 * column, 2 * column + 2).filter((part) => !layout.hidden.includes(part));
+  const split = layout.splits[column];
+  if (!parts.includes('ticket') || layout.isSplitByHand[column]) {
+    return { parts, split };
+  }
+  const needed = section('ticket').firstChild.offsetHeight + 1;
+  if (main.clientHeight - needed < MIN_PART_PX) {
+    return { parts: ['ticket'], split };
+  }
+  const share = Math.ceil((100 * needed) / main.clientHeight);
+  return { parts, split: parts[0] === 'ticket' ? Math.max(split, share) : Math.min(split, 100 - share) };
+}
+
 function apply() {
-  const shown = [0, 1, 2].map((column) => layout.parts.slice(2 * column, 2 * column + 2).filter((part) => !layout.hidden.includes(part)));
+  const columns = [0, 1, 2].map(fit);
+  const shown = columns.map(({ parts }) => parts);
   const used = [0, 1, 2].filter((column) => shown[column].length > 0);
   const wide = used.find((column) => shown[column].includes('chart')) ?? used[0];
   const put = (element, column, rows) => element.style.setProperty('--area', `${rows[0]} / ${used.indexOf(column) + 1} / ${rows[1]}`);
   main.style.setProperty('--columns', used.map((column) => (column === wide ? 'minmax(0, 1fr)' : `min(${layout.widths[column]}px, 36vw)`)).join(' '));
-  layout.parts.forEach((part) => section(part).classList.toggle('off', layout.hidden.includes(part)));
+  layout.parts.forEach((part) => section(part).classList.toggle('off', !shown.flat().includes(part)));
   shown.forEach((parts, column) => {
-    const line = layout.splits[column] + 1;
+    const line = columns[column].split + 1;
     parts.forEach((part, index) => put(section(part), column, parts.length === 1 ? [1, -1] : [[1, line], [line, -1]][index]));
     const { height, width } = handles[column];
     height.hidden = parts.length < 2;
@@ -66,7 +82,8 @@ function handle(isUpright, sizeOf, resize) {
 
 export function useLayout() {
   [0, 1, 2].forEach((column) => {
-    const height = handle(false, () => layout.splits[column], (size, by) => {
+    const height = handle(false, () => fit(column).split, (size, by) => {
+      layout.isSplitByHand[column] = true;
       layout.splits[column] = within(SHARES, size + (100 * by) / main.clientHeight);
     });
     const width = handle(true, () => layout.widths[column], (size, by) => {
@@ -75,6 +92,9 @@ export function useLayout() {
     handles.push({ height, width });
   });
   apply();
+  // In the next frame, because a change of layout inside the observer would be reported as a loop.
+  const sizes = new ResizeObserver(() => requestAnimationFrame(apply));
+  [main, section('ticket').firstChild].forEach((element) => sizes.observe(element));
 }
 
 export function showLayout() {
@@ -87,6 +107,7 @@ export function showLayout() {
     h('fieldset', { class: 'sizes', name }, h('legend', {}, label), ...[0, 1, 2].map((column) => h('input', { type: 'range', min, max, 'aria-label': `${label} ${column + 1}`,
       oninput: ({ target }) => {
         layout[name][column] = Number(target.value);
+        layout.isSplitByHand[column] ||= name === 'splits';
         keep();
       } }))));
   const draw = () => {

@@ -12,6 +12,7 @@ const MAX_TICKERS = 1_000;
 export class Market extends Source {
   symbols = new Map();
   tickers = new Map();
+  followed = [];
   trades = [];
   areTradesLoaded = false;
   book = { bids: [], asks: [], sequence: 0, isPresent: false, time: null };
@@ -83,8 +84,21 @@ export class Market extends Source {
     address.searchParams.set('market', symbol.replace('/', '-'));
     history.replaceState(null, '', address);
     this.stream.want('book', { channel: 'orderbook', symbol, depth: DEPTH });
-    this.stream.want('trades', { channel: 'trades', symbol });
+    this.subscribeToTrades();
     this.tell('symbol');
+  }
+
+  /** Receives the trades of these markets too, whichever one is shown. */
+  follow(symbols) {
+    const known = [...new Set(symbols)].filter((symbol) => this.symbols.has(symbol)).sort();
+    if (known.join() !== this.followed.join()) {
+      this.followed = known;
+      this.subscribeToTrades();
+    }
+  }
+
+  subscribeToTrades() {
+    this.stream.want('trades', { channel: 'trades', symbols: [...new Set([this.symbol, ...this.followed])] });
   }
 
   takeBook(message) {
@@ -114,6 +128,7 @@ export class Market extends Source {
   }
 
   takeTrades(message) {
+    this.tell('followed-trades', message);
     if (message.symbol !== this.symbol) {
       return;
     }

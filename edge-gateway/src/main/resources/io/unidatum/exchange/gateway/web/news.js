@@ -1,7 +1,9 @@
 // What happens to orders and money is told to their owner, whoever caused it: once, with a sound, and kept in a list.
 
-import { Source, notify } from './dom.js';
+import { Source, dismissWarnings, notify, warnUntilDismissed } from './dom.js';
 import { round, show, text, units } from './decimal.js';
+import { isStop, leftByStop } from './exits.js';
+import { eraseAtLogOut, eraseIfLoggedOut } from './news-storage.js';
 import { signal } from './signals.js';
 import { recallJson, remember } from './store.js';
 import { t } from './texts.js';
@@ -21,6 +23,8 @@ export class News extends Source {
   list = [];
   unread = 0;
   changes = new Map();
+  /** The changes of the previous flush. */
+  flushed = new Map();
   /** Orders as this page has already told of them. */
   told = new Map();
   /** Orders that their owner has cancelled on this page. */
@@ -32,13 +36,16 @@ export class News extends Source {
     this.account = account;
     this.market = market;
     session.on('change', () => {
-      if (this.place && (!session.isOpen || session.person)) {
-        // Whoever comes next at this computer reads nothing of it, nor of the accounts that a person switched from.
-        remember(this.place, '[]');
+      if (!session.isOpen) {
+        eraseIfLoggedOut();
       }
+      dismissWarnings();
       this.open(null);
     });
-    account.on('open', (number) => this.open(number));
+    account.on('open', (number) => {
+      this.open(number);
+      eraseAtLogOut(this.place);
+    });
     account.on('order', (change) => this.take(change));
     account.on('money', (move) => this.takeMoney(move));
     account.on('change', () => {
@@ -78,8 +85,12 @@ export class News extends Source {
     try {
       const answer = await asked;
       const placed = cancelled.length ? [] : answer.orders ?? [answer, ...answer.exits ?? []];
-      placed.forEach((order) => this.told.set(order.order_id, order));
+      // A stop that triggers on arrival may leave a quantity to warn of.
+      placed.filter((order) => leftByStop(order) === 0n).forEach((order) => this.told.set(order.order_id, order));
       return answer;
+    } catch (error) {
+      cancelled.forEach(({ order_id: id }) => this.ended.delete(id));
+      throw error;
     } finally {
       this.asking--;
     }
@@ -87,7 +98,7 @@ export class News extends Source {
 
   take({ before, order }) {
     const known = this.changes.get(order.order_id);
-    this.changes.set(order.order_id, { before: known?.before ?? before, order });
+    this.changes.set(order.order_id, { before: known?.before ?? before, order, wasInactive: before?.waiting_for_entry && !order.triggered_at });
     this.timer ??= setTimeout(() => this.flush(), TOGETHER_MS);
   }
 
@@ -96,29 +107,45 @@ export class News extends Source {
     if (this.timer) {
       return;
     }
-    const found = [...this.changes.values()].map((change) => this.newsOf(change)).filter(Boolean);
-    this.changes.clear();
+    const changes = [...this.changes.values()];
+    // What ended a stop arrives in separate messages, which this flush may be in the middle of.
+    const early = new Set(changes.filter(({ order, hasWaited }) => !hasWaited && isStop(order) && order.cancel_reason === 'oco'));
+    const found = changes.filter((change) => !early.has(change)).map((change) => this.newsOf(change)).filter(Boolean);
+    const next = [...early].map((change) => [change.order.order_id, { ...change, hasWaited: true, partner: this.partnerOf(change.order) }]);
+    this.flushed = this.changes;
+    this.changes = new Map(next);
+    this.timer = next.length > 0 ? setTimeout(() => this.flush(), TOGETHER_MS) : null;
     const kinds = new Map();
-    found.forEach((news) => (kinds.get(news.sum) ?? kinds.set(news.sum, []).get(news.sum)).push(news));
+    found.filter(({ subject }) => !subject).forEach((news) => (kinds.get(news.sum) ?? kinds.set(news.sum, []).get(news.sum)).push(news));
     kinds.forEach((all, sum) => (all.length > MANY
       ? this.add({ ...all.at(-1), message: t`${all.length} orders in ${sum}.` }) : all.forEach((news) => this.add(news))));
+    found.filter(({ subject }) => subject).slice(-MAX_KEPT).forEach((news) => this.add(news));
+  }
+
+  partnerOf({ linked_order_id: id }) {
+    return (this.changes.get(id) ?? this.flushed.get(id))?.order;
   }
 
   /** What is new about an order, compared with what its owner knows; null if nothing. */
-  newsOf({ before, order }) {
+  newsOf({ before, order, partner, wasInactive }) {
     const told = this.told.get(order.order_id);
     const known = told ?? before ?? this.listed(order);
     const filled = units(order.filled_quantity) - units(known?.filled_quantity ?? '0');
     const isOver = order.status === 'cancelled' || order.status === 'expired';
-    const isNewEnd = isOver && known?.status !== order.status && !WITHOUT_NEWS.includes(order.cancel_reason)
-      && !(this.ended.has(order.order_id) && BY_OWNER.includes(order.cancel_reason));
+    const isByOwner = BY_OWNER.includes(order.cancel_reason);
+    const isOwnEnd = this.ended.has(order.order_id) && (isByOwner || order.cancel_reason === 'oco');
+    const left = isByOwner || isOwnEnd || wasInactive ? 0n : leftByStop(order, this.partnerOf(order) ?? partner);
+    const isNewEnd = isOver && known?.status !== order.status && !isOwnEnd && (left > 0n || !WITHOUT_NEWS.includes(order.cancel_reason));
+    if (isStop(order) && left === 0n) {
+      dismissWarnings(order.order_id);
+    }
     if (isOver || order.status === 'filled') {
       this.told.delete(order.order_id);
       this.ended.delete(order.order_id);
     } else if (told && filled >= 0n) {
       this.told.set(order.order_id, order);
     }
-    const isFired = order.triggered_at && known?.waiting_for_trigger;
+    const isFired = order.triggered_at && (known?.waiting_for_trigger || (left > 0n && !known?.triggered_at));
     if (filled <= 0n && !isNewEnd && !isFired) {
       return null;
     }
@@ -136,8 +163,12 @@ export class News extends Source {
       parts.push(filled > 0n ? t`The rest was cancelled: ${reason}.`
         : order.side === 'buy' ? t`Your order to buy ${what} was cancelled: ${reason}.` : t`Your order to sell ${what} was cancelled: ${reason}.`);
     }
-    return { id: `${order.order_id} ${order.filled_quantity} ${order.status}`, time: order.updated_at,
-      sum: isNewEnd ? t`${order.symbol} cancelled: ${reason}` : t`${order.symbol} traded`, message: parts.join(' '), kind: isNewEnd && filled <= 0n ? 'warn' : 'done' };
+    if (left > 0n) {
+      const rest = `${show(text(left))} ${base}`;
+      parts.push(isOver ? t`No stop protects the remaining ${rest}.` : t`The stop is still waiting to trade ${rest} within its price limit.`);
+    }
+    return { id: `${order.order_id} ${order.filled_quantity} ${order.status}`, time: order.updated_at, subject: left > 0n && order.order_id,
+      sum: isNewEnd ? t`${order.symbol} cancelled: ${reason}` : t`${order.symbol} traded`, message: parts.join(' '), kind: isNewEnd || left > 0n ? 'warn' : 'done' };
   }
 
   /** What the list says of an order from before the page was opened. */
@@ -166,7 +197,8 @@ export class News extends Source {
       kind: status === 'failed' ? 'error' : 'done' });
   }
 
-  add({ id, time, message, kind }) {
+  /** News with a `subject` stays on the screen until it is dismissed or outdated. */
+  add({ id, time, message, kind, subject }) {
     if (this.list.some((old) => old.id === id)) {
       return;
     }
@@ -177,7 +209,11 @@ export class News extends Source {
     if (this.place) {
       remember(this.place, JSON.stringify(this.list));
     }
-    notify(message, kind);
+    if (subject) {
+      warnUntilDismissed(subject, message);
+    } else {
+      notify(message, kind);
+    }
     signal({ id, message, kind });
     this.tell('change');
   }

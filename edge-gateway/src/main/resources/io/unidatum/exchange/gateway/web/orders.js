@@ -1,17 +1,15 @@
-// Placing, changing and cancelling an order, from wherever on the page: with the same questions and the same answers.
+// Placing and changing an order, from wherever on the page: with the same questions and the same answers.
 
 import { text, units } from './decimal.js';
 import { notify } from './dom.js';
 import { doubts, isCareful, isReached } from './doubts.js';
 import { confirmed } from './dialog.js';
+import { hasTrigger, withoutPersistence } from './exits.js';
 import { FREE } from './preview.js';
 import { t } from './texts.js';
-import { outcome, plainly } from './ticket-words.js';
+import { outcome } from './ticket-words.js';
 
 const agreed = (question, label, found) => found.length === 0 || !isCareful() || confirmed(question, label, ...found);
-
-/** Orders that are tied to others cannot be changed. */
-export const isFixed = (order) => Boolean(order.list_id ?? order.linked_order_id);
 
 export const textsOf = (amounts) => Object.fromEntries(Object.entries(amounts).map(([name, value]) => [name, text(value)]));
 
@@ -24,20 +22,37 @@ export async function place({ market, account, api, news }, { order, path, body 
     return false;
   }
   try {
-    const answer = await news.own(api.post(path, mustWait ? { ...body, reject_if_triggered: true } : body));
+    const answer = await news.own(post(api, path, mustWait ? { ...body, reject_if_triggered: true } : body));
     notify(...outcome(answer.orders?.[0] ?? answer, terms));
     return true;
   } catch (error) {
-    notify(error.code === 'IN_DOUBT' ? plainly(error) : t`Order not placed. ${plainly(error)}`, 'error');
+    notify(error.code === 'IN_DOUBT' ? error.message : t`Order not placed. ${error.message}`, 'error');
     return false;
+  }
+}
+
+/** During an upgrade, the cluster or a gateway may not know persistent stops yet. A refused order has no effect. */
+async function post(api, path, body) {
+  try {
+    return await api.post(path, body);
+  } catch (error) {
+    const plain = ['UNSUPPORTED', 'UNKNOWN_FIELD'].includes(error.code) && withoutPersistence(body);
+    if (!plain) {
+      throw error;
+    }
+    const response = await api.post(path, plain);
+    notify(t`This stop is not persistent: it ends if it cannot fill, or with its take profit.`, 'warn');
+    return response;
   }
 }
 
 /** Sets price, stop_price or quantity, given as units. Says whether that was done; throws what the exchange refuses. */
 export async function change({ market, api }, order, changes, label, ...reasons) {
-  const meant = { side: order.side, type: order.waiting_for_trigger ? order.type : 'limit', price: changes.price, stopPrice: changes.stop_price };
-  const book = order.symbol === market.symbol ? market.book : { bids: [], asks: [] };
-  const state = { terms: market.symbols.get(order.symbol), book, ticker: market.tickers.get(order.symbol) };
+  const meant = { side: order.side, type: hasTrigger(order) ? order.type : 'limit', price: changes.price, stopPrice: changes.stop_price };
+  // Today's prices say nothing about an exit that waits for its entry.
+  const isActive = !order.waiting_for_entry;
+  const book = isActive && order.symbol === market.symbol ? market.book : { bids: [], asks: [] };
+  const state = { terms: market.symbols.get(order.symbol), book, ticker: isActive ? market.tickers.get(order.symbol) : null };
   const found = meant.price || meant.stopPrice ? doubts({ ...pricesOf(order), ...withoutGaps(meant) }, state) : [];
   if (!(await agreed(t`Is this change what you want?`, label, [...reasons, ...found]))) {
     return false;
@@ -48,12 +63,4 @@ export async function change({ market, api }, order, changes, label, ...reasons)
 
 const withoutGaps = (fields) => Object.fromEntries(Object.entries(fields).filter(([, value]) => value));
 
-const pricesOf = (order) => ({ price: order.price && units(order.price), stopPrice: order.waiting_for_trigger && order.stop_price && units(order.stop_price) });
-
-/** Says whether the order is gone. */
-export function cancel({ api, news }, order) {
-  return news.own(api.delete(`/api/v1/orders/${order.order_id}`), [order]).then(() => true, (error) => {
-    notify(plainly(error), 'error');
-    return false;
-  });
-}
+const pricesOf = (order) => ({ price: order.price && units(order.price), stopPrice: hasTrigger(order) && units(order.stop_price) });

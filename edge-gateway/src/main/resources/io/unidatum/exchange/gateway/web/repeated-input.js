@@ -23,5 +23,5 @@ export function ignoreRepeatedInput() {
   });
 }
 
-/** @type {(event: Event) => Element | null} */
-const buttonOf = ({ target }) => (target instanceof Element ? target.closest('button') : null);
+/** @type {(event: Event) => Element | null} Rows of markets act as buttons too. */
+const buttonOf = ({ target }) => (target instanceof Element ? target.closest('button, tr') : null);

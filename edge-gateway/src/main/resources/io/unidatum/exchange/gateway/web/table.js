@@ -14,6 +14,7 @@ export class Table {
   /**
    * A column has a `name`, and either `text` for what it says of an item or `build` for its controls. `tone` gives a
    * class, `exact` what the pointer shows of a rounded number, `link` an address; words, unlike numbers, are `isWords`.
+   * Controls are built again when their column's `variant` of the item changes; until then they keep the focus.
    */
   constructor(label, columns, keyOf) {
     this.columns = columns;
@@ -34,6 +35,12 @@ export class Table {
     this.draw();
   }
 
+  /** Writes every row again, after a change of something that the columns depend on. */
+  refresh() {
+    [...this.rows.children].forEach((row) => (row.item = null));
+    this.draw();
+  }
+
   draw() {
     const { items, rows } = this;
     let [first, end] = [0, items.length];
@@ -48,31 +55,41 @@ export class Table {
       gap.firstChild.style.height = `${count * this.rowPx}px`;
     });
     const day = new Date().toDateString();
-    reconcile(rows, items.slice(first, end), this.keyOf, (item) => this.row(item), (row, item) => {
+    reconcile(rows, items.slice(first, end), this.keyOf, () => this.row(), (row, item) => {
       // Times get their date at midnight.
       if (row.item !== item || row.day !== day) {
         Object.assign(row, { item, day });
         this.columns.forEach((column, index) => column.text && fill(row.cells[index], column, item));
       }
+      this.columns.forEach((column, index) => column.build && fillControls(row.cells[index], column, item));
     });
   }
 
-  row(item) {
+  row() {
     return h('tr', {}, ...this.columns.map(({ name, build, isWords }) => (build
-      ? h('td', { class: 'actions' }, ...build(item)) : h('td', { 'data-name': name, class: isWords && 'words' }, h('a', { dir: 'auto' })))));
+      ? h('td', { class: 'actions' }) : h('td', { 'data-name': name, class: isWords && 'words' }, h('span', { dir: 'auto' })))));
   }
 }
 
-/** Without an address, a link is only text. */
-function fill({ firstChild: content }, { text, tone, exact, link }, item) {
+function fillControls(cell, { build, variant }, item) {
+  const wanted = String(variant?.(item));
+  if (cell.variant !== wanted) {
+    cell.variant = wanted;
+    cell.replaceChildren(...build(item).filter(Boolean));
+  }
+}
+
+function fill(cell, { text, tone, exact, link }, item) {
+  const href = link?.(item) || null;
+  if (href !== cell.firstChild.getAttribute('href')) {
+    cell.replaceChildren(href ? h('a', { dir: 'auto', href, target: '_blank', rel: 'noreferrer' }) : h('span', { dir: 'auto' }));
+  }
+  const content = cell.firstChild;
   write(content, text(item));
   if (tone) {
     content.className = tone(item);
   }
   if (exact) {
     content.title = exact(item) ?? '';
-  }
-  if (link?.(item)) {
-    Object.assign(content, { href: link(item), target: '_blank', rel: 'noreferrer' });
   }
 }

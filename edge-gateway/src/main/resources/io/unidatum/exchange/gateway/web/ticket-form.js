@@ -1,6 +1,7 @@
 // What an order form may ask for, and how its answers become a request.
 
 import { ONE, editable, larger, read, show, smaller, text, units } from './decimal.js';
+import { PERSISTENT, isStop } from './exits.js';
 import { t } from './texts.js';
 
 export const TYPES = {
@@ -25,6 +26,7 @@ export const LIVES = {
 };
 
 export const SELF_TRADE = {
+  '': t`Automatic`,
   cancel_newest: t`Cancel the new order`,
   cancel_oldest: t`Cancel the resting order`,
   cancel_both: t`Cancel both`,
@@ -65,7 +67,7 @@ export function amount(values, field, step, unit) {
  * @returns order for the preview, path and body for the exchange.
  * @throws FieldError for the first field that is wrong.
  */
-export function readForm(values, terms, last) {
+export function readForm(values, terms, last, now) {
   const { order, body } = readPrices(values, terms);
   if (isByAmount(values)) {
     order.quoteAmount = amount(values, 'quantity', '0.00000001', terms.quote);
@@ -74,7 +76,7 @@ export function readForm(values, terms, last) {
     order.quantity = amount(values, 'quantity', terms.lot_size, terms.base);
     body.quantity = text(order.quantity);
   }
-  readOptions(values, terms, TYPES[values.type], body);
+  readOptions(values, terms, TYPES[values.type], body, now);
   if (values.exits && TYPES[values.type].hasExits) {
     readExits(values, terms, order.price ?? last, last, body);
   }
@@ -114,7 +116,6 @@ export const isByAmount = (values) => values.type === 'market' && values.side ==
 /** The exchange places them for what the order fills. */
 function readExits(values, terms, entry, last, body) {
   const isBuy = values.side === 'buy';
-  const hasStop = Boolean(values.stop_loss.trim());
   const exit = (field, isAbove, bound) => {
     const price = amount(values, field, terms.tick_size, terms.quote);
     if (bound && (isAbove ? price <= bound : price >= bound)) {
@@ -123,13 +124,12 @@ function readExits(values, terms, entry, last, body) {
     return text(price);
   };
   if (values.take_profit.trim()) {
-    // As a limit order, its first partial fill would cancel the whole stop-loss.
-    body.take_profit = { [hasStop ? 'stop_price' : 'price']: exit('take_profit', isBuy, entry) };
+    body.take_profit = { price: exit('take_profit', isBuy, entry) };
   }
-  if (hasStop) {
+  if (values.stop_loss.trim()) {
     // A limit beyond the market fills at the market, where a stop-loss between the two would trigger at once.
     const bound = last ? (isBuy ? smaller : larger)(entry, last) : entry;
-    body.stop_loss = { stop_price: exit('stop_loss', !isBuy, bound) };
+    body.stop_loss = { stop_price: exit('stop_loss', !isBuy, bound), ...PERSISTENT };
   }
   if (!body.take_profit && !body.stop_loss) {
     throw new FieldError('take_profit', t`Enter a take profit, a stop-loss, or both.`);
@@ -147,11 +147,11 @@ function readTrailing(values, terms, order, body) {
   }
 }
 
-function readOptions(values, terms, type, body) {
+function readOptions(values, terms, type, body, now) {
   const mayRest = ['GTC', 'GTD', 'DAY'].includes(values.life);
   if (values.life === 'GTD') {
     const until = new Date(values.expire_time);
-    if (!(until > new Date())) {
+    if (!(until > now)) {
       throw new FieldError('expire_time', t`Choose a time in the future.`);
     }
     body.expire_time = until.toISOString();
@@ -159,13 +159,16 @@ function readOptions(values, terms, type, body) {
   if (values.post_only && mayRest && (type.rests || type.posts)) {
     body.post_only = true;
   }
+  if (mayRest && (isStop(values) || values.type === 'oco')) {
+    Object.assign(body, PERSISTENT);
+  }
   if (values.reduce_only) {
     body.reduce_only = true;
   }
   if (values.display_quantity.trim() && mayRest && type.rests) {
     body.display_quantity = text(amount(values, 'display_quantity', terms.lot_size, terms.base));
   }
-  if (values.self_trade_prevention !== 'cancel_newest') {
+  if (values.self_trade_prevention) {
     body.self_trade_prevention = values.self_trade_prevention;
   }
   if (values.client_order_id.trim()) {

@@ -1,8 +1,9 @@
 // What the order form says of an order: before, what it would hold and cost; afterwards, what became of it.
 
-import { decimalsOf, money, round, show, text, units } from './decimal.js';
+import { decimalsOf, money, moneyAtMost, round, show, text, units } from './decimal.js';
 import { preview, rebate } from './preview.js';
 import { t } from './texts.js';
+import { TYPES } from './ticket-form.js';
 
 /** A rate in percent; a negative one is paid to the trader. */
 export function rateOf(rate) {
@@ -18,7 +19,8 @@ export function outlook(order, { terms, ticker, book, isLive }, account) {
   const rates = account.ratesIn(terms.symbol);
   const { holds, trade } = preview(order, terms, rates, book, last);
   const worth = (value) => `${money(text(value), terms.quote)} ${terms.quote}`;
-  const rows = [[t`Holds`, holds.amount === null ? '–' : `${show(text(holds.amount))} ${holds.asset}`]];
+  const rows = [holds.amount === null ? [t`Holds`, '–']
+    : [t`Holds`, `${moneyAtMost(holds.amount, holds.asset)} ${holds.asset}`, show(text(holds.amount))]];
   if (trade && isLive) {
     const decimals = decimalsOf(terms.tick_size);
     rows.push([t`Fills at once`, t`${show(text(trade.filled))} at ${show(text(round(trade.average, decimals)), decimals)}`]);
@@ -32,7 +34,7 @@ export function outlook(order, { terms, ticker, book, isLive }, account) {
     rows.push([t`Maker rebate`, t`up to ${show(text(earned))} ${terms.quote}`]);
   }
   const missing = holds.amount !== null && holds.amount > available
-    ? t`This order needs ${show(text(holds.amount))} ${paying}, more than you have available.` : null;
+    ? t`This order needs ${moneyAtMost(holds.amount, paying)} ${paying}, more than you have available.` : null;
   return { rows, missing };
 }
 
@@ -46,6 +48,17 @@ export function wording(body, terms) {
 /** The same for its button. */
 export const action = (body, terms) => (body.side === 'buy' ? t`Buy ${wording(body, terms)}` : t`Sell ${wording(body, terms)}`);
 
+/** The limit order among a bracket's exits is its take profit. */
+export function typeName({ type, list_type: list, entry_order_id: entry }) {
+  return TYPES[type === 'limit' && list === 'bracket' && entry ? 'take_profit' : type]?.name ?? type;
+}
+
+/** Names an open order, such as "Sell 2 ETH, trigger 2,490 (Stop)". */
+export function describe(order) {
+  const { symbol, side, price, stop_price, remaining_quantity: quantity } = order;
+  return `${action({ side, quantity, price, stop_price }, { base: symbol.split('/')[0] })} (${typeName(order)})`;
+}
+
 export const traded = (side, quantity, base, price) => (side === 'buy'
   ? t`Bought ${show(quantity)} ${base} at ${show(price)}.` : t`Sold ${show(quantity)} ${base} at ${show(price)}.`);
 
@@ -56,32 +69,12 @@ const REASONS = {
   self_trade: t`it would have traded with your own order`, post_only: t`it would have taken liquidity`,
   reduce_only: t`there is no position left to reduce`, price_collar: t`the next price is outside the allowed range, and trading is halted`,
   oco: t`the other order of the pair traded or ended`, oto: t`the order that it belongs to ended`, expired: t`its time is over`,
-  disconnect: t`your program was disconnected`, dead_man: t`your dead-man timer ran out`, kill_switch: t`by your kill switch`,
+  disconnect: t`your program was disconnected`, dead_man: t`your dead-man timer ran out`, kill_switch: t`the operator or a kill switch blocked your account`,
   operator: t`by the exchange’s operator`, maker_protection: t`your market-maker protection was triggered`,
 };
 
 /** Why the order, or the rest of it, is gone. */
 export const reasonOf = (order) => REASONS[order.cancel_reason] ?? String(order.cancel_reason ?? order.status).replaceAll('_', ' ');
-
-const REFUSALS = {
-  INSUFFICIENT_BALANCE: t`Your available balance is too low for this.`, WOULD_TRIGGER: t`The last price has already reached the trigger.`,
-  MAKER_PROTECTION: t`Your market-maker protection has frozen post-only orders in this market.`,
-  MASTER_ACCOUNT_ONLY: t`Only the master account can do this.`, TOO_MANY_SUB_ACCOUNTS: t`You cannot have more sub-accounts.`,
-  ALREADY_EXISTS: t`Another sub-account has this name.`, INVALID_NAME: t`Use up to 64 Latin letters without accents, digits and signs.`,
-};
-
-/** What the exchange says to programs, for people: without addresses, and without names of fields. */
-export function plainly({ code, message }) {
-  if (REFUSALS[code]) {
-    return REFUSALS[code];
-  }
-  const words = message.replace(/[,;:]?( and)? see .*$/, '').replaceAll('stop_price', 'trigger price').replaceAll('tick_size', 'price step')
-    .replaceAll('lot_size', 'quantity step').replaceAll('_', ' ');
-  return `${words[0].toUpperCase()}${words.slice(1)}${/[.!?]$/.test(words) ? '' : '.'}`;
-}
-
-/** The same request, failing in plain words. */
-export const inWords = (asked) => asked.catch((error) => Promise.reject(new Error(plainly(error))));
 
 /** What became of an order that was just placed: in words, and whether that is a success. */
 export function outcome(order, terms) {

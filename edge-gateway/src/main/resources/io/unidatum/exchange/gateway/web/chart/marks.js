@@ -1,13 +1,15 @@
 // What lies on top of the chart at a price: own orders to drag, the entry price, alerts, the last price, and a new order.
 
 import { amend } from '../amend.js';
+import { cancel } from '../cancel.js';
 import { SIDES } from '../columns.js';
-import { DECIMALS, larger, show, signed, text, units } from '../decimal.js';
+import { DECIMALS, larger, narrow, show, signed, text, units } from '../decimal.js';
 import { h, notify, reconcile, write } from '../dom.js';
-import { cancel, change, isFixed, place } from '../orders.js';
+import { changeableFields, hasTrigger } from '../exits.js';
+import { change, place } from '../orders.js';
 import { isolated, t } from '../texts.js';
-import { TYPES, amount } from '../ticket-form.js';
-import { action, plainly } from '../ticket-words.js';
+import { amount } from '../ticket-form.js';
+import { action, typeName } from '../ticket-words.js';
 
 /** Of a market maker's thousands, those next to the last price. */
 const MAX_ORDERS = 12;
@@ -15,7 +17,12 @@ const DRAG_PX = 4;
 const LABEL_PX = 22;
 const LEGEND_PX = 52;
 
-const fieldOf = (order) => (order.waiting_for_trigger ? 'stop_price' : 'price');
+const fieldOf = (order) => (hasTrigger(order) || !order.price ? 'stop_price' : 'price');
+
+function labelOf(order) {
+  return [`${SIDES[order.side]} ${narrow(order.remaining_quantity)}`, typeName(order), order.waiting_for_entry && t`inactive`,
+    order.triggered_at && t`triggered`].filter(Boolean).join(' · ');
+}
 
 export class Marks {
   element = h('div', { class: 'marks' });
@@ -34,6 +41,10 @@ export class Marks {
     return larger(tick, ((units(Math.max(0, this.scale.price(y)).toFixed(DECIMALS)) + tick / 2n) / tick) * tick);
   }
 
+  isFixed(order) {
+    return changeableFields(order, this.page.account.orders).length === 0;
+  }
+
   chooseOrders() {
     const { account, market } = this.page;
     const last = Number(market.ticker?.last_price ?? 0);
@@ -48,10 +59,12 @@ export class Marks {
     return [
       ...alerts.list.filter(({ symbol }) => symbol === market.symbol).map(({ id, price }) => ({ key: id, kind: 'alert', price, label: t`Alert` })),
       position && { key: 'entry', kind: 'entry', price: position.entry,
-        label: `${t`Entry price`} · ${isolated(`${signed(position.unrealised_pnl, market.terms.quote)} ${market.terms.quote}`)}` },
-      ...this.orders.map((order) => ({ key: order.order_id, kind: `order ${order.side}${isFixed(order) ? ' fixed' : ''}`, order,
+        label: `${t`Entry price`} ${show(position.entry, market.terms.priceDecimals)} · ${t`P&L`} `
+          + isolated(`${signed(position.unrealised_pnl, market.terms.quote)} ${market.terms.quote}`) },
+      ...this.orders.map((order) => ({ key: `${order.order_id} ${this.isFixed(order)}`, order,
+        kind: `order ${order.side}${this.isFixed(order) ? ' fixed' : ''}${order.waiting_for_entry ? ' inactive' : ''}`,
         price: this.drag?.id === order.order_id ? text(this.drag.price) : order[fieldOf(order)],
-        label: `${SIDES[order.side]} ${show(order.remaining_quantity)} · ${order.waiting_for_trigger ? TYPES[order.type].name : TYPES.limit.name}` })),
+        label: labelOf(order) })),
       { key: 'last', kind: `last ${Number(candle.close) >= Number(candle.open) ? 'buy' : 'sell'}`, price: market.lastPrice ?? candle.close },
     ].filter(Boolean);
   }
@@ -69,7 +82,7 @@ export class Marks {
     reconcile(this.lines, all, ({ key }) => key, (mark) => this.line(mark), (line, { kind, y, price, label, order, isOut }) => {
       line.order = order;
       line.isOut = isOut;
-      if (order && !isFixed(order)) {
+      if (order && !this.isFixed(order)) {
         line.firstChild.firstChild.title = isOut ? t`Change order ${order.order_id}` : t`Drag to move this order, click to change it`;
       }
       line.className = `mark ${kind}${isOut ? ' out' : ''}`;
@@ -83,7 +96,7 @@ export class Marks {
     if (!order) {
       return h('div', {}, h('div', { class: 'label', dir: document.dir }, h('span')), h('span', { class: 'tag' }));
     }
-    const grip = isFixed(order) ? h('span') : h('button', { type: 'button' });
+    const grip = this.isFixed(order) ? h('span') : h('button', { type: 'button' });
     const line = h('div', { onpointerdown: (event) => this.grab(event, line, grip) }, h('div', { class: 'label', dir: document.dir }, grip,
       h('button', { type: 'button', 'aria-label': t`Cancel order ${order.order_id}`, onclick: () => cancel(this.page, line.order) }, '×')),
     h('span', { class: 'tag' }));
@@ -94,7 +107,7 @@ export class Marks {
   grab(event, line, grip) {
     const { order } = line;
     // A trailing stop moves by itself, and a line that is pinned to an edge is not at its price.
-    const canMove = !order.type.startsWith('trailing') && !isFixed(order) && !line.isOut;
+    const canMove = changeableFields(order, this.page.account.orders).includes(fieldOf(order)) && !line.isOut;
     if (event.button !== 0 || event.target.matches('[aria-label]') || !canMove || this.drag) {
       return;
     }
@@ -126,10 +139,10 @@ export class Marks {
 
   async move(order, price) {
     const { book, terms } = this.page.market;
-    const trades = !order.waiting_for_trigger && (order.side === 'buy' ? price >= book.asks[0]?.price : price <= book.bids[0]?.price);
+    const trades = !hasTrigger(order) && !order.waiting_for_entry && (order.side === 'buy' ? price >= book.asks[0]?.price : price <= book.bids[0]?.price);
     const shown = show(text(price), terms.priceDecimals);
     const changes = { [fieldOf(order)]: price };
-    if (order.waiting_for_trigger && order.price) {
+    if (hasTrigger(order) && order.price) {
       // The limit keeps its distance from the trigger.
       changes.price = units(order.price) + price - units(order.stop_price);
       if (changes.price <= 0n) {
@@ -142,7 +155,7 @@ export class Marks {
         notify(t`Order ${order.order_id} was moved to ${shown}.`, 'done');
       }
     } catch (error) {
-      notify(plainly(error), 'error');
+      notify(error.message, 'error');
     }
   }
 
@@ -169,7 +182,7 @@ export class Marks {
       submit.disabled = true;
       try {
         if (await place(this.page, read(), submit.textContent)) {
-          this.withdraw();
+          this.closeOffer();
         }
       } catch (error) {
         notify(error.message, 'error');
@@ -177,7 +190,7 @@ export class Marks {
       submit.disabled = false;
     };
     say();
-    this.form = this.element.appendChild(h('form', { class: 'offer', dir: document.dir, onsubmit: send, onkeydown: ({ key }) => key === 'Escape' && this.withdraw() }, quantity, submit));
+    this.form = this.element.appendChild(h('form', { class: 'offer', dir: document.dir, onsubmit: send, onkeydown: ({ key }) => key === 'Escape' && this.closeOffer() }, quantity, submit));
     this.form.style.top = `${y}px`;
     this.form.style.left = `${Math.max(0, Math.min(x, this.element.clientWidth - this.form.offsetWidth))}px`;
     // A finger that only looks at a candle wants no keyboard.
@@ -187,7 +200,7 @@ export class Marks {
   }
 
   /** Says whether there was an offer. */
-  withdraw() {
+  closeOffer() {
     const { form } = this;
     if (form?.contains(document.activeElement)) {
       this.page.canvas.focus();

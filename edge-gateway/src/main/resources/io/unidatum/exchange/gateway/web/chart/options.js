@@ -1,12 +1,17 @@
 // How uPlot lays out candles, depth and curves.
 
-import { text } from '../decimal.js';
+import { roughly, text } from '../decimal.js';
 import { locale } from '../texts.js';
+import { gridPrices } from './ticks.js';
 
 export const FONT = '11px Inter, system-ui, sans-serif';
 /** The share of the height that an indicator below the prices takes. */
 export const PANE = 0.2;
-const AXIS_PX = 76;
+const AXIS_PX = 84;
+const GRID_PX = 44;
+const DEPTH_GRID_PX = 100;
+/** A flat market still gets several lines of the grid. */
+const MIN_TICKS = 4;
 const TAG_PX = 16;
 const HALF_LABEL_PX = 28;
 
@@ -28,7 +33,7 @@ function axis(values, more) {
   return { size: 28, gap: 4, stroke: colour('--muted'), font: FONT, grid: { stroke: `${colour('--line')}80`, width: 1 }, ticks: { show: false }, values, ...more };
 }
 
-const side = (values, size = AXIS_PX) => axis(values, { side: 1, size, gap: 6, space: 44 });
+const side = (values, size = AXIS_PX) => axis(values, { side: 1, size, gap: 6, space: GRID_PX });
 
 /** Candles of a day or more are days of UTC, all others begin at the same moment everywhere. */
 const DAY = 86_400;
@@ -67,21 +72,25 @@ const common = { legend: { show: false }, padding: [0, 0, 0, 0], cursor: { drag:
 
 /** Options for columns of time, high and low; what is painted is in the scene of the moment. */
 export function candleOptions(size, scene) {
-  const { seconds, decimals } = scene();
+  const { seconds, decimals, tick } = scene();
   const isCovered = (chart, value) => chart.valToPos(value, 'y') < TAG_PX / 2
     || scene().marks.some(({ price }) => Math.abs(chart.valToPos(Number(price), 'y') - chart.valToPos(value, 'y')) < TAG_PX);
+  const prices = {
+    ...side((chart, values) => values.map((value) => (isCovered(chart, value) ? '' : rounded(value, decimals)))),
+    splits: (chart, _axis, min, max) => gridPrices(min, max, tick, chart.height / GRID_PX),
+  };
   return {
     ...common, ...size,
     tzDate: (value) => (seconds >= DAY ? uPlot.tzDate(new Date(value * 1000), 'UTC') : new Date(value * 1000)),
     scales: { x: { time: true, range: () => scene().span }, y: { range: (chart, min, max) => room(min, max, scene()) } },
-    axes: [clock(seconds), side((chart, values) => values.map((value) => (value < 0 || isCovered(chart, value) ? '' : rounded(value, decimals))))],
+    axes: [clock(seconds), prices],
     series: [{}, quiet, quiet],
   };
 }
 
 /** Air above the highest price for the legend, and below the lowest for the volume and the indicators. */
 function room(min, max, scene) {
-  const half = ((max - min || max * 0.002 || 1) * scene.stretch) / 2;
+  const half = (Math.max(max - min || max * 0.002, MIN_TICKS * scene.tick) * scene.stretch) / 2;
   const top = (min + max) / 2 + half * 1.36;
   return [top - (half * 2.86) / priceShare(scene), top];
 }
@@ -110,12 +119,15 @@ export function depthData(book) {
     [...left.map(() => null), ...right.map(([, total]) => total)]];
 }
 
-export function depthOptions(size) {
+export function depthOptions(size, terms) {
+  const prices = axis((chart, values) => values.map((value) => rounded(value, terms.priceDecimals)),
+    { splits: (chart, _axis, min, max) => gridPrices(min, max, Number(terms.tick_size), chart.width / DEPTH_GRID_PX) });
+  const quantities = side((chart, values) => values.map((value) => roughly(String(value))));
   const area = (name, align) => ({ stroke: colour(name), fill: colour(`${name}-soft`), width: 2, paths: uPlot.paths.stepped({ align }), points: { show: false } });
   return {
     ...common, ...size,
     scales: { x: { time: false }, y: { range: (chart, min, max) => [0, max * 1.1 || 1] } },
-    axes: [axis(amounts, { space: 90 }), side(amounts)],
+    axes: [prices, quantities],
     series: [{}, area('--up', -1), area('--down', 1)],
   };
 }

@@ -1,6 +1,6 @@
 // Closed orders, fills, or changes of the balances: of any days, as far back as they go, and as a file.
 
-import { CLOSED_ORDERS, ENTRIES, FILLS, KINDS, SIDES } from '../columns.js';
+import { ENTRIES, KINDS, SIDES, closedOrderColumns, fillColumns } from '../columns.js';
 import { Part, h, notify, options } from '../dom.js';
 import { download, saveRows, startOf } from '../download.js';
 import { Table } from '../table.js';
@@ -14,13 +14,13 @@ const MAX_FILE_PAGES = 500;
 
 const BY_SIDE = { field: 'side', label: t`Side`, all: t`Both sides`, names: SIDES };
 const LISTS = {
-  orders: { label: t`Order history`, path: '/api/v1/orders?status=closed&', most: 500, columns: CLOSED_ORDERS, keyOf: (order) => order.order_id, of: 'symbol', by: BY_SIDE,
+  orders: { label: t`Order history`, path: '/api/v1/orders?status=closed&', most: 500, columns: closedOrderColumns, keyOf: (order) => order.order_id, of: 'symbol', by: BY_SIDE,
     fields: 'order_id created_at updated_at symbol side type time_in_force price stop_price quantity filled_quantity average_price fee status cancel_reason client_order_id' },
-  fills: { label: t`Fills`, path: '/api/v1/account/fills?', most: 1_000, columns: FILLS, keyOf: (fill) => `${fill.trade_id} ${fill.order_id}`, of: 'symbol', by: BY_SIDE,
-    file: 'fills', fields: 'time trade_id order_id symbol side role price quantity quote_quantity fee' },
-  entries: { label: t`Ledger`, path: '/api/v1/account/ledger?', most: 1_000, columns: ENTRIES, keyOf: (entry) => `${entry.sequence} ${entry.entry}`, of: 'asset',
+  fills: { label: t`Fills`, path: '/api/v1/account/fills?', most: 1_000, columns: fillColumns, keyOf: (fill) => `${fill.trade_id} ${fill.order_id}`, of: 'symbol', by: BY_SIDE,
+    file: 'fills' },
+  entries: { label: t`Ledger`, path: '/api/v1/account/ledger?', most: 1_000, columns: () => ENTRIES, keyOf: (entry) => `${entry.sequence} ${entry.entry}`, of: 'asset',
     by: { field: 'kind', label: t`Type`, all: t`All types`, names: KINDS },
-    file: 'statement', fields: 'time kind asset amount symbol trade_id deposit_id withdrawal_id reason transfer_id' },
+    file: 'statement' },
 };
 
 export class HistoryPanel extends Part {
@@ -36,7 +36,7 @@ export class HistoryPanel extends Part {
     this.of = h('select', { name: list.of, 'aria-label': list.of === 'asset' ? t`Asset` : t`Market`, onchange });
     this.by = h('select', { name: list.by.field, 'aria-label': list.by.label, onchange }, ...options({ '': list.by.all, ...list.by.names }));
     this.file = h('button', { type: 'button', class: 'small file', onclick: () => this.save() }, t`Download CSV`);
-    this.table = new Table(list.label, list.columns, list.keyOf);
+    this.table = new Table(list.label, list.columns(market), list.keyOf);
     this.more = h('button', { type: 'button', class: 'small older', onclick: () => this.ask(this.next) }, t`Show older ones`);
     this.table.element.append(this.more);
     this.filters = h('div', { class: 'filters' }, this.of, this.by, this.from, '–', this.to, this.file);
@@ -66,6 +66,7 @@ export class HistoryPanel extends Part {
     const names = list.of === 'asset' ? market.assets : [...market.symbols.keys()];
     of.replaceChildren(h('option', { value: '' }, list.of === 'asset' ? t`All assets` : t`All markets`), ...names.map((name) => h('option', {}, name)));
     of.value = value;
+    this.table.refresh();
   }
 
   get bounds() {
@@ -101,14 +102,15 @@ export class HistoryPanel extends Part {
     this.later();
   }
 
-  /** Without a filter but the days, it is the exchange's own file for accountants. */
+  /** Fills and the ledger are the exchange's own files, so a filter does not change their columns. */
   async save() {
     const { list } = this;
     const name = [list.file ?? this.dataset.list, this.from.value, this.to.value].filter(Boolean).join('-');
     this.file.disabled = true;
     try {
-      if (list.file && !this.of.value && !this.by.value) {
-        await download(this.session, list.file, this.bounds, name);
+      if (list.file) {
+        const filters = [this.of, this.by].filter(({ value }) => value).map((select) => [select.name, select.value]);
+        await download(this.session, list.file, { ...this.bounds, ...Object.fromEntries(filters) }, name);
       } else {
         const { items, next } = await this.read(null, Infinity, MAX_FILE_PAGES);
         if (next) {

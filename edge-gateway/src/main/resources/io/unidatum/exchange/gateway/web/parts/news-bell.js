@@ -19,7 +19,7 @@ export class NewsBell extends Part {
     this.waiting = h('ul');
     this.price = field('alert-price', '', { inputmode: 'decimal', autocomplete: 'off' });
     const add = (values, element) => {
-      alerts.add(market.symbol, amount(values, 'alert-price', market.terms.tick_size, market.terms.quote));
+      alerts.add(amount(values, 'alert-price', market.terms.tick_size, market.terms.quote));
       element.reset();
     };
     const desktop = async ({ target }) => {

@@ -1,7 +1,7 @@
 // The order book, by price. A level takes its price to the order form.
 
 import { Part, choices, h, reconcile, write } from '../dom.js';
-import { ONE, decimalsOf, money, percent, round, show, text, time, times, units } from '../decimal.js';
+import { ONE, decimalsOf, money, narrow, percent, round, show, text, time, times, units } from '../decimal.js';
 import { icon } from '../icons.js';
 import { recall, remember } from '../store.js';
 import { t } from '../texts.js';
@@ -72,7 +72,7 @@ export class OrderBook extends Part {
     const step = BigInt(this.group.value) * units(terms.tick_size);
     const count = this.count ?? FEWEST;
     const own = this.own ??= new Set([...this.account.orders.values()]
-      .filter((order) => order.symbol === market.symbol && order.price && !order.waiting_for_trigger)
+      .filter((order) => order.symbol === market.symbol && order.price && !order.waiting_for_trigger && !order.waiting_for_entry)
       .map((order) => groupOf(units(order.price), step, order.side === 'sell')));
     const asks = grouped(book.asks, step, true).slice(0, count);
     const bids = grouped(book.bids, step, false).slice(0, count);
@@ -98,7 +98,7 @@ export class OrderBook extends Part {
       return ask || bid ? t`One side is empty` : t`The book is empty`;
     }
     const spread = text(ask.price - bid.price);
-    return t`Spread ${show(spread, terms.priceDecimals)} (${percent(spread, text(ask.price)).replace('+', '')})`;
+    return t`Spread ${show(spread, terms.priceDecimals)} (${percent(spread, text(ask.price)).replace('+', '').replace(' ', '\u00a0')})`;
   }
 
   /** What it would cost to trade with all orders up to the price under the pointer. */
@@ -125,8 +125,9 @@ export class OrderBook extends Part {
       h('span'), h('span'), h('span')), (row, level) => {
       row.level = { side, ...level };
       write(row.children[0], show(text(level.price), priceDecimals));
-      write(row.children[1], show(text(level.quantity), decimals));
-      write(row.children[2], show(text(level.total), decimals));
+      write(row.children[1], narrow(text(level.quantity), decimals));
+      row.children[1].title = show(text(level.quantity));
+      write(row.children[2], narrow(text(level.total), decimals));
       row.style.setProperty('--part', `${largest ? Number((level.total * 100n) / largest) : 0}%`);
       row.classList.toggle('own', own.has(level.price));
       row.title = own.has(level.price) ? t`You have an order at this price` : '';

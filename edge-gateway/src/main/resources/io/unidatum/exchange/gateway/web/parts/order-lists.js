@@ -1,20 +1,25 @@
 // Open orders, positions, the portfolio, funds, and their history: one tab each.
 
 import { amend } from '../amend.js';
-import { OPEN_ORDERS, POSITIONS } from '../columns.js';
+import { cancel, cancelAll } from '../cancel.js';
+import { openOrderColumns, positionColumns } from '../columns.js';
 import { Part, h, write } from '../dom.js';
-import { cancelAll } from '../keyboard.js';
-import { cancel, isFixed } from '../orders.js';
+import { changeableFields } from '../exits.js';
+import { close, protect } from '../position-actions.js';
 import { recall, remember } from '../store.js';
 import { Table } from '../table.js';
 import { isRightToLeft, t } from '../texts.js';
 
 const newestFirst = ({ order_id: a }, { order_id: b }) => b.length - a.length || (a < b ? 1 : -1);
+const isHeld = (position) => position.quantity !== '0';
+const button = (name, label, onclick) => h('button', { type: 'button', class: 'small plain', 'aria-label': label, onclick }, name);
 
 export class OrderLists extends Part {
   build() {
-    this.orders = new Table(t`Open orders`, [...OPEN_ORDERS, { build: (order) => this.actions(order) }], (order) => order.order_id);
-    this.positions = new Table(t`Positions`, POSITIONS, ({ symbol }) => symbol);
+    const orderActions = { build: (order) => this.actions(order), variant: (order) => this.canChange(order) };
+    const positionActions = { build: (position) => this.positionActions(position), variant: isHeld };
+    this.orders = new Table(t`Open orders`, [...openOrderColumns(this.market), orderActions], (order) => order.order_id);
+    this.positions = new Table(t`Positions`, [...positionColumns(this.market), positionActions], ({ symbol }) => symbol);
     const history = (list) => h('history-panel', { 'data-list': list });
     this.tabs = Object.entries({
       open: [t`Open orders`, this.orders.element], positions: [t`Positions`, this.positions.element], history: [t`Order history`, history('orders')],
@@ -30,6 +35,7 @@ export class OrderLists extends Part {
     this.watch(this.account, 'change');
     this.watch(this.holdings, 'change');
     this.watch(this.market, 'symbol');
+    this.market.on('symbols', () => this.orders.refresh());
     this.market.on('ticker', () => this.chosen === 'positions' && this.later());
   }
 
@@ -65,19 +71,34 @@ export class OrderLists extends Part {
     this.positions.show(this.holdings.positions, nothing(t`No positions yet.`));
   }
 
+  canChange(order) {
+    return changeableFields(order, this.account.orders).length > 0;
+  }
+
+  positionActions(position) {
+    const { symbol } = position;
+    const latest = () => this.positions.items.find((item) => item.symbol === symbol);
+    const sell = async ({ target }) => {
+      target.disabled = true;
+      await close(this, latest());
+      await this.holdings.askPositions();
+      target.disabled = false;
+    };
+    return isHeld(position) ? [button(t`Add exits`, `${t`Add exits`} ${symbol}`, () => protect(this, latest())),
+      button(t`Close position`, `${t`Close position`} ${symbol}`, sell)] : [];
+  }
+
   actions(order) {
     const id = order.order_id;
+    const latest = () => this.account.orders.get(id) ?? order;
     const end = async ({ target }) => {
       const row = target.closest('tr');
       const next = row.nextSibling ?? row.previousSibling;
-      target.disabled = true;
       // The row goes, and would take the focus with it.
-      if (await cancel(this, order) && [document.body, target].includes(document.activeElement)) {
+      if (await cancel(this, latest()) && [document.body, target].includes(document.activeElement)) {
         (next?.querySelector('button:last-child') ?? this.orders.element).focus();
       }
-      target.disabled = false;
     };
-    const button = (name, label, onclick) => h('button', { type: 'button', class: 'small plain', 'aria-label': label, onclick }, name);
-    return [!isFixed(order) && button(t`Change`, t`Change order ${id}`, () => amend(this.account.orders.get(id) ?? order, this)), button(t`Cancel`, t`Cancel order ${id}`, end)];
+    return [this.canChange(order) && button(t`Change`, t`Change order ${id}`, () => amend(latest(), this)), button(t`Cancel`, t`Cancel order ${id}`, end)];
   }
 }

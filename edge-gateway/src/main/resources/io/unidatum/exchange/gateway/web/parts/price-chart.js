@@ -58,7 +58,7 @@ export class PriceChart extends Part {
       this.marks.chooseOrders();
       this.later();
     });
-    this.session.on('change', () => this.marks.withdraw());
+    this.session.on('change', () => this.marks.closeOffer());
     this.stream.on('candles', (message) => this.take(message));
     this.watch(this.holdings, 'change');
     this.watch(this.alerts, 'change');
@@ -135,7 +135,7 @@ export class PriceChart extends Part {
 
   /** The chart is made anew where its colours or its kind change. */
   reset() {
-    this.marks.withdraw();
+    this.marks.closeOffer();
     this.chart?.destroy();
     this.chart = null;
     this.later();
@@ -165,7 +165,7 @@ export class PriceChart extends Part {
     }
     if (!this.chart) {
       const size = { width: canvas.clientWidth, height: canvas.clientHeight };
-      const options = isDepth ? depthOptions(size) : candleOptions(size, () => this.scene);
+      const options = isDepth ? depthOptions(size, market.terms) : candleOptions(size, () => this.scene);
       const draw = (chart) => {
         paint(chart, this.scene);
         this.marks.draw(this.scene.marks);
@@ -185,6 +185,7 @@ export class PriceChart extends Part {
     // The newest candle stays at the right, unless one looks back.
     const end = all.times.at(-1) + seconds * (4 - Math.round(this.back));
     this.scene = { columns: all, seconds, span: [end - seconds * this.count, end], stretch: this.stretch, decimals: this.market.terms?.priceDecimals,
+      tick: Number(this.market.terms?.tick_size),
       marks: this.list.length ? this.marks.list(this.list.at(-1)) : [],
       hasVolume: this.chosen.includes(VOLUME), fills: this.holdings.fills, drawings: this.drawings.shown(this.point()),
       indicators: Object.entries(INDICATORS).filter(([name]) => this.chosen.includes(name)).map(([name, kind]) => ({ name, ...kind, ...kind.of(all) })) };
@@ -244,7 +245,7 @@ export class PriceChart extends Part {
     const point = this.point();
     if (point && this.drawings.tool) {
       this.drawings.add(point);
-    } else if (!this.marks.withdraw() && point && this.session.isOpen) {
+    } else if (!this.marks.closeOffer() && point && this.session.isOpen) {
       this.marks.offer(this.chart.cursor.left, this.chart.cursor.top, this.market.ticker?.last_price ?? this.list.at(-1).close);
     }
   }

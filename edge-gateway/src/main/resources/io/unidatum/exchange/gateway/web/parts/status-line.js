@@ -22,7 +22,9 @@ export class StatusLine extends Part {
     this.facts = h('dl', {}, ...[t`24 h change`, t`24 h high`, t`24 h low`, t`24 h volume`].map(fact));
     this.phase = h('span', { class: 'phase' });
     this.state = h('span', { class: 'state', role: 'status' });
-    this.append(this.price, this.facts, this.phase, this.state);
+    this.blocked = h('p', { id: 'blocked', role: 'alert', hidden: true },
+      t`Your account is blocked, so you cannot trade or withdraw. Contact the exchange’s operator.`);
+    this.append(this.price, this.facts, this.phase, this.state, this.blocked);
     this.watch(this.market, 'symbol ticker book trades');
     this.watch(this.stream, 'state');
     this.watch(this.account, 'warning change');
@@ -45,6 +47,7 @@ export class StatusLine extends Part {
     this.askPhase(ticker, phase);
     document.title = `${ticker?.last_price ? `${show(ticker.last_price, decimals)} ` : ''}${terms ? `${terms.symbol} · ` : ''}${NAME}`;
     this.classList.toggle('old', !isLive);
+    this.blocked.hidden = !this.account.isBlocked;
     const [kind, words] = this.condition();
     this.state.dataset.state = kind;
     write(this.state, words);

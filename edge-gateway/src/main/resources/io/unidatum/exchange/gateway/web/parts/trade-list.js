@@ -1,7 +1,7 @@
 // The latest trades, newest first.
 
 import { Part, h } from '../dom.js';
-import { decimalsOf, show, time } from '../decimal.js';
+import { decimalsOf, narrow, show, time } from '../decimal.js';
 import { Table } from '../table.js';
 import { t } from '../texts.js';
 
@@ -14,7 +14,7 @@ export class TradeList extends Part {
       // The arrow is for those who cannot tell the colours apart.
       { name: t`Price`, isWords: true, text: ({ price, side }) => `${show(price, market.terms.priceDecimals)} ${side === 'buy' ? '↑' : '↓'}`,
         tone: ({ side }) => (side === 'buy' ? 'up' : 'down') },
-      { name: t`Quantity`, text: ({ quantity }) => show(quantity, decimalsOf(market.terms.lot_size)) },
+      { name: t`Quantity`, text: ({ quantity }) => narrow(quantity, decimalsOf(market.terms.lot_size)), exact: ({ quantity }) => show(quantity) },
       { name: t`Time`, text: (trade) => time(trade.time), tone: () => 'hint' },
     ], (trade) => trade.trade_id);
     this.append(h('div', { class: 'title' }, h('h2', {}, t`Trades`)), this.table.element);
