@@ -27,6 +27,18 @@ class TradingPageTest {
     class Orders extends PageOrderCases {}
 
     @Nested
+    class Exits extends PageExitCases {}
+
+    @Nested
+    class History extends PageHistoryCases {}
+
+    @Nested
+    class Slips extends PageSlipCases {}
+
+    @Nested
+    class Screens extends PageScreenCases {}
+
+    @Nested
     class Accessibility extends PageAccessibilityCases {}
 
     @Nested

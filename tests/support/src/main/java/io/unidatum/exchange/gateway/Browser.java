@@ -22,6 +22,7 @@ import org.openqa.selenium.JavascriptExecutor;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.NotFoundException;
 import org.openqa.selenium.OutputType;
+import org.openqa.selenium.Rectangle;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebDriver;
 import org.openqa.selenium.WebDriverException;
@@ -163,6 +164,26 @@ public final class Browser implements AutoCloseable {
                 .perform());
     }
 
+    /** Double-clicks where an element is. The page may change in between, as it can between a person's clicks. */
+    void doubleClick(final String selector, final Runnable between) {
+        act(selector, element -> {
+            final Rectangle box = element.getRect();
+            click(box, 1);
+            between.run();
+            click(box, 2);
+        });
+    }
+
+    private void click(final Rectangle box, final int count) {
+        final int x = box.x + box.width / 2;
+        final int y = box.y + box.height / 2;
+        for (final String type : List.of("mousePressed", "mouseReleased")) {
+            driver.executeCdpCommand(
+                    "Input.dispatchMouseEvent",
+                    Map.of("type", type, "x", x, "y", y, "button", "left", "clickCount", count));
+        }
+    }
+
     void hover(final String selector) {
         act(selector, element -> new Actions(driver).moveToElement(element).perform());
     }
@@ -244,6 +265,14 @@ public final class Browser implements AutoCloseable {
         return driver.getScreenshotAs(OutputType.BYTES);
     }
 
+    /** Saves a screenshot if the system property {@code screenshots} names a folder. */
+    public void saveScreenshot(final String name) {
+        final String folder = System.getProperty("screenshots");
+        if (folder != null) {
+            savePicture(Path.of(folder, name + ".png"));
+        }
+    }
+
     /** What the browser complained of, such as a script that failed or something that the page's policy forbids. */
     public List<String> errors() {
         return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
@@ -300,13 +329,17 @@ public final class Browser implements AutoCloseable {
     /** Keeps a picture of the page for whoever looks for the reason. */
     private String pictured() {
         final Path file = Path.of("target", "browser.png").toAbsolutePath();
+        savePicture(file);
+        return "; see " + file;
+    }
+
+    private void savePicture(final Path file) {
         try {
             Files.createDirectories(file.getParent());
             Files.write(file, picture());
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
         }
-        return "; see " + file;
     }
 
     private static String axe() {

@@ -64,8 +64,9 @@ final class PageScripts {
                 };
                 const settled = async () => {
                   await until(() => !window.fetchesInFlight);
-                  // The pages draw in animation frames, which a hidden tab does not get.
-                  await Promise.race([new Promise(requestAnimationFrame), pause(500)]);
+                  // The pages draw in one animation frame and fit their layout in the next. A hidden tab gets none.
+                  const frame = () => new Promise(requestAnimationFrame);
+                  await Promise.race([frame().then(frame), pause(500)]);
                 };
                 return (async () => { %s })();
                 """.formatted(body);

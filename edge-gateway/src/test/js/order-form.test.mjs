@@ -1,0 +1,158 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { units } from '../../main/resources/io/unidatum/exchange/gateway/web/decimal.js';
+import { doubts } from '../../main/resources/io/unidatum/exchange/gateway/web/doubts.js';
+import { review } from '../../main/resources/io/unidatum/exchange/gateway/web/ticket/review.js';
+import { EMPTY, reduce, rulesOf } from '../../main/resources/io/unidatum/exchange/gateway/web/ticket/state.js';
+import { context } from './market.mjs';
+
+/** @typedef {import('../../main/resources/io/unidatum/exchange/gateway/web/ticket/types.js').Action} Action */
+/** @typedef {import('../../main/resources/io/unidatum/exchange/gateway/web/ticket/types.js').State} State */
+/** @typedef {State['values']} Values */
+
+/** @type {(values: Partial<Values>) => Action[]} */
+const enter = (values) =>
+  Object.entries(values).map(([field, value]) => ({ kind: 'set', field: /** @type {keyof Values} */ (field), value }));
+
+/** @type {(side: 'bid' | 'ask', price: string) => Action} */
+const click = (side, price) => ({ kind: 'level', level: { side, price: units(price), quantity: units('7') } });
+
+/** @type {(...actions: (Action | Action[])[]) => State} */
+const after = (...actions) => actions.flat().reduce((state, action) => reduce(state, action, context), EMPTY);
+
+/** @type {(state: State) => string} */
+const button = (state) => review(state, context).label;
+
+/** @type {(state: State) => Record<string, unknown> | undefined} */
+const body = (state) => review(state, context).request?.body;
+
+const BRACKET = enter({ price: '2490', quantity: '2', exits: true, take_profit: '2600', stop_loss: '2400' });
+
+test('a click in the book fills an unused form with the order that trades there', () => {
+  assert.equal(button(after(click('bid', '2499'))), 'Sell 7 ETH at 2,499');
+  assert.equal(button(after(click('ask', '2501'))), 'Buy 7 ETH at 2,501');
+});
+
+test('a click in the book sets only the price of a form that is begun', () => {
+  assert.equal(button(after(enter({ quantity: '3' }), click('bid', '2479'))), 'Buy 3 ETH at 2,479');
+  assert.equal(button(after(enter({ side: 'buy' }), click('bid', '2479'))), 'Buy ETH');
+});
+
+test('a click in the book sets the trigger of a stop', () => {
+  const state = after(enter({ side: 'sell', type: 'stop', quantity: '3' }), click('bid', '2464'));
+  assert.equal(button(state), 'Sell 3 ETH, trigger 2,464');
+});
+
+test('a click in the book fills the price field that had the cursor, but replaces no exit', () => {
+  const stopLimit = enter({ side: 'sell', type: 'stop_limit', quantity: '3', stop_price: '2400', price: '2390' });
+  const moved = after(stopLimit, { kind: 'focus', field: 'stop_price' }, click('bid', '2410'));
+  assert.equal(button(moved), 'Sell 3 ETH at 2,390, trigger 2,410');
+
+  const { values } = after(BRACKET, { kind: 'focus', field: 'stop_loss' }, click('bid', '2480'));
+  assert.deepEqual([values.price, values.stop_loss], ['2480', '2400']);
+});
+
+test('a number does not outlive its unit', () => {
+  const dollars = enter({ type: 'market', unit: 'quote', quantity: '100' });
+  assert.equal(button(after(dollars)), 'Buy ETH for 100 USD');
+  for (const change of enter({ unit: 'base', side: 'sell', type: 'limit' })) {
+    assert.equal(after(dollars, change).values.quantity, '');
+  }
+  assert.equal(after(enter({ type: 'market', quantity: '2', unit: 'quote' })).values.quantity, '');
+  assert.equal(after(enter({ type: 'trailing_stop', trailing: '5', trailing_unit: 'price' })).values.trailing, '');
+});
+
+test('a total that is typed before the price stays, and decides the quantity', () => {
+  const state = after(enter({ total: '1000' }), { kind: 'blur', field: 'total' }, enter({ price: '2400' }));
+  assert.equal(state.values.total, '1000');
+  assert.equal(button(state), 'Buy 0.4166 ETH at 2,400');
+  assert.equal(after(enter({ total: '1000', quantity: '2', price: '2400' })).values.total, '4800');
+});
+
+test('exits are a limit order and a persistent stop, and do not go with the next order', () => {
+  const plain = { symbol: 'ETH/USD', side: 'buy', type: 'limit', time_in_force: 'GTC', price: '2490', quantity: '2' };
+  assert.deepEqual(body(after(BRACKET)), {
+    ...plain,
+    take_profit: { price: '2600' },
+    stop_loss: { stop_price: '2400', persistent: true, keep_on_disconnect: true },
+  });
+
+  const extras = enter({ display_quantity: '1', client_order_id: 'first' });
+  assert.deepEqual(body(after(BRACKET, extras, { kind: 'placed' }, enter({ quantity: '2' }))), plain);
+});
+
+test('another market gets no numbers, and the next person gets nothing', () => {
+  assert.deepEqual(after(BRACKET, { kind: 'market' }).values, EMPTY.values);
+  assert.deepEqual(after(enter({ side: 'sell', life: 'IOC', reduce_only: true }), { kind: 'reset' }), EMPTY);
+});
+
+test('each type keeps its time in force', () => {
+  assert.equal(after(enter({ life: 'DAY', type: 'market' })).values.life, 'IOC');
+  assert.equal(after(enter({ life: 'DAY', type: 'market' }), enter({ type: 'limit' })).values.life, 'DAY');
+});
+
+test('the whole balance pays for the order and its fee', () => {
+  const { label, problem, rows } = review(after(enter({ price: '2400' }), { kind: 'share', percent: 100 }), context);
+  assert.equal(label, 'Buy 41.5834 ETH at 2,400');
+  assert.equal(problem, null);
+  assert.deepEqual(rows[1], ['Holds', '99,999.77 USD', '99,999.76032']);
+});
+
+test('an error appears once its field is left or the form is submitted', () => {
+  const typing = enter({ price: '2400.001' });
+  assert.equal(review(after(typing), context).problem, null);
+  assert.equal(review(after(typing, { kind: 'blur', field: 'price' }), context).problem?.field, 'price');
+  const expired = after(BRACKET, enter({ life: 'GTD', expire_time: '2026-01-10T00:00' }), { kind: 'submit' });
+  assert.equal(review(expired, context).problem?.field, 'expire_time');
+});
+
+test('a form that an older page saved gives the same order', () => {
+  const values = { ...after(BRACKET).values, self_trade_prevention: 'cancel_newest', client_order_id: 'used' };
+  assert.deepEqual(body(after({ kind: 'restore', saved: { values } })), body(after(BRACKET)));
+});
+
+test('a limit that a triggered stop cannot reach is questioned', () => {
+  /** @type {(values: Partial<Values>) => string} */
+  const question = (values) =>
+    doubts(review(after(enter({ ...values, quantity: '1' })), context).request?.order, context.market, null).join();
+
+  assert.equal(question({ side: 'sell', type: 'stop_limit', stop_price: '2400', price: '2390' }), '');
+  assert.match(question({ side: 'sell', type: 'stop_limit', stop_price: '2400', price: '23900' }), /never fill/);
+  assert.match(question({ type: 'stop_limit', stop_price: '2600', price: '2599' }), /never fill/);
+  assert.match(question({ type: 'oco', price: '2400', stop_price: '2600', stop_limit_price: '261' }), /never fill/);
+  assert.equal(question({ side: 'sell', type: 'take_profit_limit', stop_price: '2600', price: '2610' }), '');
+});
+
+test('no sequence of three actions changes its input, overrides a choice or reinterprets a quantity', () => {
+  /** @type {Action[]} */
+  const actions = [
+    ...enter({ side: 'sell', type: 'market', unit: 'quote', quantity: '3', price: '2400', total: '100', exits: true }),
+    ...enter({ side: 'buy', type: 'stop_limit', unit: 'base', quantity: 'x', price: '0' }),
+    click('bid', '2499'),
+    click('ask', '2501'),
+    { kind: 'share', percent: 50 },
+    { kind: 'step', field: 'quantity', steps: -1n },
+    { kind: 'placed' },
+  ];
+  /** @type {(state: State, depth: number) => void} */
+  const explore = (state, depth) => {
+    [state, state.values, state.checked, state.lives].forEach(Object.freeze);
+    for (const action of actions) {
+      const next = reduce(state, action, context);
+      assert.ok(rulesOf(next.values).lives.includes(next.values.life));
+      if (state.isBegun && action.kind === 'level') {
+        for (const field of /** @type {const} */ (['side', 'type', state.sizedBy])) {
+          assert.equal(next.values[field], state.values[field]);
+        }
+      }
+      if (state.values.type === 'market' && body(state)?.quote_amount) {
+        assert.equal(body(next)?.quantity, undefined);
+      }
+      if (depth > 1) {
+        explore(next, depth - 1);
+      }
+    }
+  };
+  explore(EMPTY, 3);
+  explore(after(enter({ type: 'market', unit: 'quote', quantity: '100' })), 3);
+});
