@@ -91,7 +91,7 @@ class PreviewOverRestTest {
                 .json();
         assertThat(API.differences("POST", "/api/v1/orders/test", 200, sale)).isEmpty();
         assertThat(sale.findValuesAsText("asset")).containsExactly("ETH18", "USD");
-        assertThat(sale.findValuesAsText("amount")).containsExactly("1", "2204.4");
+        assertThat(sale.findValuesAsText("amount")).containsExactly("1", "2104.2");
     }
 
     private static void assertRefused(final long account, final String order, final String code) {

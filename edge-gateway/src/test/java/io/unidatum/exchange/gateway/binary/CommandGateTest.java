@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandGateTest {
     private static final int OFFSET = 6;
-    private static final Set<Integer> ALLOWED = Set.of(10, 11, 12, 13, 14, 15, 16, 17, 19, 23);
+    private static final Set<Integer> ALLOWED = Set.of(10, 11, 12, 13, 14, 15, 16, 17, 19, 21, 23, 27, 28);
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[OFFSET + CommandGate.MAX_MESSAGE_LENGTH + 600]);
     private final CommandGate gate = new CommandGate();

@@ -182,13 +182,13 @@ class AdminCommandTest {
         admin(0, "fee-tier", "3", "0", "0");
         admin(0, "create-account", "7001", "--fee-tier", "3");
         final String sub = admin(0, "sub-account", "7001", "desk").split(" ")[1];
-        assertThat(admin(0, "sub-account", "7001", "Desk 100%", "--rename", sub))
-                .startsWith("Sub-account " + sub + " of account 7001 is named Desk 100%");
+        assertThat(admin(0, "sub-account", "7001", "Büro 100%", "--rename", sub))
+                .startsWith("Sub-account " + sub + " of account 7001 is named Büro 100%");
         admin(0, "set-account", sub, "--status", "blocked");
 
-        assertThat(admin(0, "show", "sub-accounts", "7001")).containsPattern("7001 +" + sub + " +BLOCKED +Desk 100%");
-        assertThat(admin(0, "show", "accounts")).containsPattern(sub + " +BLOCKED +3 .* 7001 \\(Desk 100%\\)");
-        assertThat(admin(1, "sub-account", "7001", "Desk 100%")).contains("ALREADY_EXISTS");
+        assertThat(admin(0, "show", "sub-accounts", "7001")).containsPattern("7001 +" + sub + " +BLOCKED +Büro 100%");
+        assertThat(admin(0, "show", "accounts")).containsPattern(sub + " +BLOCKED +3 .* 7001 \\(Büro 100%\\)");
+        assertThat(admin(1, "sub-account", "7001", "Büro 100%")).contains("ALREADY_EXISTS");
         assertThat(admin(1, "sub-account", sub, "deeper")).contains("use its firm's master account");
         assertThat(admin(1, "sub-account", "7001", "x", "--rename", "7")).contains("no such sub-account");
         assertThat(admin(1, "sub-account", "7001", "x".repeat(65))).contains("1 to 64");
@@ -196,7 +196,7 @@ class AdminCommandTest {
 
         final Path journal = folder.resolve("firms.json");
         exchange(0, "journal", "dump", "--member", "0", "--output", journal.toString());
-        assertThat(Files.readString(journal)).contains("\"masterAccount\":7001,\"name\":\"Desk 100%\"");
+        assertThat(Files.readString(journal)).contains("\"masterAccount\":7001,\"name\":\"Büro 100%\"");
     }
 
     private static String printed(final String name, final String output) {
