@@ -24,7 +24,8 @@ export function amend(order, page) {
   /** The button says what the numbers were understood as. */
   const say = () => {
     try {
-      write(submit, t`Change to ${wording({ quantity: order.quantity, ...textsOf(read(form)) }, terms)}`);
+      const changed = { quantity: order.quantity, ...textsOf(read(form)) };
+      write(submit, t`Change to ${wording(changed, terms)}`);
       write(problem, '');
     } catch (error) {
       write(submit, t`Change`);

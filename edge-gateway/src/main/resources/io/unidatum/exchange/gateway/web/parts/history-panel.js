@@ -64,7 +64,7 @@ export class HistoryPanel extends Part {
     const { of, list, market } = this;
     const { value } = of;
     const names = list.of === 'asset' ? market.assets : [...market.symbols.keys()];
-    of.replaceChildren(h('option', { value: '' }, list.of === 'asset' ? t`All assets` : t`All markets`), ...names.map((name) => h('option', {}, name)));
+    of.replaceChildren(h('option', { value: '' }, list.of === 'asset' ? t`All assets` : t`All markets`), ...names.map((name) => h('option', { value: name }, name)));
     of.value = value;
     this.table.refresh();
   }
