@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.gateway.RetryClient.Trader;
 import io.unidatum.exchange.gateway.RetryClient.Write;
@@ -146,6 +147,10 @@ final class RetryExchange implements AutoCloseable {
 
     void holdDisk(final boolean isHeld) {
         exchange.cluster().holdDisk(0, isHeld);
+        if (!isHeld) {
+            // After a long stall, gateways have to open new sessions.
+            await().ignoreExceptions().untilAsserted(() -> gateways.forEach(RetryExchange::catchUp));
+        }
     }
 
     /** Advances the cluster's clock by 30 s. */

@@ -11,6 +11,7 @@ import io.unidatum.exchange.gateway.RetryClient.Trader;
 import io.unidatum.exchange.gateway.RetryClient.Write;
 import io.unidatum.exchange.gateway.RetryExchange.Protocol;
 import io.unidatum.exchange.gateway.fix.session.FixPurpose;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /** Repeats every write over every protocol that has it, in five situations. Each case has its own account. */
+@Slow
 class RetryRuleTest {
     /**
      * What the manuals promise for the second attempt. "In window" covers a lost response, a resend before the
@@ -90,7 +92,7 @@ class RetryRuleTest {
 
     private static void passWindowInDoubt() {
         final Trader trader = exchange.trader(Protocol.FIX, Write.OCO);
-        final EdgeGateway impatient = exchange.gateway(Duration.ofSeconds(2));
+        final EdgeGateway impatient = exchange.gateway(Duration.ofSeconds(1));
         try (FixRetryClient client = new FixRetryClient(impatient.fixPort(FixPurpose.ORDERS), trader.account())) {
             final Supplier<Response> response;
             exchange.holdDisk(true);
@@ -102,6 +104,7 @@ class RetryRuleTest {
                                 .order("buy", "1", "50")
                                 .code())
                         .isEqualTo("IN_DOUBT");
+                client.flush();
             } finally {
                 exchange.holdDisk(false);
             }
