@@ -154,6 +154,23 @@ class SpotApiRetryTest {
         assertThat(id(trader.send("POST", "order", sale))).isEqualTo(id(first));
     }
 
+    @Test
+    void shouldNotDoubleAListUnderAReusedIdWhoseStopWasMoved() {
+        final String list = "symbol=DEC22USD&listClientOrderId=moved&workingType=LIMIT&workingSide=BUY&workingPrice=52"
+                + "&workingQuantity=1&pendingSide=SELL&pendingQuantity=1&pendingType=STOP_LOSS&pendingStopPrice=10";
+        trader.send("POST", "orderList/oto", list);
+        trader.send("DELETE", "openOrders", "symbol=DEC22USD");
+        other.send("POST", "order", limit("SELL", "2", "52", ""));
+        final Answer second = trader.sendAt(timestampAfter(System.currentTimeMillis()), "POST", "orderList/oto", list);
+        final String stop = "/api/v1/orders/" + second.json().at("/orders/1/orderId");
+        assertThat(SANDBOX.rest().as(22007).put(stop, "{\"stop_price\":11}").status())
+                .isEqualTo(200);
+
+        final Answer again = trader.sendAt(timestampAfter(System.currentTimeMillis()), "POST", "orderList/oto", list);
+
+        assertThat(again.text("msg")).isEqualTo("Duplicate order sent.");
+    }
+
     private static long id(final Answer answer) {
         return answer.json().path("orderId").asLong();
     }

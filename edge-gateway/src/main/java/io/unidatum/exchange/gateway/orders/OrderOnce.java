@@ -173,7 +173,9 @@ public final class OrderOnce {
                         return CompletableFuture.completedFuture(Outcome.repeated(newest));
                     }
                     // An open namesake may be the very order that is to be replaced: the engine decides.
-                    if (first.isOpen() && !retry.replaces() || !retry.request().isNewerThan(first.createdNs())) {
+                    // A list whose entry has filled and whose exits were amended no longer looks like its request.
+                    final boolean isOpen = newest.stream().anyMatch(OrderRecord::isOpen);
+                    if (isOpen && !retry.replaces() || !retry.request().isNewerThan(first.createdNs())) {
                         throw RejectTable.of(RejectReason.DUPLICATE_CLIENT_ORDER_ID)
                                 .exception();
                     }
