@@ -7,6 +7,9 @@
   command fill as many frames as they need; the last of them has the flag lastOfCommand. The n-th event of a frame (from 0)
   has the global sequence firstSequence + n. Sequences of accounts and instruments start at 1 and have no gap either.
 
+  From encoding version 9 on there is one exception. After a restore or take-over, the global sequence skips the numbers
+  that lost events may have had. The first frame after the gap has the flag afterGap and holds a StateHashRecorded.
+
   chainHash of a frame covers all frames before it and is 0 in the first: next = ChainHash.extend(chainHash, all bytes of
   the frame from its messageHeader on). So two journals agree up to a frame if and only if its chainHash is the same.
 
@@ -28,6 +31,7 @@
     <types>
         <set name="FrameFlags" encodingType="uint8">
             <choice name="lastOfCommand" description="The command's last frame">0</choice>
+            <choice name="afterGap" description="Sequences were skipped before this frame">1</choice>
         </set>
     </types>
 

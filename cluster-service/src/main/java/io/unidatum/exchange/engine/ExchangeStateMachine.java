@@ -10,6 +10,7 @@ import io.unidatum.exchange.sbe.order.MassCancelDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
 import io.unidatum.exchange.sbe.order.TestOrderDecoder;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
@@ -42,6 +43,7 @@ public final class ExchangeStateMachine {
     private final BalancesPage balances;
     private final SnapshotWriter snapshotWriter;
     private final SnapshotReader snapshotReader;
+    private final RecordStateHashHandler stateHashRecorder;
     /** Commands still to come of those that were prepared last. */
     private int preparedCommands;
 
@@ -77,6 +79,7 @@ public final class ExchangeStateMachine {
         cascade = execution.cascade();
         spendingEvents = new SpendingEvents(framer, origin);
         snapshotWriter = new SnapshotWriter(state, framer);
+        stateHashRecorder = new RecordStateHashHandler(snapshotWriter, new AdminEvents(framer, origin));
         snapshotReader = new SnapshotReader(state, framer, settlement);
         router = new CommandRouter(
                 state, framer, origin, orderEvents, specialEvents, execution, settlement, snapshotWriter);
@@ -260,6 +263,24 @@ public final class ExchangeStateMachine {
         router.connectionWatch().onSessionClosed(clusterSessionId, now);
         cascade.run();
         endEvents();
+    }
+
+    /**
+     * Moves the sequence past every event that a restore or take-over may have lost, because clients use sequences as
+     * identities. Nobody knows how many were lost, and the same backup can be restored twice, so the sequence continues
+     * at the time in microseconds. That is higher unless the exchange has averaged a million events a second since its
+     * last restore, and it is still exact in JavaScript. Call this before {@link #onNewTerm}. Never throws.
+     */
+    public void onRestored(final long timestampNs) {
+        if (!state.knowsVersion9()) {
+            return;
+        }
+        final long now = Math.max(state.time, timestampNs);
+        command.clear(now);
+        framer.skipTo(TimeUnit.NANOSECONDS.toMicros(now));
+        framer.begin(now, state.encodingVersion);
+        stateHashRecorder.onCommand(command, outcome);
+        framer.end();
     }
 
     /**

@@ -47,6 +47,7 @@ final class JournalFramer {
             JournalFrameEncoder.SCHEMA_ID,
             VERSION_0);
     private static final int LAST_OF_COMMAND = 1;
+    private static final int AFTER_GAP = 2;
 
     private final byte[] bytes = new byte[JournalLayout.MAX_FRAME_LENGTH];
     private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
@@ -63,6 +64,7 @@ final class JournalFramer {
     private int encodingVersion;
     private int length;
     private int count;
+    private int gapFlag;
     private long sequenceBefore;
 
     private long lastSequence;
@@ -71,6 +73,12 @@ final class JournalFramer {
 
     JournalFramer(final JournalSink sink) {
         this.sink = sink;
+    }
+
+    /** Skips the sequences up to this one. A frame must follow at once, because no snapshot holds its flag. */
+    void skipTo(final long sequence) {
+        lastSequence = Math.max(lastSequence, sequence);
+        gapFlag = AFTER_GAP;
     }
 
     /** Begins a command's events. */
@@ -195,7 +203,8 @@ final class JournalFramer {
         putLong(to, at + JournalFrameEncoder.chainHashEncodingOffset(), chainHash);
         putShort(to, at + JournalFrameEncoder.countEncodingOffset(), count);
         putShort(to, at + JournalFrameEncoder.encodingVersionEncodingOffset(), encodingVersion);
-        putByte(to, at + JournalFrameEncoder.flagsEncodingOffset(), lastOfCommand ? LAST_OF_COMMAND : 0);
+        putByte(to, at + JournalFrameEncoder.flagsEncodingOffset(), (lastOfCommand ? LAST_OF_COMMAND : 0) | gapFlag);
+        gapFlag = 0;
         chainHash = ChainHash.extend(chainHash, buffer, 0, length);
         position = JournalPositions.after(position, length);
         final int frameCount = count;

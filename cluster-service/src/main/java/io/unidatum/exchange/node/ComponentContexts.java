@@ -15,6 +15,7 @@ import io.unidatum.exchange.node.election.LogPace;
 import io.unidatum.exchange.node.election.LogReceiver;
 import io.unidatum.exchange.node.election.ServiceClient;
 import io.unidatum.exchange.node.journal.JournalFlush;
+import io.unidatum.exchange.node.service.ExchangeService;
 import io.unidatum.exchange.node.service.OperatorAuthorisation;
 import io.unidatum.exchange.node.service.OperatorKeys;
 import io.unidatum.exchange.node.service.SessionAuthenticator;
@@ -24,7 +25,6 @@ import io.unidatum.exchange.node.threads.NodeThreads;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.time.ProcessClock;
 import java.util.function.BooleanSupplier;
-import org.agrona.SemanticVersion;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
@@ -32,9 +32,6 @@ import org.agrona.concurrent.IdleStrategy;
  * run.
  */
 final class ComponentContexts {
-    /** Version of the service's behaviour: members whose major numbers differ do not form a cluster. */
-    static final int APP_VERSION = SemanticVersion.compose(1, 0, 0);
-
     private static final int MAX_REPLAYS = 100;
     private static final int MAX_RECORDINGS = 20;
     private static final int CONTROL_TERM_LENGTH = 64 * 1024;
@@ -109,7 +106,7 @@ final class ComponentContexts {
                 .clusterMemberId(ctx.memberId)
                 .clusterMembers(clusterMembers())
                 .clusterClock(new ClusterTime(ctx.clock))
-                .appVersion(APP_VERSION)
+                .appVersion(ExchangeService.APP_VERSION)
                 .ingressChannel("aeron:udp?term-length=" + ctx.streamTermLength)
                 .logChannel("aeron:udp?term-length=" + ctx.logTermLength)
                 .replicationChannel("aeron:udp?endpoint=" + endpoints.replication())
@@ -141,7 +138,7 @@ final class ComponentContexts {
                 .epochClock(ProcessClock.INSTANCE)
                 .aeronDirectoryName(ctx.aeronDirectoryName)
                 .clusterDir(ctx.clusterDir().toFile())
-                .appVersion(APP_VERSION)
+                .appVersion(ExchangeService.APP_VERSION)
                 .clusteredService(service)
                 .serviceName("exchange")
                 .idleStrategySupplier(() -> idleStrategy)

@@ -21,7 +21,9 @@ import io.unidatum.exchange.node.membership.Admission;
 import io.unidatum.exchange.node.membership.LocalMember;
 import io.unidatum.exchange.node.membership.MemberStateEndpoint;
 import io.unidatum.exchange.node.membership.PeerStates;
+import io.unidatum.exchange.node.membership.RestoreMark;
 import io.unidatum.exchange.node.membership.TakeOver;
+import io.unidatum.exchange.node.service.ExchangeService;
 import io.unidatum.exchange.node.service.OperatorKeys;
 import io.unidatum.exchange.node.service.ServiceContext;
 import io.unidatum.exchange.node.service.ServiceFacts;
@@ -80,6 +82,7 @@ public final class ExchangeNode implements AutoCloseable {
     private final Metrics metrics = NodeMetrics.of(this::health);
     private final Watchdog housekeepingWatchdog = new Watchdog("housekeeping", Watchdog.DEFAULT_LIMIT);
     private boolean wasStandby;
+    private volatile RestoreMark restoreMark;
     private StatusServer statusServer;
     private Admission admission;
     private AgentRunner housekeeping;
@@ -118,7 +121,9 @@ public final class ExchangeNode implements AutoCloseable {
     /** The facts that {@code /health} answers, by name. */
     public Map<String, Object> health() {
         watch();
-        return health.answer(failure.get());
+        final Map<String, Object> facts = health.answer(failure.get());
+        restoreMark.sequence().ifPresent(sequence -> facts.put("restoredSequence", sequence));
+        return facts;
     }
 
     /**
@@ -211,6 +216,7 @@ public final class ExchangeNode implements AutoCloseable {
                     null);
         }
         wasStandby = TakeOver.read(ctx.dataDir).isPresent();
+        restoreMark = new RestoreMark(ctx.dataDir);
         final LocalMember self = ctx.localMember();
         PortCheck.check(ctx.endpoints());
         try {
@@ -277,19 +283,23 @@ public final class ExchangeNode implements AutoCloseable {
         }
         final OperatorKeys operators = new OperatorKeys();
         final SnapshotPause pause = new SnapshotPause();
+        final ConsensusModule.Context consensus = contexts.consensusModule(
+                        operators, pause, () -> health.housekeeping().snapshotRoom())
+                .truncationGuard(positions::beforeTruncation)
+                .appendPositionListener(positions::onReported);
+        if (restoreMark.isSet()) {
+            consensus.appVersion(ExchangeService.APP_VERSION_AFTER_RESTORE);
+        }
         final ClusteredService service = ctx.service.apply(new ServiceContext(
                 operators,
                 this::onNewTerm,
                 pause,
-                health::onFacts,
+                facts -> onFacts(facts, consensus),
                 this::onFailure,
                 positions,
                 new JournalFlush(archive),
                 ctx.journalAwaitTimeoutNs));
-        consensusModule = threads.launch(leaderChange.prepare(contexts.consensusModule(
-                        operators, pause, () -> health.housekeeping().snapshotRoom())
-                .truncationGuard(positions::beforeTruncation)
-                .appendPositionListener(positions::onReported)));
+        consensusModule = threads.launch(leaderChange.prepare(consensus));
         consensusModule.thenAccept(leaderChange::onStarted).whenComplete((module, failure) -> {
             if (failure != null) {
                 onFailure(failure.getCause());
@@ -311,7 +321,16 @@ public final class ExchangeNode implements AutoCloseable {
         LOGGER.info("node started: member={} dataDir={}", ctx.memberId, ctx.dataDir);
     }
 
+    private void onFacts(final ServiceFacts facts, final ConsensusModule.Context consensus) {
+        if (restoreMark.removeIfPassed(facts.servicePosition())) {
+            // Another thread reads this. If it sees the change late, the sequence only skips ahead once more.
+            consensus.appVersion(ExchangeService.APP_VERSION);
+        }
+        health.onFacts(facts);
+    }
+
     private void onNewTerm(final long term, final long base, final long lastSequence, final long lastTimeNs) {
+        restoreMark.onNewTerm(base, lastSequence);
         if (wasStandby) {
             TakeOver.onNewTerm(ctx.dataDir, term, base, lastSequence, lastTimeNs);
         }

@@ -132,6 +132,11 @@ final class JournalFollower implements Agent, JournalHandler {
     }
 
     @Override
+    public void onGap(final long sequence) {
+        nextSequence = sequence;
+    }
+
+    @Override
     public void onFrameEnd(
             final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {
         final JournalPoint point = new JournalPoint(lastSequence, position, chainHash);

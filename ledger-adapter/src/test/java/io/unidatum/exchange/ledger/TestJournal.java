@@ -25,7 +25,7 @@ final class TestJournal implements JournalSource {
         buffer.getBytes(offset, bytes);
         final UnsafeBuffer copy = new UnsafeBuffer(bytes);
         final FrameReader frame = new FrameReader().wrap(copy, 0, length);
-        if (frame.firstSequence() != end.sequence() + 1 || frame.chainHash() != end.chainHash()) {
+        if (!frame.follows(end.sequence()) || frame.chainHash() != end.chainHash()) {
             throw new IllegalStateException("the frame does not follow");
         }
         final JournalPoint before = end;

@@ -3,6 +3,7 @@ package io.unidatum.exchange.client.journal;
 import io.unidatum.exchange.protocol.ChainHash;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.JournalLayout;
+import io.unidatum.exchange.protocol.JournalSequences;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.event.JournalFrameDecoder;
 import org.agrona.DirectBuffer;
@@ -83,6 +84,11 @@ public final class FrameReader {
         return firstSequence + count - 1;
     }
 
+    /** Returns whether the frame may come next after an event. */
+    public boolean follows(final long sequence) {
+        return JournalSequences.follows(frame, sequence);
+    }
+
     /** {@return the hash of all frames before this one} */
     public long chainHash() {
         return chainHash;
@@ -105,6 +111,9 @@ public final class FrameReader {
 
     /** Passes on the events behind a sequence, not the frame's end. */
     public void deliver(final long afterSequence, final JournalHandler handler) {
+        if (firstSequence > afterSequence && frame.flags().afterGap()) {
+            handler.onGap(firstSequence);
+        }
         int at = eventsOffset;
         for (int i = 0; i < count; i++) {
             header.wrap(buffer, offset + at);

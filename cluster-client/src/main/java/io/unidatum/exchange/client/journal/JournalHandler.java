@@ -34,4 +34,7 @@ public interface JournalHandler {
     default JournalPoint storedPoint() {
         return JournalPoint.START;
     }
+
+    /** The exchange was restored or taken over here, and skips the sequences that lost events may have had. */
+    default void onGap(final long nextSequence) {}
 }

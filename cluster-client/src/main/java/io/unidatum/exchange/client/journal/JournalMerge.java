@@ -77,7 +77,7 @@ final class JournalMerge {
             feed.set(frame.firstSequence() - 1, startPosition, frame.chainHash());
         }
         if (!feed.isNextFrameAt(startPosition, length)
-                || frame.firstSequence() != feed.sequence() + 1
+                || !frame.follows(feed.sequence())
                 || frame.chainHash() != feed.chainHash()) {
             throw new JournalStopException(
                     DIVERGED,

@@ -72,6 +72,11 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
     }
 
     @Override
+    public void onGap(final long nextSequence) {
+        events.listener().onGap(nextSequence);
+    }
+
+    @Override
     public void onFrameEnd(
             final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {
         state.sequence = lastSequence;

@@ -58,4 +58,7 @@ public interface ExchangeViewListener {
      * @param lastOfCommand true if the command that caused it has no further events.
      */
     default void onFrameEnd(final long lastSequence, final boolean lastOfCommand) {}
+
+    /** The exchange was restored or taken over here, and skips the sequences that lost events may have had. */
+    default void onGap(final long nextSequence) {}
 }

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.node.backup;
 
+import io.unidatum.exchange.node.membership.RestoreMark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +68,7 @@ public final class BackupRestore {
                 throw new BackupException(nodeDir + " is not empty: stop the node, move its folder away (it may "
                         + "have what the backup lacks), and restore again");
             }
+            RestoreMark.write(nodeDir, manifest.logPosition());
             for (final Map.Entry<String, String> file : manifest.files().entrySet()) {
                 final String hash = HashedFiles.copy(backup.resolve(file.getKey()), nodeDir.resolve(file.getKey()));
                 if (!hash.equals(file.getValue())) {

@@ -8,6 +8,7 @@ import io.unidatum.exchange.node.archive.RecordingExtent;
 import io.unidatum.exchange.node.archive.SnapshotHeaderReader;
 import io.unidatum.exchange.protocol.ChainHash;
 import io.unidatum.exchange.protocol.JournalLayout;
+import io.unidatum.exchange.protocol.JournalSequences;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.event.JournalFrameDecoder;
 import java.util.concurrent.TimeUnit;
@@ -112,11 +113,11 @@ public final class JournalCheck {
             sequence = decoder.firstSequence() - 1;
             chainHash = decoder.chainHash();
         }
-        if (decoder.firstSequence() != sequence + 1 || decoder.chainHash() != chainHash) {
+        if (!JournalSequences.follows(decoder, sequence) || decoder.chainHash() != chainHash) {
             throw new JournalException("the journal is broken after sequence " + sequence + ", before position "
                     + fragmentHeader.position());
         }
-        sequence += decoder.count();
+        sequence = decoder.firstSequence() + decoder.count() - 1;
         chainHash = ChainHash.extend(chainHash, buffer, offset, length);
         time = decoder.time();
         if (fragmentHeader.position() == expected.position()) {

@@ -4,6 +4,9 @@ import io.aeron.ExclusivePublication;
 import io.aeron.Publication;
 import io.unidatum.exchange.engine.JournalSink;
 import io.unidatum.exchange.protocol.ChainHash;
+import io.unidatum.exchange.protocol.JournalSequences;
+import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
+import io.unidatum.exchange.sbe.event.JournalFrameDecoder;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -103,7 +106,7 @@ public final class JournalWriter implements JournalSink, AutoCloseable {
             final int count,
             final long chainHashAfter,
             final long positionAfter) {
-        if (firstSequence != sequence + 1) {
+        if (firstSequence != sequence + 1 && !followsGap(buffer, offset)) {
             throw new JournalException("a frame begins with sequence " + firstSequence + " after " + sequence);
         }
         if (publication == null && !isRecorded(chainHashAfter, positionAfter)) {
@@ -112,7 +115,7 @@ public final class JournalWriter implements JournalSink, AutoCloseable {
         if (publication != null) {
             publish(buffer, offset, length, positionAfter);
         }
-        sequence += count;
+        sequence = firstSequence + count - 1;
         position = positionAfter;
         chainHash = chainHashAfter;
     }
@@ -177,6 +180,12 @@ public final class JournalWriter implements JournalSink, AutoCloseable {
     @Override
     public void close() {
         CloseHelper.quietCloseAll(tail, publication, recording);
+    }
+
+    private boolean followsGap(final DirectBuffer buffer, final int offset) {
+        final JournalFrameDecoder frame =
+                new JournalFrameDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
+        return frame.flags().afterGap() && JournalSequences.follows(frame, sequence);
     }
 
     private boolean isRecorded(final long chainHashAfter, final long positionAfter) {

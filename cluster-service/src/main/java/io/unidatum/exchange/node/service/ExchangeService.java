@@ -22,6 +22,7 @@ import java.nio.ByteOrder;
 import java.security.SecureRandom;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
+import org.agrona.SemanticVersion;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.AgentTerminationException;
 import org.slf4j.Logger;
@@ -34,6 +35,15 @@ import org.slf4j.LoggerFactory;
  * <p>A failure in here would make this node differ from the others, so the first one ends the service.
  */
 public final class ExchangeService implements ClusteredService {
+    /** Version of the service's behaviour: members whose major numbers differ do not form a cluster. */
+    public static final int APP_VERSION = SemanticVersion.compose(1, 0, 0);
+
+    /**
+     * The version with which a leader announces that it continues a restored log. This is the only field of a term's
+     * first entry that the application sets. A command would come too late, because timers fire before it.
+     */
+    public static final int APP_VERSION_AFTER_RESTORE = SemanticVersion.compose(1, 0, 1);
+
     private static final Logger LOGGER = LoggerFactory.getLogger(ExchangeService.class);
     private static final long FACTS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final int SPACE_REPORTS_VERSION = 3;
@@ -200,6 +210,9 @@ public final class ExchangeService implements ClusteredService {
         term = leadershipTermId;
         try {
             ctx.terms().onNewTerm(leadershipTermId, termBaseLogPosition, machine.lastSequence(), machine.time());
+            if (appVersion == APP_VERSION_AFTER_RESTORE) {
+                machine.onRestored(timestamp);
+            }
             machine.onNewTerm(timestamp);
             ctx.positions().onTermExecuted(leadershipTermId);
             recordExecuted();

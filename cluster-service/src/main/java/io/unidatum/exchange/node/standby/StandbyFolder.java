@@ -4,6 +4,7 @@ import io.aeron.cluster.RecordingLog;
 import io.unidatum.exchange.node.ExchangeNodeContext;
 import io.unidatum.exchange.node.NodeStartException;
 import io.unidatum.exchange.node.archive.SnapshotList;
+import io.unidatum.exchange.node.membership.RestoreMark;
 import io.unidatum.exchange.node.membership.TakeOver;
 import io.unidatum.exchange.runtime.DurableFiles;
 import java.io.IOException;
@@ -149,6 +150,7 @@ final class StandbyFolder {
             IoUtil.delete(archiveDir.toFile(), false);
             IoUtil.delete(clusterDir.toFile(), false);
         }
+        RestoreMark.write(marker.getParent(), takeOver.logPosition());
         takeOver.write(marker.getParent());
         Files.delete(marker);
         DurableFiles.flush(marker.getParent());

@@ -294,6 +294,13 @@ public class AccountFeed implements ExchangeViewListener {
     }
 
     @Override
+    public void onGap(final long nextSequence) {
+        if (recorder != null) {
+            recorder.onGap(nextSequence);
+        }
+    }
+
+    @Override
     public void onFrameEnd(final long lastSequence, final boolean lastOfCommand) {
         if (lastOfCommand) {
             tellAccepted();

@@ -144,6 +144,12 @@ final class PrivateEvents implements AccountFeed.Recorder {
     }
 
     @Override
+    public void onGap(final long nextSequence) {
+        // A client that resumes from before the gap may hold lost events, so it gets a snapshot.
+        window.clear(nextSequence);
+    }
+
+    @Override
     public void onFrameEnd(final long lastSequence, final boolean lastOfCommand) {
         final long nowNs = System.nanoTime();
         if (!frames.isEmpty() || nowNs - nextMarkNs >= 0) {

@@ -12,6 +12,7 @@ import org.agrona.DirectBuffer;
 final class EventPrinter implements JournalHandler, AutoCloseable {
     private final EventFields fields = new EventFields();
     private final JsonGenerator json;
+    private boolean isAfterGap;
 
     EventPrinter(final OutputStream out) throws IOException {
         json = new JsonFactory().createGenerator(out);
@@ -40,6 +41,11 @@ final class EventPrinter implements JournalHandler, AutoCloseable {
     }
 
     @Override
+    public void onGap(final long nextSequence) {
+        isAfterGap = true;
+    }
+
+    @Override
     public void onFrameEnd(
             final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {
         try {
@@ -48,6 +54,10 @@ final class EventPrinter implements JournalHandler, AutoCloseable {
             json.writeNumberField("position", position);
             json.writeStringField("chainHash", VerifyCommand.hex(chainHash));
             json.writeBooleanField("lastOfCommand", lastOfCommand);
+            if (isAfterGap) {
+                json.writeBooleanField("afterGap", true);
+                isAfterGap = false;
+            }
             json.writeEndObject();
             json.writeRaw('\n');
         } catch (final IOException ex) {

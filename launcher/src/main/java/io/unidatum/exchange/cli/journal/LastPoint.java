@@ -31,6 +31,13 @@ final class LastPoint implements JournalHandler {
     }
 
     @Override
+    public void onGap(final long nextSequence) {
+        if (!isReached) {
+            next.onGap(nextSequence);
+        }
+    }
+
+    @Override
     public void onFrameEnd(
             final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {
         if (!isReached) {

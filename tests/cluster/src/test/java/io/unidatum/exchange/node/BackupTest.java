@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backups of a running cluster, and a cluster made of one. In order: the last two tests replace and stop it. */
+/** Backups of a running cluster, and a cluster made of one. In order: the last three tests replace and stop it. */
 @Timeout(120)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BackupTest {
@@ -141,7 +141,10 @@ class BackupTest {
         cluster.awaitSameJournals();
         final ServiceFacts before = cluster.node(cluster.awaitLeader()).facts();
         final Path folder = backup().take();
+        final List<TestJournal.Frame> kept = cluster.journal(0);
         trade(5);
+        cluster.awaitSameJournals();
+        final long lost = cluster.node(0).facts().lastSequence();
         cluster.stopAll();
         final BackupRestore restore = new BackupRestore(folder);
         restore.verify();
@@ -155,20 +158,37 @@ class BackupTest {
         cluster.awaitLeader();
         cluster.awaitSameJournals();
 
-        final ServiceFacts after = cluster.node(cluster.awaitLeader()).facts();
         assertThat(restore.manifest().sequence()).isEqualTo(before.lastSequence());
-        assertThat(after.lastSequence()).isEqualTo(before.lastSequence());
-        assertThat(after.chainHash()).isEqualTo(before.chainHash());
         assertThat(restore.manifest().chainHash()).isEqualTo(String.format("%016x", before.chainHash()));
         trade(5);
         cluster.awaitSameJournals();
         final List<TestJournal.Frame> first = cluster.journal(0);
         assertThat(cluster.journal(1)).isEqualTo(first);
         assertThat(cluster.journal(2)).isEqualTo(first);
+        assertThat(first).startsWith(kept.toArray(TestJournal.Frame[]::new));
+        assertThat(first.get(kept.size()).chainHash()).isEqualTo(before.chainHash());
+        assertThat(first.get(kept.size()).firstSequence()).isGreaterThan(lost);
+        assertThat(cluster.node(0).health()).containsEntry("restoredSequence", before.lastSequence());
     }
 
     @Test
     @Order(6)
+    void shouldBackUpAcrossTheGapAndSkipNoMoreAtTheNextElection() {
+        final int leader = cluster.awaitLeader();
+        final long last = cluster.node(leader).facts().lastSequence();
+        final int frames = cluster.journal(leader).size();
+        assertThat(BackupManifest.read(backup().take()).sequence()).isEqualTo(last);
+
+        cluster.stop(leader);
+        final int next = cluster.awaitLeader();
+        trade(1);
+        cluster.awaitSameJournals();
+
+        assertThat(cluster.journal(next).get(frames).firstSequence()).isEqualTo(last + 1);
+    }
+
+    @Test
+    @Order(7)
     void shouldSayThatNobodyAnswers() {
         cluster.stopAll();
         assertThatThrownBy(() -> backup().take()).hasMessageContaining("no leader with a majority answers");

@@ -23,6 +23,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
@@ -144,6 +145,8 @@ class StandbyTest {
                     .hasSizeGreaterThan(journal.size())
                     .startsWith(journal.toArray(TestJournal.Frame[]::new));
         }
+        assertThat(second.journal(0).get(journal.size()).firstSequence())
+                .isGreaterThan(TimeUnit.NANOSECONDS.toMicros(before.clusterTime()));
         assertThat(promotion(SECRET).startNodes()).isEqualTo(takeOver);
     }
 

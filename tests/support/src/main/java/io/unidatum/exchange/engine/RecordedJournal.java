@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.protocol.ChainHash;
 import io.unidatum.exchange.protocol.JournalLayout;
+import io.unidatum.exchange.protocol.JournalSequences;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.event.JournalFrameDecoder;
 import java.util.ArrayList;
@@ -68,10 +69,13 @@ final class RecordedJournal implements JournalSink {
             final long positionAfter) {
         assertThat(length).isLessThanOrEqualTo(JournalLayout.MAX_FRAME_LENGTH);
         frame.wrapAndApplyHeader(buffer, offset, header);
-        assertThat(frame.firstSequence()).isEqualTo(firstSequence).isEqualTo(lastSequence + 1);
+        assertThat(frame.firstSequence()).isEqualTo(firstSequence);
+        assertThat(JournalSequences.follows(frame, lastSequence))
+                .as("%d follows %d", firstSequence, lastSequence)
+                .isTrue();
         assertThat(frame.chainHash()).isEqualTo(chainHash);
         assertThat(frame.count()).isEqualTo(count).isPositive();
-        lastSequence += count;
+        lastSequence = firstSequence + count - 1;
         chainHash = ChainHash.extend(chainHash, buffer, offset, length);
         assertThat(chainHashAfter).isEqualTo(chainHash);
         position = JournalPositions.after(position, length);

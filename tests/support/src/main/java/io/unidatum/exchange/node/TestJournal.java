@@ -6,6 +6,7 @@ import io.aeron.Subscription;
 import io.aeron.archive.client.AeronArchive;
 import io.unidatum.exchange.protocol.ChainHash;
 import io.unidatum.exchange.protocol.JournalLayout;
+import io.unidatum.exchange.protocol.JournalSequences;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.event.JournalFrameDecoder;
@@ -121,11 +122,13 @@ public final class TestJournal {
         long sequence = 0;
         long chainHash = ChainHash.INITIAL;
         for (final Frame frame : frames) {
-            if (frame.firstSequence() != sequence + 1 || frame.chainHash() != chainHash) {
+            final UnsafeBuffer buffer = new UnsafeBuffer(frame.bytes().array());
+            final JournalFrameDecoder decoder =
+                    new JournalFrameDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder());
+            if (!JournalSequences.follows(decoder, sequence) || frame.chainHash() != chainHash) {
                 throw new AssertionError("journal broken behind sequence " + sequence + ": " + frame);
             }
-            sequence += frame.count();
-            final UnsafeBuffer buffer = new UnsafeBuffer(frame.bytes().array());
+            sequence = frame.firstSequence() + frame.count() - 1;
             chainHash = ChainHash.extend(chainHash, buffer, 0, buffer.capacity());
         }
     }

@@ -91,7 +91,9 @@ final class TotalLoss {
         nodes.heal();
         exchange.cluster().leader(TIMEOUT);
         exchange.cluster().awaitWhole(TIMEOUT);
-        final long sequence = exchange.nodeHealth(0).path("lastSequence").asLong();
+        Await.until("node 0 has replayed the restored log", TIMEOUT, () -> exchange.nodeHealth(0)
+                .has("restoredSequence"));
+        final long sequence = exchange.nodeHealth(0).path("restoredSequence").asLong();
         console.line("the nodes run again, up to sequence " + sequence);
         restored = JournalDump.read(exchange, sequence);
         stored = new Database(exchange).sequence();

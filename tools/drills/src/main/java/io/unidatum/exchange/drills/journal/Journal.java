@@ -33,7 +33,9 @@ public record Journal(List<JournalCommand> commands, String chainHash) {
                 chainHash = line.path("chainHash").asText();
                 if (line.path("lastOfCommand").asBoolean()) {
                     commands.add(JournalCommand.of(events));
-                    if (last != 0 && events.get(0).sequence() != last + 1) {
+                    if (last != 0
+                            && events.get(0).sequence() != last + 1
+                            && !line.path("afterGap").asBoolean()) {
                         throw new IOException(file + " has a gap after sequence " + last);
                     }
                     last = events.get(events.size() - 1).sequence();

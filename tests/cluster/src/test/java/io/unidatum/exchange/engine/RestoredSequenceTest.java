@@ -1,0 +1,46 @@
+package io.unidatum.exchange.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.sbe.common.Side;
+import org.junit.jupiter.api.Test;
+
+/** Sequences identify webhooks, transfers and executions, so a restored exchange never uses one again. */
+class RestoredSequenceTest {
+    @Test
+    void shouldContinueAboveTheLostEventsEachTimeTheSameStateIsRestored() {
+        long lost = backup(9).limit(1001, Side.SELL, "1", "100").lastSequence();
+
+        for (int seconds = 1; seconds <= 2; seconds++) {
+            final Exchange restored = backup(9);
+            restored.now += seconds * Exchange.SECOND;
+            restored.machine.onRestored(restored.now);
+            restored.machine.onNewTerm(restored.now);
+            final long gapEnd = restored.machine.lastSequence();
+            final Answer order = restored.limit(1001, Side.SELL, "1", "100");
+
+            assertThat(gapEnd).isGreaterThan(lost).isLessThan(1L << 52);
+            assertThat(order.firstSequence()).isEqualTo(gapEnd + 1);
+            lost = order.lastSequence();
+        }
+    }
+
+    @Test
+    void shouldReplayOlderEncodingsAsBefore() {
+        final Exchange exchange = backup(8);
+        final long hash = exchange.machine.stateHash();
+
+        exchange.machine.onRestored(exchange.now + Exchange.SECOND);
+
+        assertThat(exchange.machine.stateHash()).isEqualTo(hash);
+        assertThat(exchange.journal.take()).isEmpty();
+    }
+
+    private static Exchange backup(final int encodingVersion) {
+        final Exchange exchange = Exchange.openedWithEverything();
+        Exchange.accept(exchange.operate(c -> c.setEncodingVersion(encodingVersion)));
+        exchange.fund(1001, "100", "1000");
+        exchange.journal.take();
+        return exchange;
+    }
+}
