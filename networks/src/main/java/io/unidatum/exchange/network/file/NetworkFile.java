@@ -1,13 +1,6 @@
 package io.unidatum.exchange.network.file;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.network.JsonRpc;
 import io.unidatum.exchange.network.Network;
@@ -21,6 +14,7 @@ import io.unidatum.exchange.network.keys.MasterSeed;
 import io.unidatum.exchange.network.keys.NetworkKeys;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -31,12 +25,6 @@ import java.util.stream.Stream;
 
 /** Reads the exchange's networks, and opens them. */
 public final class NetworkFile {
-    private static final JsonMapper MAPPER = JsonMapper.builder()
-            .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
-            .build();
-
     private static final int SEED_BYTES = 32;
 
     private NetworkFile() {}
@@ -50,8 +38,13 @@ public final class NetworkFile {
     public static List<NetworkSettings> load(final Path file) {
         try {
             return parse(Files.readString(file));
-        } catch (final IOException | IllegalArgumentException ex) {
-            throw new IllegalArgumentException(file + ": " + reason(ex), ex);
+        } catch (final CharacterCodingException ex) {
+            throw new IllegalArgumentException(file + ": the text is not UTF-8: save the file in that encoding", ex);
+        } catch (final IOException ex) {
+            throw new IllegalArgumentException(
+                    file + ": cannot be read (" + ex.getClass().getSimpleName() + ")", ex);
+        } catch (final IllegalArgumentException ex) {
+            throw new IllegalArgumentException(file + ": " + ex.getMessage(), ex);
         }
     }
 
@@ -61,30 +54,25 @@ public final class NetworkFile {
      * @throws IllegalArgumentException saying what is wrong and where.
      */
     public static List<NetworkSettings> parse(final String text) {
-        try {
-            final List<NetworkSettings> networks =
-                    MAPPER.readValue(text.replace("\uFEFF", ""), new TypeReference<List<NetworkSettings>>() {});
-            final Set<String> names = new HashSet<>();
-            for (final NetworkSettings network : networks) {
-                if (!names.add(network.name())) {
-                    throw new IllegalArgumentException("there are two networks with the name " + network.name());
-                }
-                if (!names.add(network.id())) {
-                    throw new IllegalArgumentException(
-                            network.name() + " is the same chain as another network: list all of its assets in one");
-                }
-                open(network);
+        final List<NetworkSettings> networks = NetworkJson.read(text.replace("\uFEFF", ""));
+        final Set<String> names = new HashSet<>();
+        for (final NetworkSettings network : networks) {
+            if (!names.add(network.name())) {
+                throw new IllegalArgumentException("there are two networks with the name " + network.name());
             }
-            return networks;
-        } catch (final JsonProcessingException ex) {
-            throw new IllegalArgumentException(reason(ex), ex);
+            if (!names.add(network.id())) {
+                throw new IllegalArgumentException(
+                        network.name() + " is the same chain as another network: list all of its assets in one");
+            }
+            open(network);
         }
+        return networks;
     }
 
     /** The usual settings for the chain that a node is on, to try the node with; nobody has their key. */
     public static NetworkSettings usual(final URI url) throws NodeException {
         final JsonRpc node = new JsonRpc(url);
-        final ObjectNode network = MAPPER.createObjectNode();
+        final ObjectNode network = JsonNodeFactory.instance.objectNode();
         try {
             network.put("name", "ethereum")
                     .put("chain_id", Long.decode(node.call("eth_chainId").asText()));
@@ -124,22 +112,5 @@ public final class NetworkFile {
     public static Network open(final NetworkSettings network, final URI node) {
         final Addresses own = new Addresses(network);
         return network.isBitcoin() ? new Bitcoin(network, node) : new Ethereum(network, node, own.wallets());
-    }
-
-    /** Never the text itself, in which a node's password can be. */
-    private static String reason(final Exception failure) {
-        if (failure instanceof UnrecognizedPropertyException unknown) {
-            return "line " + unknown.getLocation().getLineNr() + ": there is no setting " + unknown.getPropertyName()
-                    + "; there are " + unknown.getKnownPropertyIds();
-        }
-        if (failure instanceof JsonMappingException mapping && mapping.getCause() instanceof IllegalArgumentException) {
-            return mapping.getCause().getMessage();
-        }
-        if (failure instanceof JsonProcessingException json && json.getLocation() != null) {
-            return "line " + json.getLocation().getLineNr() + ": " + json.getOriginalMessage();
-        }
-        return failure instanceof IOException
-                ? "cannot be read (" + failure.getClass().getSimpleName() + ")"
-                : failure.getMessage();
     }
 }

@@ -7,10 +7,13 @@ import io.unidatum.exchange.network.Confirmations;
 import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.testing.property.Generators;
+import io.unidatum.exchange.testing.property.Property;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +87,15 @@ sUDFdp6W1EGMcet8",
                 "\"chain_id\": 1 | \"chain_id\": 1, \"cold_address\": \"0x12\" | cold_address is mistyped",
                 "USDC | ETH | has ETH twice",
                 "http: | ftp: | must be an http or https URL",
+                "user:secret | user:secret ^w | line 3: nodes must be a list of http or https URLs",
+                "[\"http://user:secret@10.77.0.12:8545\"] | \"http://user:secret@node\" | nodes must be a list",
+                "\"http://user:secret@10.77.0.12:8545\" | secret | line 3: this is not valid JSON",
+                "\"http://user:secret@10.77.0.12:8545\" | null | line 3: nodes has an empty value",
+                "\"asset_id\": 4 | \"asset_id\": 4, \"hourly_limit\": \"\" | line 8: hourly_limit has an empty value",
+                "\"chain_id\": 1 | \"chain_id\": 1, \"withdrawals\": \" \" | withdrawals has an empty value",
+                "\"chain_id\": 1 | \"chain_id\": 1, \"withdrawals\": \"secret\" | withdrawals must be true or false",
+                "\"chain_id\": 1 | \"chain_id\": 1, \"chain_id\": 2 | line 4: Duplicate field",
+                "0.001 | \"0,001\" | minimum must be a number",
                 "}] | } | line"
             })
     void shouldSayWhatIsWrong(final String right, final String wrong, final String message) throws IOException {
@@ -92,7 +104,7 @@ sUDFdp6W1EGMcet8",
         assertThatThrownBy(() -> NetworkFile.load(file(text)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message)
-                .hasMessageNotContaining("secret");
+                .satisfies(NetworkFileTest::assertHidesPassword);
     }
 
     @Test
@@ -100,6 +112,31 @@ sUDFdp6W1EGMcet8",
         assertThatThrownBy(() -> NetworkFile.load(folder.resolve("none.json")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("none.json: cannot be read (NoSuchFile");
+    }
+
+    @Test
+    void shouldReadOrRefuseADamagedFileWithoutRevealingThePassword() {
+        final List<String> damages =
+                List.of("", "\"", " ", "^", "\\", ",", ":", "[", "]", "{", "}", "null", "\"\"", "-");
+        Property.tries(300).check(inputs -> {
+            final int at = inputs.draw("at", Generators.uniformIntegers(0, GOOD.length() - 1));
+            final int length = inputs.draw("length", Generators.integers(0, 12));
+            final String damage = inputs.draw("damage", Generators.elementsOf(damages));
+            try {
+                assertThat(NetworkFile.parse(new StringBuilder(GOOD)
+                                .replace(at, at + length, damage)
+                                .toString()))
+                        .hasSize(1);
+            } catch (final IllegalArgumentException ex) {
+                assertHidesPassword(ex);
+            }
+        });
+    }
+
+    private static void assertHidesPassword(final Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            assertThat(cause).hasMessageNotContaining("secret");
+        }
     }
 
     private Path file(final String text) throws IOException {
