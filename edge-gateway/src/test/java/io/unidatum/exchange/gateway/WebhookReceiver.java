@@ -30,6 +30,8 @@ final class WebhookReceiver implements AutoCloseable {
     /** The status for the nth request, from 1. */
     volatile IntUnaryOperator status = nth -> 204;
 
+    volatile Map<String, List<String>> responseHeaders = Map.of();
+
     private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
     private volatile HttpExchange held;
 
@@ -76,6 +78,7 @@ final class WebhookReceiver implements AutoCloseable {
         }
         messages.add(new Message(headers, body, JSON.readTree(body)));
         if (answer != HOLD) {
+            exchange.getResponseHeaders().putAll(responseHeaders);
             exchange.sendResponseHeaders(answer, -1);
             exchange.close();
         }

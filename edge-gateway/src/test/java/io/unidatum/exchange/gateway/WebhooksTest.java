@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.standardwebhooks.exceptions.WebhookVerificationException;
 import io.unidatum.exchange.gateway.RestClient.Answer;
@@ -13,19 +14,24 @@ import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
+import io.unidatum.exchange.testing.Needs;
 import io.unidatum.exchange.testing.Slow;
+import io.unidatum.exchange.testing.Tool;
 import io.unidatum.exchange.webhooks.SenderContext;
 import io.unidatum.exchange.webhooks.WebhookSender;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -258,6 +264,56 @@ class WebhooksTest {
         customer.post(path(webhook) + "/resume", null);
 
         assertThat(amounts(attempts + 2).subList(attempts, attempts + 2)).containsExactly("1", "2");
+    }
+
+    @Test
+    void shouldWaitAsLongAsTheReceiverAsksUpToADay() throws SQLException {
+        receiver.status = nth -> 429;
+        receiver.responseHeaders = Map.of("Retry-After", List.of("7200"));
+        final JsonNode webhook = register("");
+        deposit(1);
+        assertThat(delayAfterFailure(1)).hasHours(2);
+
+        receiver.responseHeaders = Map.of("Retry-After", List.of("999999999999999999"));
+        update("due_at = now()", webhook);
+        assertThat(delayAfterFailure(2)).hasDays(1);
+    }
+
+    private Duration delayAfterFailure(final int failures) {
+        final JsonNode state = awaitState(now -> now.path("failures").asInt() == failures);
+        return Duration.between(
+                Instant.parse(state.path("last_error_at").asText()),
+                Instant.parse(state.path("next_attempt_at").asText()));
+    }
+
+    @Test
+    @Needs(Tool.PYTHON)
+    void shouldPassTheManualsCheckWhateverTheCaseOfTheHeaders() throws Exception {
+        final JsonNode webhook = register("");
+        customer.post(path(webhook) + "/test", null);
+        receiver.awaitFields(1, "/type");
+        final WebhookReceiver.Message message = receiver.messages.get(0);
+        final String check = Files.readString(Path.of("../docs/webhooks.md"))
+                .split("```python")[1]
+                .split("```")[0];
+        final String calls = """
+                import json, sys
+                secret, body = sys.argv[1], sys.argv[2].encode()
+                headers = {name.title(): values[0] for name, values in json.loads(sys.argv[3]).items()}
+                print(is_genuine(secret, headers, body), is_genuine(secret, headers, b""), is_genuine(secret, {}, body))
+                """;
+
+        final Process python = new ProcessBuilder(
+                        Tool.PYTHON.path().toString(),
+                        "-c",
+                        check + calls,
+                        webhook.path("secret").asText(),
+                        message.body(),
+                        new ObjectMapper().writeValueAsString(message.headers()))
+                .redirectErrorStream(true)
+                .start();
+
+        assertThat(python.getInputStream()).hasContent("True False False");
     }
 
     @Test

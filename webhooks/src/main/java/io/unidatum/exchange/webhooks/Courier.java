@@ -1,6 +1,7 @@
 package io.unidatum.exchange.webhooks;
 
 import io.unidatum.exchange.runtime.WebhookUrl;
+import io.unidatum.exchange.runtime.http.BoundedVertxClient.Status;
 import io.unidatum.exchange.runtime.http.NotSentException;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClientOptions;
@@ -12,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +33,7 @@ final class Courier {
     /** A client with {@link #options} that returns the status of a response. */
     @FunctionalInterface
     interface Transport {
-        Future<Integer> send(RequestOptions request, String body, Duration timeout);
+        Future<Status> send(RequestOptions request, String body, Duration timeout);
     }
 
     Courier(final SenderContext ctx, final Transport transport) {
@@ -58,9 +60,13 @@ final class Courier {
         } catch (final IllegalArgumentException ex) {
             throw new Undelivered(ex.getMessage());
         }
-        final int status = send(url, headers, body, deadlineNs);
+        final Status response = send(url, headers, body, deadlineNs);
+        final int status = response.code();
         if (status / 100 != 2) {
-            throw new Undelivered("HTTP " + status + (status / 100 == 3 ? ": redirects are not followed" : ""), status);
+            throw new Undelivered(
+                    "HTTP " + status + (status / 100 == 3 ? ": redirects are not followed" : ""),
+                    status,
+                    RetryAfter.seconds(response.retryAfter(), Instant.now()));
         }
     }
 
@@ -89,7 +95,8 @@ final class Courier {
                 && (ctx.deniedNetworks == null || !ctx.deniedNetworks.allow(address.getHostAddress()));
     }
 
-    private int send(final WebhookUrl url, final Map<String, String> headers, final String body, final long deadlineNs)
+    private Status send(
+            final WebhookUrl url, final Map<String, String> headers, final String body, final long deadlineNs)
             throws Undelivered {
         final List<InetAddress> addresses = checkedAddresses(url.host());
         for (int i = 0; i < addresses.size(); i++) {

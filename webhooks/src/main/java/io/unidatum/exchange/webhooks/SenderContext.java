@@ -45,7 +45,7 @@ public final class SenderContext {
     public boolean allowsLocalhost;
 
     /** For one delivery, from resolving the name to the end of the response. */
-    public Duration timeout = Duration.ofSeconds(10);
+    public Duration timeout = Duration.ofSeconds(15);
 
     public Resolver resolver = InetAddress::getAllByName;
 
@@ -54,7 +54,8 @@ public final class SenderContext {
     /** Shown to the gateways. */
     public String secret = "";
 
-    void conclude() {
+    /** Throws {@link IllegalArgumentException} if a setting is invalid. */
+    public void conclude() {
         SettingField.check(this);
         Checks.check(
                 gatewayUrl.getScheme().equals("https") || WebhookUrl.isLocalhost(gatewayUrl.getHost()),

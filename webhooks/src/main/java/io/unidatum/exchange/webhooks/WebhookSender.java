@@ -179,7 +179,7 @@ public final class WebhookSender implements AutoCloseable {
                         message.getString("body"));
             } catch (final Undelivered ex) {
                 failed.increment();
-                return JsonObject.of("error", ex.getMessage(), "status", ex.status);
+                return JsonObject.of("error", ex.getMessage(), "status", ex.status, "retry_after_s", ex.retryAfterS);
             }
             delivered.increment();
             if (!gateway.report(lease, JsonObject.of("delivered", id, "position", message.getLong("position")))) {

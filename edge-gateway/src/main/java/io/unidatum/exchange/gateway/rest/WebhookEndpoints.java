@@ -153,7 +153,8 @@ public final class WebhookEndpoints {
                                 id,
                                 lease,
                                 json.has("error") ? text(json, "error") : null,
-                                number(json, "status", 0) == HttpURLConnection.HTTP_GONE)
+                                number(json, "status", 0) == HttpURLConnection.HTTP_GONE,
+                                number(json, "retry_after_s", 0))
                         .thenApply(ended -> false);
         return isLeased.thenApply(leased -> Reply.ok(Json.object().put("leased", leased)));
     }

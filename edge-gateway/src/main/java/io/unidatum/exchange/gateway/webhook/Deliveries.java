@@ -53,10 +53,11 @@ public final class Deliveries {
               due_at = now() + ? * interval '1 ms'
             WHERE webhook_id = ? AND lease = ?""";
 
-    /** The delay doubles from 5 s to an hour, with jitter. */
+    /** The delay doubles from 5 s to an hour, with jitter. A receiver can ask for a longer one, up to a day. */
     private static final String FAILED = """
             UPDATE webhooks.endpoint SET lease = lease + 1, leased_until = '-infinity', failures = failures + 1,
-              due_at = now() + least(5 * 2 ^ least(failures, 10), 3600) * (0.9 + random() / 5) * interval '1 s',
+              due_at = now() + interval '1 s'
+                * greatest(least(5 * 2 ^ least(failures, 10), 3600) * (0.9 + random() / 5), least(?, 86400)),
               last_error = ?, failed_at = now(), status = CASE WHEN failures + 1 >= ? THEN 'disabled' ELSE status END
             WHERE webhook_id = ? AND lease = ?""";
 
@@ -108,10 +109,11 @@ public final class Deliveries {
     }
 
     /** Ends a lease. The error is null unless a delivery failed; a final one disables the endpoint at once. */
-    public CompletableFuture<?> onEnded(final long id, final long lease, final String error, final boolean isFinal) {
+    public CompletableFuture<?> onEnded(
+            final long id, final long lease, final String error, final boolean isFinal, final long retryAfterS) {
         return database.run(connection -> error == null
                 ? Sql.change(connection, RELEASED, 0, id, lease)
-                : Sql.change(connection, FAILED, error, isFinal ? 0 : MAX_FAILURES, id, lease));
+                : Sql.change(connection, FAILED, retryAfterS, error, isFinal ? 0 : MAX_FAILURES, id, lease));
     }
 
     private void lease(final Connection connection, final Webhook webhook, final ArrayNode leases) throws SQLException {
@@ -155,7 +157,7 @@ public final class Deliveries {
     private static void fail(
             final Connection connection, final Webhook webhook, final String error, final boolean isFinal)
             throws SQLException {
-        Sql.change(connection, FAILED, error, isFinal ? 0 : MAX_FAILURES, webhook.id(), webhook.lease());
+        Sql.change(connection, FAILED, 0, error, isFinal ? 0 : MAX_FAILURES, webhook.id(), webhook.lease());
     }
 
     private static ObjectNode body(final Webhook webhook, final String type, final String time, final ObjectNode data) {

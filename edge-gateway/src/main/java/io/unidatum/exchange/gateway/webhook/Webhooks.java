@@ -96,7 +96,8 @@ public final class Webhooks {
         return update(
                 caller,
                 id,
-                "status = 'active', failures = 0, due_at = now(), api_key_id = ?, key_generation = ?",
+                "status = 'active', failures = 0, owner_notified = false, due_at = now(),"
+                        + " api_key_id = ?, key_generation = ?",
                 caller.apiKeyId(),
                 generation(caller));
     }

@@ -32,6 +32,9 @@ public final class BoundedVertxClient {
     /** A complete response, whatever its status. */
     public record Response(int status, Buffer body) {}
 
+    /** The status of a response, and its Retry-After header or null. */
+    public record Status(int code, String retryAfter) {}
+
     /** The size limit applies to each response's body. */
     public BoundedVertxClient(
             final Vertx vertx, final HttpClientOptions options, final PoolOptions pool, final int maxBytes) {
@@ -55,10 +58,11 @@ public final class BoundedVertxClient {
     }
 
     /** As {@link #send}, but a response whose body is too long or breaks off still counts by its status. */
-    public Future<Integer> sendForStatus(final RequestOptions options, final String body, final Duration timeout) {
-        return call(options, body, timeout, response -> read(response)
-                .map(Response::status)
-                .otherwise(response.statusCode()));
+    public Future<Status> sendForStatus(final RequestOptions options, final String body, final Duration timeout) {
+        return call(options, body, timeout, response -> {
+            final Status status = new Status(response.statusCode(), response.getHeader("Retry-After"));
+            return read(response).map(status).otherwise(status);
+        });
     }
 
     private <T> Future<T> call(
