@@ -80,7 +80,6 @@
     <subethasmtp.version>7.2.2</subethasmtp.version>
     <jackson.version>2.22.4</jackson.version>
     <picocli.version>4.7.7</picocli.version>
-    <dotenv.version>3.2.0</dotenv.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <commonmark.version>0.33.0</commonmark.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
@@ -432,11 +431,6 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.github.cdimascio</groupId>
-        <artifactId>dotenv-java</artifactId>
-        <version>${dotenv.version}</version>
       </dependency>
       <dependency>
         <groupId>org.yaml</groupId>

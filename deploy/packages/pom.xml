@@ -87,6 +87,15 @@
                   </mapper>
                 </data>
                 <data>
+                  <src>${project.basedir}/../settings.sh</src>
+                  <type>file</type>
+                  <mapper>
+                    <type>perm</type>
+                    <prefix>/usr/share/exchange</prefix>
+                    <filemode>644</filemode>
+                  </mapper>
+                </data>
+                <data>
                   <src>${project.basedir}/src/files/exchange</src>
                   <type>file</type>
                   <mapper>

@@ -117,6 +117,7 @@
       retries: "{{ tries | int // 3 }}"
       delay: 9
       changed_when: false
+    - import_tasks: tasks/unknown-keys.yml
     - name: Done
       debug:
         msg: |-

@@ -1,6 +1,7 @@
 - name: Read exchange.yml
   hosts: localhost
   tasks:
+    - import_tasks: tasks/unknown-keys.yml
     - name: Check it
       assert: {that: "item.holds", fail_msg: "{{ folder }}/exchange.yml: {{ item.rule }}", quiet: true}
       loop_control: {label: "{{ item.rule }}"}

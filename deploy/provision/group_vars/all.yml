@@ -39,6 +39,14 @@ gateway_ports: {"8000": 9041, "8765": 9042, "8100": 9043, "8200": 9044, "8201": 
 acme_port: 8402
 self_signed: "{{ lookup('pipe', 'openssl x509 -noout -subject_hash -issuer_hash -in ' ~ secrets ~ '/tls.pem') | split | unique | length == 1 }}"
 
+# Keys of exchange.yml that nothing reads, which are probably misspelt.
+key_pattern: '(?m)^([\w-]+) *:'
+known_keys: "{{ lookup('file', playbook_dir ~ '/group_vars/all.yml') | regex_findall(key_pattern)
+  + ['nodes', 'operator', 'public_name'] }}"
+unknown_keys: "{{ lookup('file', folder ~ '/exchange.yml') | regex_findall(key_pattern)
+  | reject('in', known_keys) | reject('match', 'ansible_') | list
+  + process_settings | reject('in', status_ports) | reject('eq', 'node') | map('regex_replace', '^', 'process_settings.') | list }}"
+
 # The roles and files have the names that the manual gives them on hosts.
 secret_names: {postgres-owner.password: postgres.password, postgres-gateway.password: gateway.password}
 # A process is restarted when one of these has changed, or its own settings.

@@ -25,9 +25,19 @@
   file: {path: /var/lib/exchange/secrets/api-master-old.secret, state: absent}
   when: (secrets ~ '/gateway/api-master-old.secret') is not file
 
+# An older package, to which a host may be rolled back, lacks this file.
+- name: Install the reader of settings files
+  copy: {src: "{{ deploy }}/settings.sh", dest: /usr/local/lib/exchange-settings.sh, mode: "644"}
+
 - name: Check the host
   command: >-
     exchange-when-changed --run preflight {{ inputs }} {{ processes | map('regex_replace', '^(.*)$', '/etc/exchange/\1.env') | join(' ') }}
     -- exchange-preflight {{ preflight_accepts | join(',') | quote }} {{ processes | join(' ') }}
   register: preflight
   changed_when: preflight.stdout != ''
+
+- name: Warn of unknown settings, and of values that await migration
+  debug: {msg: "{{ warnings }}"}
+  vars:
+    warnings: "{{ preflight.stdout_lines | default([]) | select('match', 'BEWARE +settings:') | list }}"
+  when: warnings | length > 0

@@ -76,9 +76,14 @@ public final class AccountsContext extends ComponentContext {
         checkSettings();
         Checks.check(key != null, "key: the Ed25519 key of the role accounts is needed");
         Checks.check(database != null, "database: PostgreSQL is needed");
+        checkMailServer();
+    }
+
+    /** Throws {@link IllegalArgumentException} if MAIL_SERVER is malformed. */
+    public void checkMailServer() {
         Checks.check(
                 mailServer().isEmpty() || isDevelopment() || isServer(mailServer()),
-                "mailServer: smtp://USER:PASSWORD@HOST:PORT or smtps://... is needed; special characters of user and"
+                "MAIL_SERVER must be smtp://USER:PASSWORD@HOST:PORT or smtps://...; special characters of user and"
                         + " password are written as %XX");
     }
 

@@ -3,6 +3,7 @@ package io.unidatum.exchange.node;
 import io.unidatum.exchange.runtime.settings.Checks;
 import io.unidatum.exchange.runtime.settings.Setting;
 import io.unidatum.exchange.runtime.settings.SettingField;
+import java.util.function.Predicate;
 
 /** How soon a node takes its leader for dead, and how it elects. Times are in nanoseconds. */
 public final class ElectionOptions {
@@ -17,7 +18,8 @@ public final class ElectionOptions {
     @Setting(
             name = "CLUSTER_HEARTBEAT_INTERVAL_MS",
             scale = Setting.MS_IN_NS,
-            text = "How often the leader sends a heartbeat")
+            text = "How often the leader sends a heartbeat. At most half of CLUSTER_HEARTBEAT_TIMEOUT_MS; the default "
+                    + "follows it")
     public long leaderHeartbeatIntervalNs = 100 * Setting.MS_IN_NS;
 
     @Setting(
@@ -30,17 +32,21 @@ public final class ElectionOptions {
     @Setting(
             name = "CLUSTER_ELECTION_STATUS_MS",
             scale = Setting.MS_IN_NS,
-            text = "How often nodes exchange their state during an election")
+            text = "How often nodes exchange their state during an election. Less than "
+                    + "CLUSTER_ELECTION_TIMEOUT_MS; the default follows it")
     public long electionStatusIntervalNs = 20 * Setting.MS_IN_NS;
 
     @Setting(
             name = "CLUSTER_STARTUP_CANVASS_MS",
+            max = 20_000_000,
             scale = Setting.MS_IN_NS,
-            text = "How long a starting node waits for all others before a majority is enough")
+            text = "How long a starting node waits for all others before a majority is enough. At least twice "
+                    + "CLUSTER_HEARTBEAT_TIMEOUT_MS; the default follows it")
     public long startupCanvassTimeoutNs = 6_000 * Setting.MS_IN_NS;
 
     @Setting(
             name = "CLUSTER_SESSION_TIMEOUT_MS",
+            min = 1_000,
             scale = Setting.MS_IN_NS,
             text = "How long a gateway, adapter or operator may be silent before the cluster closes its session. Time "
                     + "spent on elections does not count")
@@ -60,17 +66,41 @@ public final class ElectionOptions {
                     + "process ends")
     public boolean peerWatch = true;
 
-    void conclude() {
+    /** Moves the settings that were not given as far as the others require. */
+    public void adjustDefaults(final Predicate<String> isGiven) {
+        if (!isGiven.test("CLUSTER_STARTUP_CANVASS_MS")) {
+            startupCanvassTimeoutNs = Math.max(startupCanvassTimeoutNs, 2 * leaderHeartbeatTimeoutNs);
+        }
+        if (!isGiven.test("CLUSTER_HEARTBEAT_INTERVAL_MS")) {
+            leaderHeartbeatIntervalNs = Math.min(leaderHeartbeatIntervalNs, half(leaderHeartbeatTimeoutNs));
+        }
+        if (!isGiven.test("CLUSTER_ELECTION_STATUS_MS") && electionStatusIntervalNs >= electionTimeoutNs) {
+            electionStatusIntervalNs = half(electionTimeoutNs);
+        }
+    }
+
+    /** Throws {@link IllegalArgumentException} if the settings conflict. */
+    public void conclude() {
         SettingField.check(this);
         Checks.check(
                 leaderHeartbeatTimeoutNs >= 2 * leaderHeartbeatIntervalNs,
-                "leaderHeartbeatTimeoutNs: must be at least twice leaderHeartbeatIntervalNs");
+                "CLUSTER_HEARTBEAT_TIMEOUT_MS=" + ms(leaderHeartbeatTimeoutNs)
+                        + " must be at least twice CLUSTER_HEARTBEAT_INTERVAL_MS=" + ms(leaderHeartbeatIntervalNs));
         Checks.check(
                 electionStatusIntervalNs < electionTimeoutNs,
-                "electionStatusIntervalNs: must be below electionTimeoutNs");
+                "CLUSTER_ELECTION_STATUS_MS=" + ms(electionStatusIntervalNs)
+                        + " must be less than CLUSTER_ELECTION_TIMEOUT_MS=" + ms(electionTimeoutNs));
         Checks.check(
                 startupCanvassTimeoutNs >= 2 * leaderHeartbeatTimeoutNs,
-                "startupCanvassTimeoutNs: must be at least twice leaderHeartbeatTimeoutNs");
-        Checks.check(sessionTimeoutNs >= Setting.S_IN_NS, "sessionTimeoutNs: must be at least 1 s");
+                "CLUSTER_STARTUP_CANVASS_MS=" + ms(startupCanvassTimeoutNs)
+                        + " must be at least twice CLUSTER_HEARTBEAT_TIMEOUT_MS=" + ms(leaderHeartbeatTimeoutNs));
+    }
+
+    private static long half(final long timeNs) {
+        return Math.max(Setting.MS_IN_NS, timeNs / 2);
+    }
+
+    private static long ms(final long timeNs) {
+        return timeNs / Setting.MS_IN_NS;
     }
 }

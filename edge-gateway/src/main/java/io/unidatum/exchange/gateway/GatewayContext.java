@@ -4,6 +4,7 @@ import io.unidatum.exchange.client.ComponentContext;
 import io.unidatum.exchange.gateway.api.Origins;
 import io.unidatum.exchange.gateway.binary.BinaryContext;
 import io.unidatum.exchange.gateway.fix.session.FixContext;
+import io.unidatum.exchange.gateway.fix.session.FixPurpose;
 import io.unidatum.exchange.gateway.settings.GatewayLimits;
 import io.unidatum.exchange.gateway.settings.HttpSettings;
 import io.unidatum.exchange.gateway.settings.Neighbours;
@@ -15,14 +16,16 @@ import io.unidatum.exchange.runtime.settings.Setting;
 import io.unidatum.exchange.runtime.settings.TextForm;
 import io.unidatum.exchange.runtime.trace.TraceSettings;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /** What an {@link EdgeGateway} needs to know. Not thread safe; not to be changed after the launch. */
 public final class GatewayContext extends ComponentContext {
     private static final int MIN_MASTER_SECRET_LENGTH = 16;
-    private static final int MIN_WEBHOOK_SECRET_LENGTH = 32;
+    public static final int MIN_WEBHOOK_SECRET_LENGTH = 32;
 
     /** For tests 0, for any free port, as the next. */
     @Setting(name = "REST_PORT", text = "Port of the REST API")
@@ -121,9 +124,6 @@ public final class GatewayContext extends ComponentContext {
     public void conclude() {
         checkSettings();
         Checks.check(!bindHost.isBlank(), "bindHost: an address to bind is needed, such as 127.0.0.1");
-        Checks.check(
-                restPort == 0 || restPort != webSocketPort,
-                "restPort and webSocketPort are both " + restPort + ": choose two different ports");
         Checks.check(key != null, "key: the gateway's Ed25519 key is needed");
         Checks.check(
                 apiMasterSecret.length == 0 || apiMasterSecret.length >= MIN_MASTER_SECRET_LENGTH,
@@ -140,15 +140,21 @@ public final class GatewayContext extends ComponentContext {
         Checks.range("testAccountCount", testAccountCount, 1, 1_000_000);
         Checks.range("restEventLoops", restEventLoops, 1, 64);
         Checks.port("statusPort", statusPort, 0);
+        neighbours.conclude();
+        checkInterfaces();
+    }
+
+    /** Checks the ports, their certificates and their limits, which needs no secret and no other process. */
+    public void checkInterfaces() {
+        Checks.distinctPorts(ports());
         corsOrigins()
                 .forEach(origin -> Checks.check(
-                        Origins.isValid(origin), "corsOrigins: write " + origin + " as https://example.com, or *"));
+                        Origins.isValid(origin), "CORS_ORIGINS: write " + origin + " as https://example.com, or *"));
         Checks.check(
                 !testAccounts || !corsOrigins().contains(Origins.ALL),
-                "corsOrigins: in development mode * would let any web page trade for its visitors: name the origins");
+                "CORS_ORIGINS=* with ENABLE_TEST_ACCOUNTS=true would let any web page trade: name the origins");
         tls.conclude(bindHost, testAccounts, tlsByProxy);
         limits.conclude();
-        neighbours.conclude();
         binary.conclude();
         fix.conclude();
     }
@@ -166,5 +172,21 @@ public final class GatewayContext extends ComponentContext {
         return maxOrdersPerSecondPerAccount == 0
                 ? maxOrdersPerSecond
                 : Math.min(maxOrdersPerSecondPerAccount, maxOrdersPerSecond);
+    }
+
+    private Map<String, Integer> ports() {
+        final Map<String, Integer> ports = new HashMap<>(Map.of("REST_PORT", restPort, "WS_PORT", webSocketPort));
+        if (tls.isPresent()) {
+            ports.put("GATEWAY_STATUS_PORT", statusPort);
+        }
+        if (binary.isServed(testAccounts, bindHost)) {
+            ports.put("BINARY_PORT", binary.port);
+        }
+        if (fix.port > 0 && fix.isSecured()) {
+            FixPurpose.ports(fix.port)
+                    .forEach(
+                            port -> ports.put(port == fix.port ? "FIX_PORT" : "FIX_PORT + " + (port - fix.port), port));
+        }
+        return ports;
     }
 }

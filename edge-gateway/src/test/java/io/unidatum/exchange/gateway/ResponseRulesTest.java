@@ -47,7 +47,7 @@ class ResponseRulesTest {
                 .hasMessageContaining("development mode");
         assertThatThrownBy(() -> SANDBOX.gateway(ctx -> ctx.corsOrigins = PAGE + "/"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("corsOrigins");
+                .hasMessageContaining("CORS_ORIGINS");
     }
 
     @Test

@@ -115,7 +115,7 @@ public final class ExchangeCommand implements Runnable {
     public static int execute(final Map<String, String> environment, final String... args) {
         final CommandLine commandLine;
         try {
-            commandLine = commandLineFor(args, RunningSettings.add(SettingSource.load(environment), args));
+            commandLine = commandLineFor(args, RunningSettings.add(SettingSource.load(environment, args)));
         } catch (final UserError ex) {
             System.err.println("exchange: " + ex.getMessage());
             return CommandLine.ExitCode.USAGE;
@@ -134,7 +134,7 @@ public final class ExchangeCommand implements Runnable {
     }
 
     /** With one command only if that is all it takes: to describe the others costs more than most commands do. */
-    static CommandLine commandLineFor(final String[] args, final SettingSource source) {
+    public static CommandLine commandLineFor(final String[] args, final SettingSource source) {
         final Optional<Class<?>> only = args.length == 0
                 ? Optional.empty()
                 : Stream.concat(COMMANDS.stream(), added())

@@ -1,16 +1,18 @@
 package io.unidatum.exchange.cli;
 
+import io.unidatum.exchange.cli.settings.SettingCheck;
 import io.unidatum.exchange.cli.settings.SettingSource;
-import io.unidatum.exchange.runtime.settings.Secret;
-import io.unidatum.exchange.runtime.settings.SettingField;
+import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.IParameterExceptionHandler;
-import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Says in one line what is wrong with a command line or a setting: its name, where it is set, what is allowed. */
 final class ParameterErrors implements IParameterExceptionHandler {
+    /** An option that is misspelt, or belongs to another command, can still be followed by a secret. */
+    private static final Pattern SECRET_OPTION = Pattern.compile("(?i)-.*(pas+w|secret|mail|repository|url).*");
+
     private final SettingSource source;
 
     ParameterErrors(final SettingSource source) {
@@ -31,19 +33,14 @@ final class ParameterErrors implements IParameterExceptionHandler {
     }
 
     private String explain(final ParameterException ex) {
-        final ArgSpec arg = ex.getArgSpec();
-        final SettingField setting =
-                arg == null ? null : SettingSource.settingOf(arg).orElse(null);
-        if (setting == null) {
-            return ex.getMessage();
+        if (ex instanceof UnmatchedArgumentException unmatched) {
+            for (final String argument : unmatched.getUnmatched()) {
+                final String option = argument.split("=", 2)[0];
+                if (SECRET_OPTION.matcher(option).matches()) {
+                    return "Unknown option: '" + option + "'";
+                }
+            }
         }
-        final String value = arg.type() == Secret.class || ex.getValue() == null ? "" : "=" + ex.getValue();
-        return setting.name() + value + " " + origin(ex, setting.name()) + " must be " + setting.allowed();
-    }
-
-    private String origin(final ParameterException ex, final String setting) {
-        final boolean given = ex.getValue() != null
-                && source.find(setting).filter(ex.getValue()::equals).isEmpty();
-        return given ? "on the command line" : source.origin(setting);
+        return new SettingCheck(source).explain(ex);
     }
 }

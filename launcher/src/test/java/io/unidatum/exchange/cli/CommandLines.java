@@ -10,6 +10,6 @@ public final class CommandLines {
 
     /** Builds only the command that the arguments name, which is quicker than building all of them. */
     public static CommandLine of(final Map<String, String> environment, final String... arguments) {
-        return ExchangeCommand.commandLineFor(arguments, SettingSource.load(environment));
+        return ExchangeCommand.commandLineFor(arguments, SettingSource.load(environment, arguments));
     }
 }

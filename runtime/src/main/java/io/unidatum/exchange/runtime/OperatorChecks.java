@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.runtime.http.BoundedHttpClient;
+import io.unidatum.exchange.runtime.settings.Secret;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -83,7 +84,7 @@ public final class OperatorChecks {
         return client.sendAsync(request(facts))
                 .thenApply(response -> read(response.statusCode(), response.body()))
                 .exceptionally(failure -> {
-                    LOGGER.warn("event=operator_check_failed url={} reason={}", url, failure.toString());
+                    LOGGER.warn("event=operator_check_failed url={} reason={}", Secret.hideIn(url), failure.toString());
                     return new Answer(Decision.WAITING, "the operator's checks did not answer");
                 });
     }

@@ -11,7 +11,7 @@ import java.util.List;
 
 /** What a {@link VaultServer} needs to know. Not to be changed after the launch. */
 public final class VaultContext extends ComponentContext {
-    private static final int MIN_SECRET_LENGTH = 16;
+    public static final int MIN_SECRET_LENGTH = 16;
 
     /** For tests 0, for any free port. */
     @Setting(
@@ -53,6 +53,6 @@ public final class VaultContext extends ComponentContext {
         Checks.check(seed != null, "the vault has no keys: set VAULT_SEED_FILE");
         Checks.check(
                 secret.length() >= MIN_SECRET_LENGTH,
-                "the vault's secret must be at least " + MIN_SECRET_LENGTH + " characters long");
+                "VAULT_SECRET must be at least " + MIN_SECRET_LENGTH + " characters long");
     }
 }

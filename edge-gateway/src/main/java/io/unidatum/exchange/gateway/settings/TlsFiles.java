@@ -62,7 +62,7 @@ public record TlsFiles(String certFile, String keyFile) {
         checkFiles("");
         Checks.check(
                 isPresent() || byProxy || developmentMode || LOOPBACK.contains(bindHost),
-                "REST and WebSocket on " + bindHost + " would carry orders and balances in plaintext: set "
+                "REST and WebSocket on BIND_HOST=" + bindHost + " would carry orders and balances in plaintext: set "
                         + "TLS_CERT_FILE and TLS_KEY_FILE, or TLS_BY_PROXY=true if "
                         + "a proxy in front of the gateway speaks TLS with clients");
     }

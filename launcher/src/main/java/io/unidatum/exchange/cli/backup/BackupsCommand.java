@@ -4,6 +4,7 @@ import io.unidatum.exchange.cli.component.Serving;
 import io.unidatum.exchange.cli.settings.BackupSettings;
 import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
+import io.unidatum.exchange.cli.settings.ProcessCommand;
 import io.unidatum.exchange.node.backup.BackupRestore;
 import io.unidatum.exchange.node.backup.NodeBackup;
 import io.unidatum.exchange.runtime.FactMetrics;
@@ -31,7 +32,7 @@ import picocli.CommandLine.Mixin;
                     + "the newest backup.",
             "Needs pg_dump, and restic for BACKUP_REPOSITORY."
         })
-public final class BackupsCommand extends ClusterCommand {
+public final class BackupsCommand extends ClusterCommand implements ProcessCommand {
     /** PostgreSQL's part stands beside a backup's folder, under its name. */
     private static final String POSTGRES = ".postgres";
 

@@ -6,12 +6,14 @@ import io.unidatum.exchange.cli.settings.CheckSettings;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.KeyFile;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
+import io.unidatum.exchange.cli.settings.ProcessCommand;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code exchange accounts}: people who sign up and log in. */
 @Command(name = "accounts", description = "Lets people open accounts, log in and create API keys on the trading page.")
-public final class AccountsCommand extends CopyCommand {
+public final class AccountsCommand extends CopyCommand implements ProcessCommand {
     @Mixin
     private PostgresSettings postgres;
 
@@ -20,6 +22,11 @@ public final class AccountsCommand extends CopyCommand {
 
     @Mixin
     private CheckSettings checks;
+
+    @Override
+    public void checkSettings(final Predicate<String> isGiven) {
+        accounts.get().checkMailServer();
+    }
 
     @Override
     public Integer call() {

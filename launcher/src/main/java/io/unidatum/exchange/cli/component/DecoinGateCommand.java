@@ -5,8 +5,12 @@ import io.unidatum.exchange.cli.settings.DataCommand;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
 import io.unidatum.exchange.cli.settings.GateSecretSettings;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
+import io.unidatum.exchange.cli.settings.ProcessCommand;
+import io.unidatum.exchange.runtime.settings.Checks;
 import io.unidatum.exchange.settlement.gate.DecoinGate;
 import io.unidatum.exchange.settlement.gate.GateContext;
+import java.util.Map;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -15,7 +19,7 @@ import picocli.CommandLine.Mixin;
         name = "decoin-gate",
         description = "Runs the gate between several ledger adapters and the DeCoin node. It passes transfers "
                 + "of the active adapter only, and each once.")
-public final class DecoinGateCommand extends DataCommand {
+public final class DecoinGateCommand extends DataCommand implements ProcessCommand {
     @Mixin
     private NetworkSettings network;
 
@@ -27,6 +31,13 @@ public final class DecoinGateCommand extends DataCommand {
 
     @Mixin
     private GateSecretSettings secret;
+
+    @Override
+    public void checkSettings(final Predicate<String> isGiven) {
+        Checks.length("DECOIN_GATE_SECRET", secret.secret, GateContext.MIN_SECRET_LENGTH);
+        Checks.distinctPorts(
+                Map.of("DECOIN_GATE_PORT", gate.get().port, "DECOIN_GATE_STATUS_PORT", gate.get().statusPort));
+    }
 
     @Override
     public Integer call() {

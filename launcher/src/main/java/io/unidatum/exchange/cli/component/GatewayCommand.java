@@ -6,6 +6,7 @@ import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
 import io.unidatum.exchange.cli.settings.KeyFile;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
+import io.unidatum.exchange.cli.settings.ProcessCommand;
 import io.unidatum.exchange.cli.settings.PublicTlsSettings;
 import io.unidatum.exchange.cli.settings.RedisSettings;
 import io.unidatum.exchange.cli.settings.TracingSettings;
@@ -17,12 +18,14 @@ import io.unidatum.exchange.gateway.fix.session.FixContext;
 import io.unidatum.exchange.gateway.settings.GatewayLimits;
 import io.unidatum.exchange.gateway.settings.Neighbours;
 import io.unidatum.exchange.gateway.web.Brand;
+import io.unidatum.exchange.runtime.settings.Checks;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code exchange gateway}: everything that clients connect to. */
 @Command(name = "gateway", description = "Runs a gateway: the REST, WebSocket, binary and FIX APIs.")
-public final class GatewayCommand extends CopyCommand {
+public final class GatewayCommand extends CopyCommand implements ProcessCommand {
     @Mixin
     private GatewaySettings gateway;
 
@@ -57,20 +60,23 @@ public final class GatewayCommand extends CopyCommand {
     private RedisSettings redis;
 
     @Override
+    public void checkSettings(final Predicate<String> isGiven) {
+        Checks.length("API_MASTER_SECRET", apiKeys.masterSecret, ApiKeySettings.MIN_LENGTH);
+        Checks.length("WEBHOOKS_SECRET", webhooks.secret, GatewayContext.MIN_WEBHOOK_SECRET_LENGTH);
+        interfaces().checkInterfaces();
+    }
+
+    @Override
     public Integer call() {
         return Serving.until(instance.name("gateway"), data, serving -> EdgeGateway.launch(context()));
     }
 
     private GatewayContext context() {
-        final GatewayContext ctx = gateway.ctx;
+        final GatewayContext ctx = interfaces();
         ctx.key = KeyFile.load(data.resolve(ctx.keyFile), "GATEWAY_KEY_FILE");
         network.fill(ctx, cluster, data, instance.name("gateway"));
-        ctx.tls = tls.files(data);
-        ctx.tlsByProxy = tls.byProxy;
-        ctx.statusPort = tls.statusPort;
         ctx.trace = traces.settings();
         ctx.version = Version.text();
-        ctx.limits = limits.get();
         apiKeys.fill(ctx, data);
         ctx.webhookSecret = webhooks.secret(data).orElse("");
         final Neighbours neighbours = gateway.neighbours();
@@ -79,14 +85,24 @@ public final class GatewayCommand extends CopyCommand {
         neighbours.postgresUser = postgres.server.user;
         neighbours.postgresPassword = postgres.password(data);
         neighbours.redis = redis.address(data);
+        ctx.brand = brand.get();
+        ctx.brand.logoFile = ctx.brand.logoFile == null ? null : data.resolve(ctx.brand.logoFile);
+        return ctx;
+    }
+
+    private GatewayContext interfaces() {
+        final GatewayContext ctx = gateway.ctx;
+        ctx.bindHost = network.bindHost;
+        ctx.tls = tls.files(data);
+        ctx.tlsByProxy = tls.byProxy;
+        ctx.statusPort = tls.statusPort;
+        ctx.limits = limits.get();
         ctx.binary = binary.get();
         ctx.binary.port = ctx.binary.port == 0 ? BinaryContext.OFF : ctx.binary.port;
         ctx.binary.tls = data.tls(ctx.binary.certFile, ctx.binary.keyFile);
         ctx.fix = fix.get();
         ctx.fix.port = ctx.fix.port == 0 ? FixContext.OFF : ctx.fix.port;
         ctx.fix.tls = data.tls(ctx.fix.certFile, ctx.fix.keyFile);
-        ctx.brand = brand.get();
-        ctx.brand.logoFile = ctx.brand.logoFile == null ? null : data.resolve(ctx.brand.logoFile);
         return ctx;
     }
 }

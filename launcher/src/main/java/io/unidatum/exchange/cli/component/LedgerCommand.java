@@ -8,6 +8,7 @@ import io.unidatum.exchange.cli.settings.LeaseSettings;
 import io.unidatum.exchange.cli.settings.LedgerSettings;
 import io.unidatum.exchange.cli.settings.NetworksSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
+import io.unidatum.exchange.cli.settings.ProcessCommand;
 import io.unidatum.exchange.cli.settings.SecretFile;
 import io.unidatum.exchange.cli.settings.TracingSettings;
 import io.unidatum.exchange.cli.settings.VaultSecretSettings;
@@ -24,6 +25,7 @@ import io.unidatum.exchange.settlement.reconciliation.Reconciliation;
 import io.unidatum.exchange.settlement.recovery.Adoption;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,7 +35,7 @@ import picocli.CommandLine.Mixin;
         name = "ledger",
         description =
                 "Runs a ledger adapter, which writes events to PostgreSQL and settles trades on the DeCoin chain.")
-public final class LedgerCommand extends CopyCommand {
+public final class LedgerCommand extends CopyCommand implements ProcessCommand {
     @Mixin
     private PostgresSettings postgres;
 
@@ -60,6 +62,12 @@ public final class LedgerCommand extends CopyCommand {
 
     @Mixin
     private LeaseSettings site;
+
+    @Override
+    public void checkSettings(final Predicate<String> isGiven) {
+        site.check();
+        networks.load(data);
+    }
 
     @Override
     public Integer call() {

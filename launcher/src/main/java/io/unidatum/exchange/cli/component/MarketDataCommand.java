@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.component;
 
 import io.unidatum.exchange.cli.settings.ComponentSettings;
+import io.unidatum.exchange.cli.settings.ProcessCommand;
 import io.unidatum.exchange.cli.settings.RedisSettings;
 import io.unidatum.exchange.marketdata.MarketDataContext;
 import io.unidatum.exchange.marketdata.MarketDataPublisher;
@@ -12,7 +13,7 @@ import picocli.CommandLine.Mixin;
         name = "market-data",
         description = "Runs a market data publisher, which sends order books, trades and tickers to Redis and "
                 + "the gateways.")
-public final class MarketDataCommand extends CopyCommand {
+public final class MarketDataCommand extends CopyCommand implements ProcessCommand {
     @Mixin
     private final ComponentSettings<MarketDataContext> marketData = new ComponentSettings<>(new MarketDataContext());
 

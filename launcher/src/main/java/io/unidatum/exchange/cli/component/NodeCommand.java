@@ -7,6 +7,7 @@ import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.KeyFile;
 import io.unidatum.exchange.cli.settings.LeaseSettings;
 import io.unidatum.exchange.cli.settings.NodeKeySettings;
+import io.unidatum.exchange.cli.settings.ProcessCommand;
 import io.unidatum.exchange.node.ElectionOptions;
 import io.unidatum.exchange.node.ExchangeNode;
 import io.unidatum.exchange.node.ExchangeNodeContext;
@@ -15,9 +16,11 @@ import io.unidatum.exchange.node.disk.HousekeepingContext;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.Unchecked;
+import io.unidatum.exchange.runtime.settings.Checks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
@@ -32,7 +35,7 @@ import picocli.CommandLine.Mixin;
             "Example: CLUSTER_HOSTS=host0,host1,host2 CLUSTER_MEMBER_ID=1 BIND_HOST=host1 exchange node",
             "Let only gateways, adapters, operators and the other nodes reach its ports."
         })
-public class NodeCommand extends ClusterCommand {
+public class NodeCommand extends ClusterCommand implements ProcessCommand {
     private static final Logger LOG = LoggerFactory.getLogger(NodeCommand.class);
 
     @Mixin
@@ -52,12 +55,19 @@ public class NodeCommand extends ClusterCommand {
     LeaseSettings site;
 
     @Override
-    public Integer call() {
+    public void checkSettings(final Predicate<String> isGiven) {
         final int members = cluster.members().size();
-        if (node.get().memberId >= members) {
-            throw new UserError("CLUSTER_MEMBER_ID=" + node.get().memberId + ": CLUSTER_HOSTS has the members 0 to "
-                    + (members - 1) + " only");
-        }
+        Checks.check(
+                node.get().memberId < members,
+                "CLUSTER_MEMBER_ID=" + node.get().memberId + ": CLUSTER_HOSTS has the members 0 to " + (members - 1)
+                        + " only");
+        election.get().adjustDefaults(isGiven);
+        election.get().conclude();
+        site.check();
+    }
+
+    @Override
+    public Integer call() {
         final ExchangeNodeContext ctx = context();
         return Serving.until("node-" + ctx.memberId, data, () -> site.lease(ctx), serving -> {
             ctx.aeronDirectoryName = network.aeronDirectory(data, "node-" + ctx.memberId);

@@ -7,7 +7,9 @@ import io.unidatum.exchange.cli.settings.PromotionSecretSettings;
 import io.unidatum.exchange.node.ExchangeNodeContext;
 import io.unidatum.exchange.node.standby.Standby;
 import io.unidatum.exchange.node.standby.StandbyOptions;
+import io.unidatum.exchange.runtime.settings.Checks;
 import java.io.IOException;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -28,11 +30,11 @@ public final class StandbyCommand extends NodeCommand {
     private PromotionSecretSettings secret;
 
     @Override
-    public Integer call() {
-        if (site.isSet() && firstSite.isSet()) {
-            throw new UserError("WITNESS is for the first site: here it would end the processes that are to take over");
-        }
-        return super.call();
+    public void checkSettings(final Predicate<String> isGiven) {
+        Checks.check(
+                !site.isSet() || !firstSite.isSet(),
+                "WITNESS is for the first site: with STANDBY_OF it would end the processes that are to take over");
+        super.checkSettings(isGiven);
     }
 
     @Override

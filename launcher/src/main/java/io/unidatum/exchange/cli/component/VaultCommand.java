@@ -6,12 +6,14 @@ import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.FirstSiteSettings;
 import io.unidatum.exchange.cli.settings.LeaseSettings;
 import io.unidatum.exchange.cli.settings.NetworksSettings;
+import io.unidatum.exchange.cli.settings.ProcessCommand;
 import io.unidatum.exchange.cli.settings.VaultSecretSettings;
 import io.unidatum.exchange.network.keys.MasterSeed;
 import io.unidatum.exchange.network.keys.NetworkKeys;
 import io.unidatum.exchange.network.proof.StatementKey;
 import io.unidatum.exchange.node.membership.TakeOver;
 import io.unidatum.exchange.runtime.JsonClient;
+import io.unidatum.exchange.runtime.settings.Checks;
 import io.unidatum.exchange.vault.StandbyVault;
 import io.unidatum.exchange.vault.VaultContext;
 import io.unidatum.exchange.vault.VaultServer;
@@ -20,6 +22,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,7 +32,7 @@ import picocli.CommandLine.Option;
         name = "vault",
         description = "Holds the keys of the wallets on the networks of NETWORKS_FILE, and signs the payments of "
                 + "withdrawals that are open in the journal, and the proof of reserves.")
-public final class VaultCommand extends ClusterCommand {
+public final class VaultCommand extends ClusterCommand implements ProcessCommand {
     @Mixin
     private final ComponentSettings<VaultContext> vault = new ComponentSettings<>(new VaultContext());
 
@@ -50,6 +53,15 @@ public final class VaultCommand extends ClusterCommand {
             description = "Print the keys for NETWORKS_FILE and the proof of reserves, and exit. Makes "
                     + "VAULT_SEED_FILE if there is none.")
     private boolean publicKeys;
+
+    @Override
+    public void checkSettings(final Predicate<String> isGiven) {
+        if (!publicKeys) {
+            site.check();
+            Checks.length("VAULT_SECRET", secret.secret, VaultContext.MIN_SECRET_LENGTH);
+            networks.load(data);
+        }
+    }
 
     @Override
     public Integer call() {

@@ -4,16 +4,18 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.DataCommand;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
+import io.unidatum.exchange.cli.settings.ProcessCommand;
 import io.unidatum.exchange.cli.settings.WebhookSecretSettings;
 import io.unidatum.exchange.webhooks.SenderContext;
 import io.unidatum.exchange.webhooks.WebhookSender;
 import java.nio.file.Files;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code exchange webhooks}: the one process that connects to customers' servers. */
 @Command(name = "webhooks", description = "Sends webhooks to customers' servers. Run it outside the internal network.")
-public final class WebhooksCommand extends DataCommand {
+public final class WebhooksCommand extends DataCommand implements ProcessCommand {
     @Mixin
     private NetworkSettings network;
 
@@ -22,6 +24,11 @@ public final class WebhooksCommand extends DataCommand {
 
     @Mixin
     private WebhookSecretSettings secret;
+
+    @Override
+    public void checkSettings(final Predicate<String> isGiven) {
+        sender.get().conclude();
+    }
 
     @Override
     public Integer call() {

@@ -3,6 +3,7 @@ package io.unidatum.exchange.cli.component;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.DataCommand;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
+import io.unidatum.exchange.cli.settings.ProcessCommand;
 import io.unidatum.exchange.cli.settings.PromotionSecretSettings;
 import io.unidatum.exchange.cli.settings.SettingGroup;
 import io.unidatum.exchange.runtime.JsonClient;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Option;
         name = "witness",
         description = "Renews the leases by which a first site runs, until 'exchange promote' on the second site "
                 + "revokes them. Run it at a third place.")
-public final class WitnessCommand extends DataCommand {
+public final class WitnessCommand extends DataCommand implements ProcessCommand {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     @Mixin

@@ -1,6 +1,5 @@
 package io.unidatum.exchange.cli.console;
 
-import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.component.Serving;
 import io.unidatum.exchange.cli.monitor.MonitoredProcess;
 import io.unidatum.exchange.cli.running.PortCheck;
@@ -13,15 +12,18 @@ import io.unidatum.exchange.cli.settings.GatewayStatusSettings;
 import io.unidatum.exchange.cli.settings.LooksAtRunning;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
+import io.unidatum.exchange.cli.settings.ProcessCommand;
 import io.unidatum.exchange.cli.settings.PublicTlsSettings;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import io.unidatum.exchange.gateway.settings.TlsFiles;
 import io.unidatum.exchange.gateway.web.Brand;
 import io.unidatum.exchange.runtime.Ed25519Key;
+import io.unidatum.exchange.runtime.settings.Checks;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,7 +41,7 @@ import picocli.CommandLine.Option;
             "Example: exchange desk --invite ana --roles owner,treasury",
             "prints a link, valid for an hour, with which Ana chooses her password. It also replaces a lost one."
         })
-public final class DeskCommand extends ClusterCommand implements LooksAtRunning {
+public final class DeskCommand extends ClusterCommand implements LooksAtRunning, ProcessCommand {
     private static final String ALL_ROLES = "support,markets,treasury,owner";
 
     @Mixin
@@ -80,6 +82,15 @@ public final class DeskCommand extends ClusterCommand implements LooksAtRunning 
     }
 
     @Override
+    public void checkSettings(final Predicate<String> isGiven) {
+        Checks.check(
+                invited != null || tls.files(data).isPresent() || tls.byProxy || isLoopback(desk.host),
+                "DESK_HOST=" + desk.host
+                        + ": passwords would cross the network in plaintext. Leave it out and use "
+                        + "SSH (ssh -L), or set TLS_CERT_FILE and TLS_KEY_FILE, or TLS_BY_PROXY=true");
+    }
+
+    @Override
     public Integer call() {
         final Ed25519Key key = operator.key(data);
         if (invited != null) {
@@ -87,11 +98,6 @@ public final class DeskCommand extends ClusterCommand implements LooksAtRunning 
             return 0;
         }
         final TlsFiles files = tls.files(data);
-        if (!files.isPresent() && !tls.byProxy && !isLoopback(desk.host)) {
-            throw new UserError("DESK_HOST=" + desk.host
-                    + ": passwords would cross the network in plaintext. Leave it out and use "
-                    + "SSH (ssh -L), or set TLS_CERT_FILE and TLS_KEY_FILE, or TLS_BY_PROXY=true");
-        }
         if (gateway.ctx.testAccounts && desk.port == new DeskSettings().port) {
             // The vault of 'run' has the same default. The link below says which port it is.
             desk.port = PortCheck.orAnother(desk.host, desk.port);

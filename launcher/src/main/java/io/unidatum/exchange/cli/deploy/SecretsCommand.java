@@ -3,6 +3,7 @@ package io.unidatum.exchange.cli.deploy;
 import io.unidatum.exchange.cli.base.BaseCommand;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.SettingSource;
+import io.unidatum.exchange.cli.settings.SyntaxMigration;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -40,6 +41,9 @@ public final class SecretsCommand extends BaseCommand {
     public Integer call() {
         final DeploymentSecrets secrets = new DeploymentSecrets(folder.toAbsolutePath(), source);
         if (!check) {
+            if (source.isNewDeployment() && source.hasFile()) {
+                SyntaxMigration.markAsNew(folder);
+            }
             final List<String> made = secrets.make();
             out().println(made.isEmpty() ? "All secrets are there" : "Made " + String.join(", ", made));
             return 0;

@@ -15,6 +15,7 @@ import io.unidatum.exchange.cli.settings.GateSecretSettings;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
 import io.unidatum.exchange.cli.settings.LedgerSettings;
 import io.unidatum.exchange.cli.settings.LooksAtRunning;
+import io.unidatum.exchange.cli.settings.NeedsAllCommands;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.NetworksSettings;
 import io.unidatum.exchange.cli.settings.NodeKeySettings;
@@ -22,6 +23,9 @@ import io.unidatum.exchange.cli.settings.OperatorSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.PublicTlsSettings;
 import io.unidatum.exchange.cli.settings.RedisSettings;
+import io.unidatum.exchange.cli.settings.ReportsSettings;
+import io.unidatum.exchange.cli.settings.SettingCheck;
+import io.unidatum.exchange.cli.settings.SettingSource;
 import io.unidatum.exchange.cli.settings.VaultSecretSettings;
 import io.unidatum.exchange.custody.NetworkTrial;
 import io.unidatum.exchange.gateway.binary.BinaryContext;
@@ -53,7 +57,8 @@ import picocli.CommandLine.Parameters;
             "Example: exchange preflight node gateway",
             "Run it as the user that runs the exchange. Exit code 1 if something is wrong; BEWARE is advice."
         })
-public final class PreflightCommand extends ClusterCommand implements LooksAtRunning {
+public final class PreflightCommand extends ClusterCommand
+        implements LooksAtRunning, NeedsAllCommands, ReportsSettings {
     @Mixin
     private final ComponentSettings<ExchangeNodeContext> node = new ComponentSettings<>(new ExchangeNodeContext());
 
@@ -125,15 +130,10 @@ public final class PreflightCommand extends ClusterCommand implements LooksAtRun
                             + "backups")
     private List<String> processes;
 
-    private final Map<String, String> environment;
+    private final SettingSource source;
 
-    /** Constructs the command, to be filled by picocli. */
-    public PreflightCommand() {
-        this(System.getenv());
-    }
-
-    PreflightCommand(final Map<String, String> environment) {
-        this.environment = environment;
+    public PreflightCommand(final SettingSource source) {
+        this.source = source;
     }
 
     @Override
@@ -141,6 +141,7 @@ public final class PreflightCommand extends ClusterCommand implements LooksAtRun
         final Set<Part> parts = Part.of(processes);
         LogConfigurator.level("error");
         final Findings findings = new Findings(out());
+        settings(parts, findings);
         machine(parts, findings);
         ports(parts, findings);
         secrets(parts, findings);
@@ -154,12 +155,23 @@ public final class PreflightCommand extends ClusterCommand implements LooksAtRun
         return findings.wrong() == 0 ? 0 : 1;
     }
 
+    private void settings(final Set<Part> parts, final Findings findings) {
+        source.warnings().forEach(warning -> findings.advise("settings", warning));
+        final Map<String, String> options =
+                SettingCheck.options(spec.commandLine().getParseResult());
+        for (final Part part : parts) {
+            new SettingCheck(source)
+                    .problem(spec.root().subcommands().get(part.command()), options)
+                    .ifPresent(problem -> findings.wrong("settings", part.command() + " would not start: " + problem));
+        }
+    }
+
     private void machine(final Set<Part> parts, final Findings findings) {
         final MachineCheck machine = new MachineCheck(parts, findings);
         machine.address(
                 network.bindHost,
                 parts.contains(Part.NODE) ? member() : cluster.members().get(0));
-        machine.memory("server".equals(environment.get("JVM_PROFILE")), network.aeronFolder(data));
+        machine.memory("server".equals(System.getenv("JVM_PROFILE")), network.aeronFolder(data));
         machine.files();
         machine.clock();
         new DiskCheck(data.dataDir(), findings).run(parts.contains(Part.NODE), node.get().fileSyncLevel);

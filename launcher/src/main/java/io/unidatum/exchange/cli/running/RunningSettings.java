@@ -12,14 +12,11 @@ import java.util.stream.Collectors;
 
 /** The settings of the exchange that runs in a data folder, kept in a file there for the commands that look at it. */
 public final class RunningSettings {
-    private static final String OPTION = "--data-dir";
-
     private RunningSettings() {}
 
-    /** Adds the settings of the exchange in the data folder, which the arguments may name, if one runs there. */
-    public static SettingSource add(final SettingSource source, final String... args) {
-        final Path root = Path.of(dataDir(source, args)).toAbsolutePath().normalize();
-        final Path file = new DataFolder(root).settings();
+    /** Adds the settings of the exchange in the data folder, if one runs there. */
+    public static SettingSource add(final SettingSource source) {
+        final Path file = new DataFolder(source.dataDir()).settings();
         if (!Files.isReadable(file)) {
             return source;
         }
@@ -58,17 +55,5 @@ public final class RunningSettings {
         } catch (final IOException ex) {
             throw new UserError("the file " + folder.settings() + " cannot be removed");
         }
-    }
-
-    private static String dataDir(final SettingSource source, final String... args) {
-        for (int i = 0; i < args.length; i++) {
-            if (args[i].startsWith(OPTION + "=")) {
-                return args[i].substring(OPTION.length() + 1);
-            }
-            if (args[i].equals(OPTION) && i + 1 < args.length) {
-                return args[i + 1];
-            }
-        }
-        return source.find("DATA_DIR").orElse("./data");
     }
 }

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 
 /** The secret that all API keys' secrets are derived from. Not to be changed afterwards. */
 public final class ApiKeySettings extends SettingGroup {
-    private static final int MIN_LENGTH = 16;
+    public static final int MIN_LENGTH = 16;
 
     @Setting(
             name = "API_MASTER_SECRET",

@@ -40,10 +40,14 @@ public final class DataSettings extends SettingGroup {
 
     /** The absolute path of a setting, at whose beginning {@code DATA_DIR} stands for the data folder. */
     public Path resolve(final Path path) {
+        return resolve(dataDir(), path);
+    }
+
+    static Path resolve(final Path dataDir, final Path path) {
         if (!path.isAbsolute() && path.getName(0).toString().equals("DATA_DIR")) {
             return path.getNameCount() == 1
-                    ? dataDir()
-                    : dataDir().resolve(path.subpath(1, path.getNameCount())).normalize();
+                    ? dataDir
+                    : dataDir.resolve(path.subpath(1, path.getNameCount())).normalize();
         }
         return path.toAbsolutePath().normalize();
     }

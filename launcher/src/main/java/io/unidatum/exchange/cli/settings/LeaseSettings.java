@@ -3,6 +3,7 @@ package io.unidatum.exchange.cli.settings;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.node.ExchangeNodeContext;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.settings.Checks;
 import io.unidatum.exchange.runtime.settings.Endpoints;
 import io.unidatum.exchange.runtime.settings.Setting;
 import io.unidatum.exchange.runtime.site.LeaseGrantor;
@@ -33,6 +34,13 @@ public final class LeaseSettings extends SettingGroup {
         return witness != null;
     }
 
+    /** Throws {@link IllegalArgumentException} if the settings conflict. */
+    public void check() {
+        Checks.check(
+                !isSet() || standbys != null && witness.all().size() == 1,
+                "WITNESS is one host and port, and needs STANDBYS: or its loss would stop the exchange");
+    }
+
     /** Begins to ask for the lease of a process other than a node; empty if none is needed. */
     public Optional<SiteLease> lease(final ClusterSettings cluster, final DataSettings data, final String process) {
         final Path file = data.dataDir().resolve(process + "." + REVOKED);
@@ -53,10 +61,6 @@ public final class LeaseSettings extends SettingGroup {
     private Optional<SiteLease> lease(final HolderSource holder) {
         if (!isSet()) {
             return Optional.empty();
-        }
-        if (standbys == null || witness.all().size() > 1) {
-            throw new UserError(
-                    "WITNESS is one host and port, and needs STANDBYS: or its loss would stop the exchange");
         }
         try {
             return Optional.of(new SiteLease(holder.read(), witness.toString(), standbys.all(), SiteLease.LENGTH));

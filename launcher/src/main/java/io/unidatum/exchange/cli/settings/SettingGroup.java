@@ -2,9 +2,11 @@ package io.unidatum.exchange.cli.settings;
 
 import io.unidatum.exchange.runtime.settings.Secret;
 import io.unidatum.exchange.runtime.settings.SettingField;
+import java.net.URI;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.IGetter;
@@ -53,10 +55,13 @@ public abstract class SettingGroup {
                 .forEach(setting -> command.addOption(option(setting)));
     }
 
+    static String optionName(final String setting) {
+        return "--" + setting.toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
     private static OptionSpec option(final SettingField setting) {
         final Reader reader = new Reader(setting);
-        final OptionSpec.Builder option = OptionSpec.builder(
-                        "--" + setting.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+        final OptionSpec.Builder option = OptionSpec.builder(optionName(setting.name()))
                 .type(setting.type())
                 .paramLabel(setting.label())
                 .converters(reader)
@@ -66,6 +71,13 @@ public abstract class SettingGroup {
                 .initialValue(setting.get())
                 .getter(reader)
                 .setter(reader);
+        if (setting.type() == URI.class) {
+            // Help would show the configured URL as the default, with its credentials.
+            option.showDefaultValue(Visibility.NEVER);
+            if (setting.defaultText() != null) {
+                option.description(option.description()[0], "  Default: " + setting.defaultText());
+            }
+        }
         return (setting.isSwitch() ? option.arity("0..1").fallbackValue("true") : option).build();
     }
 }

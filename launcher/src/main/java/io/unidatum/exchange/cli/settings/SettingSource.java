@@ -1,18 +1,13 @@
 package io.unidatum.exchange.cli.settings;
 
-import io.github.cdimascio.dotenv.Dotenv;
-import io.github.cdimascio.dotenv.DotenvEntry;
-import io.github.cdimascio.dotenv.DotenvException;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.runtime.settings.SettingField;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import picocli.CommandLine;
+import java.util.TreeSet;
 import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -30,22 +25,30 @@ public final class SettingSource implements IDefaultValueProvider {
     /** The settings file's usual name. */
     public static final String DEFAULT_FILE = ".env.exchange";
 
-    /** What the launcher script reads. */
-    private static final List<String> LAUNCHER_SETTINGS = List.of("JAVA_HOME", "JVM_PROFILE", "EXCHANGE_JAVA_OPTS");
+    static final String IN_ENVIRONMENT = "in the environment";
 
-    private final Map<String, String> environment;
-    private final Map<String, String> file;
+    private final Map<String, Value> values;
     private final String fileName;
+    private final Path dataDir;
+    private final boolean isNewDeployment;
+    private final List<String> warnings;
     private final Map<String, String> running;
 
-    private SettingSource(
-            final Map<String, String> environment,
-            final Map<String, String> file,
+    /** A setting's text, and where it comes from. */
+    record Value(String text, String origin) {}
+
+    SettingSource(
+            final Map<String, Value> values,
             final String fileName,
+            final Path dataDir,
+            final boolean isNewDeployment,
+            final List<String> warnings,
             final Map<String, String> running) {
-        this.environment = environment;
-        this.file = file;
+        this.values = Map.copyOf(values);
         this.fileName = fileName;
+        this.dataDir = dataDir;
+        this.isNewDeployment = isNewDeployment;
+        this.warnings = List.copyOf(warnings);
         this.running = running;
     }
 
@@ -54,36 +57,17 @@ public final class SettingSource implements IDefaultValueProvider {
      * is given.
      */
     public SettingSource withRunning(final Map<String, String> settings) {
-        return new SettingSource(environment, file, fileName, Map.copyOf(settings));
+        return new SettingSource(values, fileName, dataDir, isNewDeployment, warnings, Map.copyOf(settings));
     }
 
     /**
      * Reads the settings file, if there is one.
      *
+     * @param args the command line, which can name the data folder.
      * @throws UserError if the file that is named is not there, or it cannot be read.
      */
-    public static SettingSource load(final Map<String, String> environment) {
-        final String named = environment.getOrDefault(FILE_VARIABLE, "").strip();
-        final Path path = Path.of(named.isEmpty() ? DEFAULT_FILE : named).toAbsolutePath();
-        if (!Files.exists(path)) {
-            if (!named.isEmpty()) {
-                throw new UserError(FILE_VARIABLE + "=" + named + ": there is no such file");
-            }
-            return new SettingSource(environment, Map.of(), path.toString(), Map.of());
-        }
-        final Map<String, String> values = new LinkedHashMap<>();
-        try {
-            final Dotenv dotenv = Dotenv.configure()
-                    .directory(path.getParent().toString())
-                    .filename(path.getFileName().toString())
-                    .load();
-            for (final DotenvEntry entry : dotenv.entries(Dotenv.Filter.DECLARED_IN_ENV_FILE)) {
-                values.put(entry.getKey(), entry.getValue());
-            }
-        } catch (final DotenvException ex) {
-            throw new UserError(path + " cannot be read: " + ex.getMessage());
-        }
-        return new SettingSource(environment, values, path.toString(), Map.of());
+    public static SettingSource load(final Map<String, String> environment, final String... args) {
+        return new SettingLoader(environment).load(List.of(args));
     }
 
     /** The setting that an option is, if it is one: {@code --rest-port} is {@code REST_PORT}. */
@@ -98,29 +82,41 @@ public final class SettingSource implements IDefaultValueProvider {
 
     /** The text of a setting; empty if neither the environment nor the file has it. */
     public Optional<String> find(final String name) {
-        return nonEmpty(environment.get(name)).or(() -> nonEmpty(file.get(name)));
+        return Optional.ofNullable(values.get(name)).map(Value::text);
     }
 
     /** Where a setting comes from, in words such as "in the environment". */
     public String origin(final String name) {
-        if (nonEmpty(environment.get(name)).isPresent()) {
-            return "in the environment";
-        }
-        return nonEmpty(file.get(name)).isPresent() ? "in " + fileName : "on the command line";
+        return values.containsKey(name) ? values.get(name).origin() : "on the command line";
     }
 
-    /** Whether the settings file sets anything. */
+    /** Whether any setting comes from a file. */
     public boolean hasFile() {
-        return !file.isEmpty();
+        return values.values().stream().anyMatch(value -> !value.origin().equals(IN_ENVIRONMENT));
     }
 
-    /** Finds misspelt names in the settings file: those that are settings of no command. */
-    public List<String> unknownIn(final CommandLine root) {
-        final List<String> unknown = new ArrayList<>(file.keySet());
-        SettingTable.of(root).entries().forEach(entry -> unknown.remove(entry.name()));
-        unknown.removeAll(LAUNCHER_SETTINGS);
-        ContainerSetting.ALL.forEach(setting -> unknown.remove(setting.name()));
-        return unknown;
+    /** The absolute path of the data folder. */
+    public Path dataDir() {
+        return dataDir;
+    }
+
+    /** Whether the command is about to create a deployment, and must {@link SyntaxMigration#markAsNew mark} it. */
+    public boolean isNewDeployment() {
+        return isNewDeployment;
+    }
+
+    /** Unknown names, doubtful lines and values that await migration. No warning contains a value. */
+    public List<String> warnings() {
+        final List<String> all = new ArrayList<>(warnings);
+        // Most variables belong to other programs, so only near misses are reported.
+        for (final String name : new TreeSet<>(values.keySet())) {
+            if (name.contains("_") && origin(name).equals(IN_ENVIRONMENT) && !SettingNames.isKnown(name)) {
+                SettingNames.closest(name)
+                        .ifPresent(known -> all.add("the environment sets " + name
+                                + ", which is not a setting: did you mean " + known + "?"));
+            }
+        }
+        return all;
     }
 
     /** The absolute path of the settings file, whether it exists or not. */

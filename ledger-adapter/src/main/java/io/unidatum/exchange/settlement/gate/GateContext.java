@@ -13,7 +13,7 @@ import org.agrona.concurrent.SystemEpochClock;
 
 /** What a {@link DecoinGate} needs to know. Not thread safe; not to be changed after the launch. */
 public final class GateContext {
-    private static final int MIN_SECRET_LENGTH = 16;
+    public static final int MIN_SECRET_LENGTH = 16;
 
     /** For tests 0, for any free port, as the next. */
     @Setting(name = "DECOIN_GATE_PORT", text = "Port on which the gate accepts transfers from ledger adapters")
@@ -63,7 +63,7 @@ public final class GateContext {
         }
         Checks.check(
                 secret.length() >= MIN_SECRET_LENGTH,
-                "the gate's secret must be at least " + MIN_SECRET_LENGTH + " characters long");
+                "DECOIN_GATE_SECRET must be at least " + MIN_SECRET_LENGTH + " characters long");
         Checks.check(maxIds >= 1 && timeoutMs >= 1 && quietMs >= 0, "maxIds, timeoutMs and quietMs must be positive");
     }
 }

@@ -1,6 +1,9 @@
 package io.unidatum.exchange.runtime.settings;
 
 import java.net.URI;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Checks of single settings; each throws {@link IllegalArgumentException} with a message that names the setting. */
 public final class Checks {
@@ -41,5 +44,23 @@ public final class Checks {
         }
         final boolean http = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
         check(http && uri.getHost() != null, name + ": '" + url + "' is not an http or https URL");
+    }
+
+    /** Checks the length of a secret, if it is set. */
+    public static void length(final String name, final Secret secret, final int minimum) {
+        check(
+                secret == null || secret.value().length() >= minimum,
+                name + " must be at least " + minimum + " characters long");
+    }
+
+    /** Checks that no two settings, by name, have the same port. */
+    public static void distinctPorts(final Map<String, Integer> ports) {
+        final Map<Integer, String> names = new HashMap<>();
+        new TreeMap<>(ports).forEach((name, port) -> {
+            final String other = names.put(port, name);
+            check(
+                    port == 0 || other == null,
+                    other + " and " + name + " are both " + port + ": choose two different ports");
+        });
     }
 }

@@ -107,6 +107,19 @@ public final class SettingField {
         return defaultText;
     }
 
+    /** The present value as text; null for none. */
+    public String currentText() {
+        return text(get());
+    }
+
+    /** A given text without what could be a secret. A URL with a password is sometimes given in place of a host. */
+    public String printable(final String text) {
+        if (type == Secret.class) {
+            return new Secret(text).toString();
+        }
+        return type == URI.class || text.matches("(?s)[^=]*:.*@.*") ? Secret.hideIn(text) : text;
+    }
+
     /** What stands for the value in help. */
     public String label() {
         if (!setting.label().isEmpty()) {
@@ -216,7 +229,8 @@ public final class SettingField {
         if (uri.getHost() == null || !List.of("http", "https").contains(uri.getScheme())) {
             throw new IllegalArgumentException();
         }
-        return uri;
+        // No client sends a URL's user and password, but logs and health reports would show them.
+        return uri.getRawUserInfo() == null ? uri : URI.create(text.replaceFirst("//[^@]*@", "//"));
     }
 
     private static Path path(final String text) {

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.run;
 
+import io.unidatum.exchange.cli.settings.SettingCheck;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import io.unidatum.exchange.runtime.settings.Secret;
 import io.unidatum.exchange.runtime.settings.SettingField;
@@ -27,6 +28,7 @@ public final class ExplicitSettings {
     public static ExplicitSettings of(final ParseResult result, final SettingSource source) {
         final Map<String, String> values = new LinkedHashMap<>();
         final Set<String> given = new HashSet<>();
+        final Map<String, String> options = SettingCheck.options(result);
         for (final OptionSpec option : result.commandSpec().options()) {
             SettingSource.settingOf(option).map(SettingField::name).ifPresent(name -> {
                 final boolean onLine = result.hasMatchedOption(option);
@@ -34,7 +36,7 @@ public final class ExplicitSettings {
                     given.add(name);
                 }
                 final String text =
-                        onLine ? commandLineText(option) : source.find(name).orElse(option.defaultValue());
+                        onLine ? options.get(name) : source.find(name).orElse(option.defaultValue());
                 if (text != null && option.type() != Secret.class) {
                     values.put(name, text);
                 }
@@ -51,11 +53,5 @@ public final class ExplicitSettings {
     /** A copy of all settings that have a value: texts by name. */
     public Map<String, String> values() {
         return new LinkedHashMap<>(values);
-    }
-
-    private static String commandLineText(final OptionSpec option) {
-        final var texts = option.originalStringValues();
-        final String text = texts.isEmpty() ? "" : texts.get(texts.size() - 1);
-        return text.isEmpty() ? option.fallbackValue() : text;
     }
 }

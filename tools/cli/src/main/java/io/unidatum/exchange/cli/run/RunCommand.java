@@ -7,10 +7,18 @@ import io.unidatum.exchange.cli.running.DataFolder;
 import io.unidatum.exchange.cli.running.PidFile;
 import io.unidatum.exchange.cli.running.ProcessIdentity;
 import io.unidatum.exchange.cli.running.RunningSettings;
+import io.unidatum.exchange.cli.settings.ReportsSettings;
+import io.unidatum.exchange.cli.settings.SettingCheck;
 import io.unidatum.exchange.cli.settings.SettingSource;
+import io.unidatum.exchange.cli.settings.SyntaxMigration;
 import java.nio.channels.FileLock;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -22,7 +30,7 @@ import picocli.CommandLine.Mixin;
                     + "data, ledger, PostgreSQL, Redis and a development DeCoin node, each as a process.",
             "State is kept in DATA_DIR. For development; see 'exchange manual install' for more than one machine."
         })
-public final class RunCommand extends BaseCommand {
+public final class RunCommand extends BaseCommand implements ReportsSettings {
     @Mixin
     private RunOptions options;
 
@@ -36,11 +44,15 @@ public final class RunCommand extends BaseCommand {
     public Integer call() throws InterruptedException {
         final Console console = new Console(out());
         final DataFolder folder = new DataFolder(options.data.dataDir());
+        source.warnings().forEach(warning -> console.line("Warning: " + warning));
         folder.create();
+        if (source.isNewDeployment()) {
+            SyntaxMigration.markAsNew(folder.root());
+        }
         final FileLock lock = folder.lock().orElseThrow(() -> alreadyRunning(folder));
         final ExplicitSettings given = ExplicitSettings.of(spec.commandLine().getParseResult(), source);
         final LocalExchange exchange = new LocalExchange(options, given, folder);
-        warnOfUnknownSettings(console);
+        checkSettings(exchange);
 
         final PidFile left = PidFile.read(folder.pidFile());
         left.put(PidFile.LAUNCHER, ProcessIdentity.current());
@@ -100,11 +112,28 @@ public final class RunCommand extends BaseCommand {
         return Duration.ofSeconds(options.run.stopTimeoutSeconds);
     }
 
-    private void warnOfUnknownSettings(final Console console) {
-        if (source.hasFile()) {
-            for (final String unknown : source.unknownIn(ExchangeCommand.commandLine(source))) {
-                console.line("Warning: " + source.fileName() + " sets " + unknown + ", which is not a setting");
-            }
+    /** A process that refuses its settings would be restarted again and again, with the reason only in its log. */
+    private void checkSettings(final LocalExchange exchange) {
+        final List<String> processes = new ArrayList<>(List.of("node", "gateway", "ledger", "accounts"));
+        if (exchange.ownVault()) {
+            processes.add("vault");
+        }
+        if (exchange.ownGate()) {
+            processes.add("decoin-gate");
+        }
+        final Map<String, String> settings = new HashMap<>(exchange.settings());
+        settings.put("CLUSTER_MEMBER_ID", "0");
+        if (exchange.ethereum().isPresent()) {
+            // This file is written once the development node runs.
+            settings.remove("NETWORKS_FILE");
+        }
+        for (final String process : processes) {
+            final CommandLine root = ExchangeCommand.commandLineFor(new String[] {process}, source);
+            new SettingCheck(source)
+                    .problem(root.getSubcommands().get(process), settings)
+                    .ifPresent(problem -> {
+                        throw new UserError(problem);
+                    });
         }
     }
 

@@ -35,8 +35,8 @@ class ComposeFileTest {
     /** The containers that deploy/exchange renews. */
     private static final Pattern RENEWED = Pattern.compile("(?m)^(?:readers|nodes)=\\((.+)\\)$");
 
-    /** What the image's scripts read, and what the file itself settles. */
-    private static final Set<String> OWN = Set.of("HEALTH_PORT", "DECOIN_DEVNET_URL");
+    /** What the scripts read, and what the file itself settles. */
+    private static final Set<String> OWN = Set.of("HEALTH_PORT", "DECOIN_DEVNET_URL", "SETTINGS_SYNTAX");
 
     /** Settings that say where something is. */
     private static final Pattern PLACE = Pattern.compile(".*_(DIR|FILE|FOLDER|HOST|PORT)");

@@ -14,8 +14,13 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class SettingsTest {
@@ -110,7 +115,7 @@ class SettingsTest {
         final Map<String, String> environment = new HashMap<>();
         environment.put("POSTGRES_PASSWORD", "geheim-1");
         environment.put("REDIS_PASSWORD", "geheim-2");
-        environment.put("API_MASTER_SECRET", "geheim-3");
+        environment.put("API_MASTER_SECRET", "geheim-3-of-sufficient-length");
 
         final Answer config = execute(environment, "config");
 
@@ -146,11 +151,104 @@ class SettingsTest {
     }
 
     @Test
-    void shouldFindSlipsOfThePenInTheFile() throws Exception {
-        final Path file = Files.writeString(folder.resolve("settings"), "REST_PROT=8000\nREST_PORT=8000\n");
-        final SettingSource source = SettingSource.load(Map.of("EXCHANGE_ENV_FILE", file.toString()));
+    void shouldWarnOfUnknownNamesInEveryCommand() throws Exception {
+        final Path file = Files.writeString(folder.resolve("settings"), "REST_PROT=8000\nCLUSTER_MEMBER_ID=7\n");
 
-        assertThat(source.unknownIn(ExchangeCommand.commandLine(source))).containsExactly("REST_PROT");
+        for (final String command : List.of("config", "node")) {
+            assertThat(execute(Map.of("EXCHANGE_ENV_FILE", file.toString()), command)
+                            .err())
+                    .contains(
+                            "sets REST_PROT, which is not a setting (line 1): did you mean REST_PORT?",
+                            "CLUSTER_MEMBER_ID=7");
+        }
+    }
+
+    @Test
+    void shouldKnowTheNameAndKindOfEverySetting() {
+        final Set<String> names = new TreeSet<>(Set.of(SettingSource.FILE_VARIABLE, SyntaxMigration.SETTING));
+        ContainerSetting.ALL.forEach(setting -> names.add(setting.name()));
+        for (final SettingTable.Entry entry : SettingTable.of(ExchangeCommand.commandLine(SettingSource.load(Map.of())))
+                .entries()) {
+            names.add(entry.name());
+            assertThat(SettingNames.isSecret(entry.name()))
+                    .as(entry.name())
+                    .isEqualTo(entry.setting().type() == Secret.class);
+            assertThat(SettingNames.isPath(entry.name()))
+                    .as(entry.name())
+                    .isEqualTo(entry.setting().type() == Path.class);
+        }
+
+        assertThat(SettingNames.ALL).as("setting-names.txt").containsExactlyElementsOf(names);
+    }
+
+    @Test
+    void shouldLetADefaultFollowTheSettingThatItDependsOn() {
+        final Answer config = execute(Map.of("CLUSTER_HEARTBEAT_TIMEOUT_MS", "5000"), "config");
+
+        assertThat(config.out()).containsPattern("CLUSTER_STARTUP_CANVASS_MS +10000 +default");
+        assertThat(config.err()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "node, CLUSTER_HEARTBEAT_TIMEOUT_MS=5000 CLUSTER_STARTUP_CANVASS_MS=6000",
+        "node, CLUSTER_HEARTBEAT_TIMEOUT_MS=500 CLUSTER_HEARTBEAT_INTERVAL_MS=300",
+        "node, CLUSTER_ELECTION_TIMEOUT_MS=50 CLUSTER_ELECTION_STATUS_MS=50",
+        "node, CLUSTER_SESSION_TIMEOUT_MS=999",
+        "ledger, WITNESS=127.0.0.1:1",
+        "gateway, REST_PORT=8001 WS_PORT=8001",
+        "gateway, CORS_ORIGINS=* ENABLE_TEST_ACCOUNTS=true",
+        "gateway, FIX_TLS_KEY_FILE=key.pem",
+        "gateway, API_MASTER_SECRET=geheim",
+        "accounts, MAIL_SERVER=user:geheim@host",
+        "vault, VAULT_SECRET=geheim",
+        "decoin-gate, DECOIN_GATE_PORT=9 DECOIN_GATE_STATUS_PORT=9"
+    })
+    void shouldReportAConflictByTheDocumentedNames(final String process, final String settings) {
+        final Map<String, String> environment = new HashMap<>();
+        Stream.of(settings.split(" ")).map(each -> each.split("=")).forEach(each -> environment.put(each[0], each[1]));
+        final SettingSource source = SettingSource.load(environment);
+        final CommandLine root = ExchangeCommand.commandLineFor(new String[] {process}, source);
+
+        assertThat(new SettingCheck(source)
+                        .problem(root.getSubcommands().get(process), Map.of())
+                        .orElseThrow())
+                .contains(environment.keySet())
+                .doesNotContain("geheim");
+    }
+
+    @Test
+    void shouldNotLetRunStartAnythingThatWouldRefuseItsSettings() {
+        final Map<String, String> environment =
+                Map.of("DATA_DIR", folder.toString(), "CLUSTER_HEARTBEAT_TIMEOUT_MS", "5000", "MAIL_SERVER", "nowhere");
+
+        final Answer answer = execute(environment, "run");
+
+        assertThat(answer.exit()).isEqualTo(1);
+        assertThat(answer.err()).startsWith("exchange: MAIL_SERVER must be smtp://");
+        assertThat(folder.resolve("logs")).isEmptyDirectory();
+    }
+
+    @Test
+    void shouldNeverShowTheCredentialsInAnAddressOrAMisspeltOption() {
+        final Map<String, String> environment = Map.of(
+                "CHECK_URL",
+                "https://user:geheim@checks.test/?key=geheim",
+                "DECOIN_NODE_URL",
+                "http://user:geheim ^@node.test",
+                "REDIS_HOST",
+                "redis://:geheim@redis.test");
+
+        assertThat(execute(environment, "config").toString())
+                .contains("@checks.test", "@node.test", "@redis.test")
+                .doesNotContain("geheim");
+        assertThat(execute(Map.of("CHECK_URL", environment.get("CHECK_URL")), "ledger", "--help")
+                        .out())
+                .contains("--check-url")
+                .doesNotContain("geheim");
+        assertThat(execute(Map.of(), "ledger", "--postgres-pasword", "geheim").err())
+                .contains("--postgres-pasword")
+                .doesNotContain("geheim");
     }
 
     @Test
@@ -196,7 +294,7 @@ class SettingsTest {
         }
         final StringWriter out = new StringWriter();
         final StringWriter err = new StringWriter();
-        final CommandLine commandLine = ExchangeCommand.commandLine(source)
+        final CommandLine commandLine = ExchangeCommand.commandLineFor(args, source)
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true));
         final int exit = commandLine.execute(args);

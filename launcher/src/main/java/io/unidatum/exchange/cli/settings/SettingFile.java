@@ -1,0 +1,116 @@
+package io.unidatum.exchange.cli.settings;
+
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.envfile.Assignment;
+import io.unidatum.exchange.cli.envfile.Defect;
+import io.unidatum.exchange.cli.envfile.EnvFile;
+import io.unidatum.exchange.cli.envfile.LegacySyntax;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/** The settings in one file, and what its operator should be told about them. No message contains a value. */
+final class SettingFile {
+    private static final int MAX_BYTES = 1024 * 1024;
+
+    /** Anything else before an equals sign could be a pasted secret. */
+    private static final Pattern PRINTABLE_NAME =
+            Pattern.compile("[A-Z]{1,15}(_[A-Z0-9]{1,15}){0,9}|[a-z]+(_[a-z]+){1,9}");
+
+    private final Path path;
+    private final LegacySyntax legacySyntax;
+    private final EnvFile content;
+
+    /** Reads a file, or throws a {@link UserError}. */
+    SettingFile(final Path path, final LegacySyntax legacySyntax, final Map<String, String> environment) {
+        this.path = path;
+        this.legacySyntax = legacySyntax;
+        try (InputStream in = Files.newInputStream(path)) {
+            final byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+            if (bytes.length > MAX_BYTES) {
+                throw new UserError(path + " is larger than 1 MiB, so it is not a settings file");
+            }
+            content = EnvFile.parse(bytes, environment);
+        } catch (final IOException ex) {
+            throw new UserError(path + " cannot be read: it must be a file that this user may read");
+        }
+    }
+
+    Path path() {
+        return path;
+    }
+
+    /** Whether a variable can have got its value from this file, in either syntax. */
+    boolean explains(final String name, final String value) {
+        return content.assignments().stream()
+                .filter(assignment -> assignment.name().equals(name))
+                .anyMatch(assignment -> value.equals(assignment.value())
+                        || legacySyntax.value(assignment).equals(Optional.of(value)));
+    }
+
+    /**
+     * Returns the values by name.
+     *
+     * @param migration null if no legacy value is kept.
+     * @throws UserError if a line cannot be read.
+     */
+    Map<String, String> values(final SyntaxMigration migration, final Consumer<String> warnings) {
+        final Map<String, String> values = new LinkedHashMap<>();
+        for (final Assignment assignment : content.assignments()) {
+            final String name = assignment.name();
+            final String value = value(assignment, migration, warnings);
+            if (!name.isEmpty() && !SettingNames.isKnown(name) && !content.refersTo(name)) {
+                warnings.accept(unknown(assignment));
+            }
+            final String earlier = value == null ? null : values.put(name, value);
+            if (earlier != null && !earlier.equals(value)) {
+                warnings.accept(place(assignment) + "this replaces the value of an earlier line");
+            }
+        }
+        return values;
+    }
+
+    private String value(
+            final Assignment assignment, final SyntaxMigration migration, final Consumer<String> warnings) {
+        final Optional<String> kept = legacySyntax
+                .value(assignment)
+                .filter(legacy -> !legacy.equals(assignment.value()))
+                .filter(legacy -> migration != null && migration.keeps(assignment, legacy));
+        if (kept.isPresent()) {
+            warnings.accept(place(assignment) + "the value is still read as earlier versions read it, so "
+                    + SyntaxMigration.describe(assignment, kept.get())
+                    + ". A new deployment should set SETTINGS_SYNTAX=compose. To migrate an existing one, see"
+                    + " 'exchange manual configuration#migrating-a-file'");
+            return kept.get();
+        }
+        final Defect defect = assignment.defect();
+        if (defect != null) {
+            if (defect.isFatal() && (migration == null || !legacySyntax.ignores(assignment))) {
+                throw new UserError(place(assignment) + defect.message());
+            }
+            warnings.accept(place(assignment) + defect.message());
+        }
+        return assignment.value();
+    }
+
+    private String unknown(final Assignment assignment) {
+        final String name = assignment.name();
+        final Optional<String> closest = SettingNames.closest(name);
+        final boolean isPrintable = closest.isPresent()
+                || assignment.value() != null && PRINTABLE_NAME.matcher(name).matches();
+        return path + " sets " + (isPrintable ? name + ", which" : "a name that") + " is not a setting (line "
+                + assignment.line() + ")"
+                + closest.map(known -> ": did you mean " + known + "?").orElse("");
+    }
+
+    private String place(final Assignment assignment) {
+        final String name = SettingNames.ALL.contains(assignment.name()) ? assignment.name() + ": " : "";
+        return path + ", line " + assignment.line() + ": " + name;
+    }
+}

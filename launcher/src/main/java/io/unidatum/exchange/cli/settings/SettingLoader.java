@@ -1,0 +1,146 @@
+package io.unidatum.exchange.cli.settings;
+
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.envfile.LegacySyntax;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Merges the environment, a host's own files and the settings file, in that order of precedence. */
+final class SettingLoader {
+    /**
+     * Names the files, separated by colons, from which systemd or a script has filled the environment. They are read
+     * again here, because systemd has a syntax of its own and knows no setting's name.
+     */
+    static final String HOST_FILES = "EXCHANGE_HOST_FILES";
+
+    private static final String DATA_DIR_OPTION = "--data-dir";
+
+    private final Map<String, String> environment;
+    private final List<SettingFile> hostFiles;
+    private final Map<String, SettingSource.Value> values = new HashMap<>();
+    private final List<String> warnings = new ArrayList<>();
+    private SettingFile file;
+
+    SettingLoader(final Map<String, String> environment) {
+        this.environment = environment;
+        hostFiles = Stream.of(environment.getOrDefault(HOST_FILES, "").split(":"))
+                .map(SettingLoader::path)
+                .filter(path -> Files.isRegularFile(path) && Files.isReadable(path))
+                .map(path -> new SettingFile(path, LegacySyntax.SYSTEMD, environment))
+                .toList();
+    }
+
+    /** The files say where the deployment is, and that decides how they are read, so they are merged repeatedly. */
+    SettingSource load(final List<String> args) {
+        final SyntaxMigration provisional = new SyntaxMigration(Path.of("data"));
+        merge(provisional);
+        final Optional<String> named = find(SettingSource.FILE_VARIABLE);
+        final Path path = path(named.orElse(SettingSource.DEFAULT_FILE)).toAbsolutePath();
+        if (Files.exists(path)) {
+            file = new SettingFile(path, LegacySyntax.DOTENV, environment);
+            merge(provisional);
+        } else if (named.isPresent()) {
+            throw new UserError(SettingSource.FILE_VARIABLE + "=" + named.get() + ": there is no such file");
+        }
+        final boolean isMarked =
+                SyntaxMigration.isMarkedAsNew(createdFolder(args).orElse(dataDir(args)));
+        final boolean isNew = createsDeployment(args);
+        final boolean isMigrated = isDeclared() || isMarked || isNew;
+        merge(isMigrated ? null : new SyntaxMigration(dataDir(args)));
+        return new SettingSource(values, path.toString(), dataDir(args), isNew, warnings, Map.of());
+    }
+
+    static Path path(final String text) {
+        try {
+            return Path.of(text.strip());
+        } catch (final InvalidPathException ex) {
+            throw new UserError("a path in the settings has characters that this locale lacks: set LANG=C.UTF-8");
+        }
+    }
+
+    private void merge(final SyntaxMigration migration) {
+        values.clear();
+        warnings.clear();
+        final Map<String, SettingSource.Value> ofHost = new HashMap<>();
+        hostFiles.forEach(each -> put(ofHost, each, migration));
+        ofHost.forEach(this::checkExported);
+        if (file != null) {
+            put(values, file, migration);
+        }
+        environment.forEach((name, text) -> {
+            if (!ofHost.containsKey(name) || hostFiles.stream().noneMatch(each -> each.explains(name, text))) {
+                ofHost.put(name, new SettingSource.Value(text, SettingSource.IN_ENVIRONMENT));
+            }
+        });
+        ofHost.values().removeIf(value -> value.text().isBlank());
+        values.values().removeIf(value -> value.text().isBlank());
+        values.putAll(ofHost);
+    }
+
+    private void put(
+            final Map<String, SettingSource.Value> target, final SettingFile from, final SyntaxMigration migration) {
+        from.values(migration, warnings::add)
+                .forEach((name, text) -> target.put(name, new SettingSource.Value(text, "in " + from.path())));
+    }
+
+    private void checkExported(final String name, final SettingSource.Value value) {
+        if (SettingNames.isReadByOthers(name) && !value.text().equals(environment.get(name))) {
+            warnings.add(name + " " + value.origin() + " takes effect only through the environment, where it differs:"
+                    + " write it as " + name + "='value', without export or a comment");
+        }
+    }
+
+    private boolean isDeclared() {
+        final Optional<String> syntax = find(SyntaxMigration.SETTING);
+        if (syntax.isPresent() && !syntax.get().equalsIgnoreCase(SyntaxMigration.COMPOSE)) {
+            throw new UserError(SyntaxMigration.SETTING + " must be " + SyntaxMigration.COMPOSE + ", or not be set");
+        }
+        return syntax.isPresent();
+    }
+
+    /** The folder must be unused in both readings of its name. */
+    private boolean createsDeployment(final List<String> args) {
+        if (createdFolder(args).filter(SyntaxMigration::isUnused).isEmpty()) {
+            return false;
+        }
+        merge(null);
+        return createdFolder(args).filter(SyntaxMigration::isUnused).isPresent();
+    }
+
+    /** The folder of a command that creates a whole deployment, unless there is one already. */
+    private Optional<Path> createdFolder(final List<String> args) {
+        return switch (args.isEmpty() ? "" : args.get(0)) {
+            case "run" -> Optional.of(dataDir(args));
+            case "secrets" ->
+                args.stream()
+                        .skip(1)
+                        .filter(arg -> !arg.startsWith("-"))
+                        .findFirst()
+                        .map(SettingLoader::path);
+            default -> Optional.empty();
+        };
+    }
+
+    private Path dataDir(final List<String> args) {
+        String folder = find("DATA_DIR").orElse("./data");
+        for (int i = 0; i < args.size(); i++) {
+            if (args.get(i).startsWith(DATA_DIR_OPTION + "=")) {
+                folder = args.get(i).substring(DATA_DIR_OPTION.length() + 1);
+            } else if (args.get(i).equals(DATA_DIR_OPTION) && i + 1 < args.size()) {
+                folder = args.get(i + 1);
+            }
+        }
+        return path(folder).toAbsolutePath().normalize();
+    }
+
+    private Optional<String> find(final String name) {
+        return Optional.ofNullable(values.get(name)).map(value -> value.text().strip());
+    }
+}

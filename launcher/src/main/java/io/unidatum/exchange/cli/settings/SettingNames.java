@@ -1,0 +1,76 @@
+package io.unidatum.exchange.cli.settings;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The names of all settings. They are listed in a resource, because to collect them from every command would slow down
+ * each start, and production lacks the development commands. A test keeps the list complete.
+ */
+final class SettingNames {
+    static final List<String> ALL =
+            SettingTable.resource("setting-names.txt").lines().toList();
+
+    private static final Pattern SECRET =
+            Pattern.compile(".*_(PASSWORD|SECRET|ACCESS_KEY)|MAIL_SERVER|BACKUP_REPOSITORY");
+    private static final Pattern PATH = Pattern.compile(".*_(FILE|DIR|FOLDER)|ANVIL|PROCESS_WRAPPER");
+
+    /** Variables of Compose, Java, restic and its stores, and PostgreSQL's programs. */
+    private static final Pattern FOREIGN = Pattern.compile(
+            "(COMPOSE|DOCKER|JAVA|MALLOC|RESTIC|RCLONE|AWS|AZURE|B2|GOOGLE|OS|LC)_\\w+|PG[A-Z]+|TZ|LANG|TMPDIR|PATH");
+
+    private static final int SHORT_NAME = 12;
+
+    private SettingNames() {}
+
+    static boolean isKnown(final String name) {
+        return ALL.contains(name) || FOREIGN.matcher(name).matches();
+    }
+
+    /** Whether the launcher script or a program that a process starts reads the variable, from the environment. */
+    static boolean isReadByOthers(final String name) {
+        return name.equals("JVM_PROFILE")
+                || name.equals("EXCHANGE_JAVA_OPTS")
+                || FOREIGN.matcher(name).matches();
+    }
+
+    static boolean isSecret(final String name) {
+        return SECRET.matcher(name).matches();
+    }
+
+    static boolean isPath(final String name) {
+        return PATH.matcher(name).matches();
+    }
+
+    /** The setting of which a name is probably a misspelling. */
+    static Optional<String> closest(final String name) {
+        final String normal = name.toUpperCase(Locale.ROOT).replace('-', '_').replace('.', '_');
+        final int limit = name.length() < SHORT_NAME ? 1 : 2;
+        return ALL.stream()
+                .filter(known -> Math.abs(known.length() - normal.length()) <= limit)
+                .filter(known -> distance(known, normal) <= limit)
+                .min(Comparator.comparingInt(known -> distance(known, normal)));
+    }
+
+    /** The number of insertions, deletions, substitutions and transpositions that turn one text into the other. */
+    private static int distance(final String a, final String b) {
+        final int[][] edits = new int[a.length() + 1][b.length() + 1];
+        for (int i = 0; i <= a.length(); i++) {
+            for (int j = 0; j <= b.length(); j++) {
+                if (i == 0 || j == 0) {
+                    edits[i][j] = i + j;
+                    continue;
+                }
+                final int substituted = edits[i - 1][j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
+                edits[i][j] = Math.min(substituted, 1 + Math.min(edits[i - 1][j], edits[i][j - 1]));
+                if (i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1)) {
+                    edits[i][j] = Math.min(edits[i][j], edits[i - 2][j - 2] + 1);
+                }
+            }
+        }
+        return edits[a.length()][b.length()];
+    }
+}

@@ -1,0 +1,90 @@
+package io.unidatum.exchange.cli.settings;
+
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.envfile.Assignment;
+import io.unidatum.exchange.cli.envfile.Defect;
+import io.unidatum.exchange.runtime.DurableFiles;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Decides where a line keeps the value that earlier versions read. A database's password, the secrets of all API keys
+ * and the place of the data can depend on it.
+ *
+ * <p>A deployment counts as existing unless it is known to be new. Some processes store nothing, and a replaced host
+ * must read a shared secret as the other hosts do, so an empty folder alone proves nothing.
+ */
+public final class SyntaxMigration {
+    /** The setting by which an operator declares that the files are migrated. */
+    static final String SETTING = "SETTINGS_SYNTAX";
+
+    static final String COMPOSE = "compose";
+
+    private static final String MARKER = ".settings-syntax";
+
+    private final Path dataDir;
+
+    /** Paths that begin with DATA_DIR are looked up in this folder. */
+    SyntaxMigration(final Path dataDir) {
+        this.dataDir = dataDir;
+    }
+
+    /** Records that the deployment in a folder has had Compose's syntax from its beginning. */
+    public static void markAsNew(final Path folder) {
+        try {
+            DurableFiles.replace(folder.resolve(MARKER), (COMPOSE + "\n").getBytes(StandardCharsets.UTF_8));
+        } catch (final IOException ex) {
+            throw new UserError("the file " + folder.resolve(MARKER) + " cannot be written");
+        }
+    }
+
+    static boolean isMarkedAsNew(final Path folder) {
+        return Files.exists(folder.resolve(MARKER));
+    }
+
+    static boolean isUnused(final Path folder) {
+        final String[] entries = folder.toFile().list();
+        return entries == null ? Files.notExists(folder) : entries.length == 0;
+    }
+
+    /** Whether a statement keeps its legacy value, which differs from its value in Compose's syntax. */
+    boolean keeps(final Assignment assignment, final String legacy) {
+        final String name = assignment.name();
+        final String value = assignment.value();
+        if (value != null && name.equals("DATA_DIR") && isMarkedAsNew(SettingLoader.path(value))) {
+            return false;
+        }
+        if (value == null || assignment.defect() == Defect.UNSET_VARIABLE) {
+            return true;
+        }
+        if (SettingNames.isSecret(name)) {
+            // No process has ever started with quotes around its mail server.
+            return !name.equals("MAIL_SERVER") || !legacy.startsWith("'");
+        }
+        if (SettingNames.isPath(name)) {
+            return legacy.isBlank() ? !mayExist(value) : mayExist(legacy);
+        }
+        final boolean mayHaveHash =
+                name.equals("BRAND_NAME") || name.equals("BRAND_LINKS") || name.endsWith("_COLOUR") && legacy.isEmpty();
+        return !mayHaveHash && value.startsWith(legacy + "#");
+    }
+
+    /** Describes a legacy value without revealing it. */
+    static String describe(final Assignment assignment, final String legacy) {
+        if (legacy.startsWith("'")) {
+            return "its single quotes are part of it";
+        }
+        if (assignment.text().contains(legacy + "#")) {
+            return "it ends before the #";
+        }
+        return "its quotes, dollar signs, backslashes or comment are not read by Compose's rules";
+    }
+
+    private boolean mayExist(final String path) {
+        final Path file = DataSettings.resolve(dataDir, SettingLoader.path(path));
+        // Only a misreading creates a folder that begins with a quote. A vault keeps further files in it.
+        return !Files.notExists(path.startsWith("'") && path.contains("/") ? file.getParent() : file);
+    }
+}

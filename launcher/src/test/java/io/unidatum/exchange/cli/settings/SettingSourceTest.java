@@ -1,0 +1,154 @@
+package io.unidatum.exchange.cli.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.unidatum.exchange.cli.ExchangeCommand;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SettingSourceTest {
+    private static final String PASSWORD = "POSTGRES_PASSWORD";
+
+    private final Map<String, String> environment = new HashMap<>();
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            hush#cd      | hush       | hush#cd
+            'hush cd'    | 'hush cd'  | hush cd
+            hush$$cd     | hush$$cd   | hush$cd
+            "hush\\\\cd" | hush\\\\cd | hush\\cd
+            """)
+    void shouldKeepAMisreadSecretUntilItIsMigrated(final String text, final String legacy, final String correct)
+            throws IOException {
+        final String line = PASSWORD + "=" + text + "\n";
+
+        final SettingSource existing = load(line + "export BRAND_NAME='My Exchange'");
+        assertThat(existing.find(PASSWORD)).contains(legacy);
+        assertThat(existing.find("BRAND_NAME")).contains("My Exchange");
+        assertThat(existing.warnings())
+                .singleElement()
+                .asString()
+                .contains("line 1: " + PASSWORD)
+                .doesNotContain("hush");
+
+        final SettingSource migrated = load(line + "SETTINGS_SYNTAX=compose");
+        assertThat(migrated.find(PASSWORD)).contains(correct);
+        assertThat(migrated.warnings()).isEmpty();
+    }
+
+    @Test
+    void shouldReadSecretsCorrectlyOnlyInAFolderThatThisVersionCreates() throws IOException {
+        final String line = PASSWORD + "=ab#cd";
+        final Path old = Files.createDirectories(folder.resolve("old/secrets")).getParent();
+        assertThat(load(line, "run", "--data-dir", old.toString()).find(PASSWORD))
+                .contains("ab");
+        assertThat(load(line, "run").find(PASSWORD)).contains("ab#cd");
+
+        final Path fresh = folder.resolve("data");
+        for (int run = 0; run < 2; run++) {
+            assertThat(ExchangeCommand.execute(environment, "secrets", fresh.toString()))
+                    .isZero();
+        }
+
+        assertThat(fresh.resolve("postgres/postgres.password")).hasContent("ab#cd");
+        assertThat(load(line, "ledger").find(PASSWORD)).contains("ab#cd");
+    }
+
+    @Test
+    void shouldKeepAMisreadPathOnlyWhileItExists() throws IOException {
+        final String lines = "CLUSTER_DIR=DATA_DIR/node#1\nBACKUP_FOLDER='/srv/my backups'";
+        assertThat(load(lines).find("CLUSTER_DIR")).contains("DATA_DIR/node#1");
+        Files.createDirectories(folder.resolve("data/node"));
+
+        final SettingSource source = load(lines);
+
+        assertThat(source.find("CLUSTER_DIR")).contains("DATA_DIR/node");
+        assertThat(source.find("BACKUP_FOLDER")).contains("/srv/my backups");
+        assertThat(source.warnings()).singleElement().asString().contains("CLUSTER_DIR", "ends before the #");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            BRAND_LINKS         | T=https://a.test/l#t | T=https://a.test/l#t | 0
+            BRAND_ACCENT_COLOUR | `#9099ff`            | `#9099ff`            | 0
+            BRAND_NAME          | 'My Exchange'        | My Exchange          | 0
+            BRAND_NAME          | Ca$h                 | Ca$h                 | 1
+            REST_PORT           | 8001#note            | 8001                 | 1
+            API_MASTER_SECRET   | 'it'"'"'s'           | 'it'"'"'s'           | 1
+            """)
+    void shouldCorrectOtherValuesButKeepLinesThatWorked(
+            final String name, final String text, final String value, final int warnings) throws IOException {
+        final SettingSource source = load(name + "=" + text);
+
+        assertThat(source.find(name)).contains(value);
+        assertThat(source.warnings()).hasSize(warnings);
+    }
+
+    @Test
+    void shouldReadAHostsOwnFileAgainAfterSystemd() throws IOException {
+        final Path own = Files.writeString(folder.resolve("own.env"), """
+                REST_PORT=8001 # a note
+                export WS_PORT=8002
+                FIX_PORT=8003
+                POSTGRES_PASSWORD=a\\b #c
+                WITHDRAWAL_CHECKS=on
+                """);
+        environment.put("EXCHANGE_HOST_FILES", own + ":" + folder.resolve("absent.env"));
+        environment.putAll(Map.of("REST_PORT", "8001 # a note", "FIX_PORT", "9003", PASSWORD, "ab #c"));
+
+        final SettingSource source = load("WS_PORT=1");
+
+        assertThat(Stream.of("REST_PORT", "WS_PORT", "FIX_PORT", PASSWORD).flatMap(name -> source.find(name).stream()))
+                .containsExactly("8001", "8002", "9003", "ab #c");
+        assertThat(source.warnings()).hasSize(2).last().asString().contains("WITHDRAWAL_CHECKS");
+        assertThat(load("SETTINGS_SYNTAX=compose").find(PASSWORD)).contains("a\\b");
+    }
+
+    @Test
+    void shouldWarnOfUnknownNamesWithoutPrintingAPastedSecret() throws IOException {
+        environment.putAll(Map.of("CHEK_URL", "x", "SSH_CLIENT", "x"));
+        final Path file = folder.resolve("settings");
+
+        assertThat(load("file_sync_level=1\naHVzaA==\nDISK=/srv\nBRAND_NAME=$DISK\nBRAND_NAME=x")
+                        .warnings())
+                .containsExactly(
+                        file + " sets file_sync_level, which is not a setting (line 1): did you mean FILE_SYNC_LEVEL?",
+                        file + " sets a name that is not a setting (line 2)",
+                        file + ", line 5: BRAND_NAME: this replaces the value of an earlier line",
+                        "the environment sets CHEK_URL, which is not a setting: did you mean CHECK_URL?");
+    }
+
+    @Test
+    void shouldGiveTheLineAndCauseOfAnErrorButNotItsValue() throws IOException {
+        final Path file = folder.resolve("settings");
+        assertThatThrownBy(() -> load("\nPOSTGRES_PASSWORD=\"hush"))
+                .hasMessage(file + ", line 2: POSTGRES_PASSWORD: the closing quote is missing");
+        assertThatThrownBy(() -> load("set POSTGRES_PASSWORD=hush"))
+                .hasMessageContaining("line 1")
+                .hasMessageNotContaining("hush");
+        Files.writeString(file, "# Börse\nBRAND_NAME=Börse", StandardCharsets.ISO_8859_1);
+        assertThatThrownBy(() -> SettingSource.load(environment))
+                .hasMessageContaining("line 2: BRAND_NAME: the text is not UTF-8");
+    }
+
+    private SettingSource load(final String text, final String... args) throws IOException {
+        environment.put(
+                "EXCHANGE_ENV_FILE",
+                Files.writeString(folder.resolve("settings"), text).toString());
+        environment.put("DATA_DIR", folder.resolve("data").toString());
+        return SettingSource.load(environment, args);
+    }
+}
