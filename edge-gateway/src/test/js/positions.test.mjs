@@ -46,7 +46,7 @@ test('coins that have left the account are no position', () => {
 
 test('with fills missing, the net position counts, but not below zero', () => {
   assert.equal(shown('7', '9', ['buy', '1', '90']), '7 for 700, realised -3');
-  assert.equal(shown('-7', '9'), '0 for 0, realised -3');
+  assert.equal(shown('-7', '9'), '');
 });
 
 test('markets with one base asset share its balance', () => {

@@ -1,7 +1,7 @@
 // Positions as a spot trader understands them: coins that were bought here and are still in the account.
 // The API's position is purchases minus sales, which selling a deposit makes negative and a withdrawal does not reduce.
 
-import { ONE, larger, smaller, times, units } from './decimal.js';
+import { ONE, smaller, times, units } from './decimal.js';
 
 /** @typedef {import('./types.js').Fill} Fill */
 
@@ -23,14 +23,16 @@ import { ONE, larger, smaller, times, units } from './decimal.js';
  */
 export function positionOf(net, fills) {
   const { symbol } = net;
+  const none = { symbol, quantity: 0n, cost: 0n, realised: 0n };
   const own = fills.filter((fill) => fill.symbol === symbol);
   const traded = own.reduce((sum, { side, quantity }) => sum + (side === 'buy' ? 1n : -1n) * units(quantity), 0n);
   if (own.length > 0 && traded === units(net.quantity)) {
     own.sort((a, b) => Number(BigInt(a.trade_id) - BigInt(b.trade_id)));
-    return own.reduce(afterFill, { symbol, quantity: 0n, cost: 0n, realised: 0n });
+    return own.reduce(afterFill, none);
   }
-  const quantity = larger(units(net.quantity), 0n);
-  return { symbol, quantity, cost: quantity > 0n ? units(net.cost) : 0n, realised: units(net.realised_pnl) };
+  const quantity = units(net.quantity);
+  // The profit of a negative position counts purchases as the repayment of a debt.
+  return quantity < 0n ? none : { symbol, quantity, cost: units(net.cost), realised: units(net.realised_pnl) };
 }
 
 /**

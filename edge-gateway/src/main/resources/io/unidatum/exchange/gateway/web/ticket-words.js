@@ -79,6 +79,10 @@ export const reasonOf = (order) => REASONS[order.cancel_reason] ?? String(order.
 /** What became of an order that was just placed: in words, and whether that is a success. */
 export function outcome(order, terms) {
   const isOver = order.status === 'cancelled' || order.status === 'expired';
+  if (order.triggered_at && !order.price && !isOver && order.status !== 'filled') {
+    // It waits outside the book; the bell says for what quantity.
+    return [t`${typeName(order)} triggered at ${show(order.stop_price)}.`, 'warn'];
+  }
   if (units(order.filled_quantity) > 0n) {
     const rest = isOver ? t`The rest was cancelled: ${reasonOf(order)}.`
       : order.status === 'partially_filled' ? t`${show(order.remaining_quantity)} remain in the book.` : '';

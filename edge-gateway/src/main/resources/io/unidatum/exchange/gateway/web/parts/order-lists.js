@@ -68,7 +68,8 @@ export class OrderLists extends Part {
     this.all.hidden = chosen !== 'open' || !open.some((order) => order.symbol === market.symbol);
     write(this.all, t`Cancel all in ${market.symbol}`);
     this.orders.show(open.sort(newestFirst), nothing(t`No open orders. Click a price in the chart or the order book to place one.`));
-    this.positions.show(this.holdings.positions, nothing(t`No positions yet.`));
+    const shownMarketFirst = (a, b) => (b.symbol === market.symbol) - (a.symbol === market.symbol);
+    this.positions.show(this.holdings.positions.sort(shownMarketFirst), nothing(t`No positions yet.`));
   }
 
   canChange(order) {
