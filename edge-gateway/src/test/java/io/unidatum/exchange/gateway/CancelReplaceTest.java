@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** The spot API's cancelReplace. Each test has an account of its own, which begins with 100 BTC. */
 class CancelReplaceTest {
     @RegisterExtension
-    static final Sandbox SANDBOX = new Sandbox(57);
+    static final Sandbox SANDBOX = new Sandbox(83);
 
     private static final String REPLACE = "order/cancelReplace";
     private static final String STOP = "&cancelReplaceMode=STOP_ON_FAILURE";
@@ -21,7 +21,7 @@ class CancelReplaceTest {
 
     @Test
     void shouldKeepAPairIfTheReplacementCannotBePaidFor() {
-        assertPairOutlivesUnfundedReplacement(trader(57001), "BTC57USD");
+        assertPairOutlivesUnfundedReplacement(trader(83001), "BTC83USD");
     }
 
     static void assertPairOutlivesUnfundedReplacement(final SpotApiClient trader, final String symbol) {
@@ -42,7 +42,7 @@ class CancelReplaceTest {
 
     @Test
     void shouldReportBothOrdersOfOneNameAlsoToARetry() {
-        final SpotApiClient trader = trader(57002);
+        final SpotApiClient trader = trader(83002);
         final JsonNode old =
                 trader.send("POST", "order", bid(10) + "&newClientOrderId=a").json();
 
@@ -58,7 +58,7 @@ class CancelReplaceTest {
 
     @Test
     void shouldMoveAnOrderBackToAPriceThatItHad() {
-        final SpotApiClient trader = trader(57003);
+        final SpotApiClient trader = trader(83003);
         trader.send("POST", "order", bid(10) + "&newClientOrderId=a");
         trader.send("POST", REPLACE, bid(11) + STOP + SAME_NAME);
         trader.send("POST", REPLACE, bid(12) + STOP + SAME_NAME);
@@ -72,7 +72,7 @@ class CancelReplaceTest {
 
     @Test
     void shouldPlaceOnceWithoutACancelIfThatIsAllowed() {
-        final SpotApiClient trader = trader(57004);
+        final SpotApiClient trader = trader(83004);
 
         final Answer first = trader.send("POST", REPLACE, bid(10) + ALLOW + SAME_NAME);
         final long placedMs = first.json().findValue("transactTime").asLong();
@@ -86,7 +86,7 @@ class CancelReplaceTest {
 
     @Test
     void shouldObeyCancelRestrictions() {
-        final SpotApiClient trader = trader(57005);
+        final SpotApiClient trader = trader(83005);
         trader.send("POST", "order", bid(10) + "&newClientOrderId=a");
         final String only = bid(11) + STOP + SAME_NAME + "&cancelRestrictions=ONLY_";
 
@@ -104,7 +104,7 @@ class CancelReplaceTest {
             ctx.nanoClock = () -> 0;
         });
         final SpotApiClient trader =
-                new SpotApiClient(gateway.restPort(), SANDBOX.exchange().createApiKey(57006, true, true));
+                new SpotApiClient(gateway.restPort(), SANDBOX.exchange().createApiKey(83006, true, true));
         assertThat(trader.send("POST", "order/test", bid(10)).status()).isEqualTo(200);
         assertThat(trader.send("POST", "order/test", bid(10)).status()).isEqualTo(429);
         trader.send("POST", "order", bid(10) + "&newClientOrderId=a");
@@ -123,11 +123,11 @@ class CancelReplaceTest {
     }
 
     private static String bid(final int price) {
-        return "symbol=DEC57USD&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=" + price;
+        return "symbol=DEC83USD&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=" + price;
     }
 
     private static JsonNode open(final SpotApiClient trader) {
-        return trader.send("GET", "openOrders", "symbol=DEC57USD").json();
+        return trader.send("GET", "openOrders", "symbol=DEC83USD").json();
     }
 
     private static String results(final Answer answer) {

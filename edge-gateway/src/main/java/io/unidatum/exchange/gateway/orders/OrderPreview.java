@@ -13,6 +13,7 @@ import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.OrderTerms;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
+import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 import java.math.BigInteger;
@@ -82,7 +83,7 @@ final class OrderPreview {
             return PreviewFill.none(verdict.quantity(), true);
         }
         return new PreviewBook(view, instrument, order.side(), account.master().account(), verdict.price(), lots)
-                .match(lots, order.prevention(), order.timeInForce() == TimeInForce.FOK);
+                .match(lots, prevention(), order.timeInForce() == TimeInForce.FOK);
     }
 
     private long reducible() {
@@ -91,7 +92,7 @@ final class OrderPreview {
     }
 
     private boolean isTriggered() {
-        final boolean isLetIn = view.encodingVersion() >= EncodingVersions.LASTING_STOPS
+        final boolean isLetIn = hasLastingStops()
                 ? instrument.status() == InstrumentStatus.OPEN
                 : OrderTypes.letsTriggeredIn(instrument.status());
         return isLetIn && hasReached(order, verdict.stopPrice(), instrument.lastPrice());
@@ -115,13 +116,32 @@ final class OrderPreview {
     }
 
     private String status(final PreviewFill fill) {
-        if (fill.isCancelled() || fill.left() != 0 && !waits && !mayRest) {
+        if (fill.isCancelled() || fill.left() != 0 && !staysOpen(fill)) {
             return "cancelled";
         }
         if (fill.left() == 0) {
             return "filled";
         }
         return fill.quantity() == 0 ? "new" : "partially_filled";
+    }
+
+    /** Whether the part of the order that does not trade at once stays open. */
+    private boolean staysOpen(final PreviewFill fill) {
+        if (fill.meetsCollar()) {
+            return isConditional && hasLastingStops();
+        }
+        return waits || mayRest || order.exitOptions().persistent();
+    }
+
+    private SelfTradePrevention prevention() {
+        return order.prevention() == SelfTradePrevention.NULL_VAL
+                        && order.exitOptions().persistent()
+                ? SelfTradePrevention.CANCEL_OLDEST
+                : order.prevention();
+    }
+
+    private boolean hasLastingStops() {
+        return view.encodingVersion() >= EncodingVersions.LASTING_STOPS;
     }
 
     /** Rounded down. */

@@ -77,7 +77,8 @@ final class PreviewBook implements MatchListener<BookOrder> {
                 filledLots * instrument.lotSize(),
                 notional,
                 taker.leaves() * instrument.lotSize(),
-                placement == Placement.SELF_TRADE || isStopped);
+                placement == Placement.SELF_TRADE,
+                isStopped);
     }
 
     /** The worst price, or the one at which trading halts if that comes first. */

@@ -4,11 +4,11 @@ import io.unidatum.exchange.protocol.Decimal8;
 import java.math.BigInteger;
 
 /** What an order would trade at once, and what would be left of it. Units of 10<sup>-8</sup>. */
-record PreviewFill(long quantity, BigInteger notional, long left, boolean isCancelled) {
+record PreviewFill(long quantity, BigInteger notional, long left, boolean isCancelled, boolean meetsCollar) {
     private static final BigInteger ONE = BigInteger.TEN.pow(Decimal8.DECIMALS);
 
     static PreviewFill none(final long quantity, final boolean isCancelled) {
-        return new PreviewFill(0, BigInteger.ZERO, quantity, isCancelled);
+        return new PreviewFill(0, BigInteger.ZERO, quantity, isCancelled, false);
     }
 
     /** Quote asset that a quantity is worth at a price. */

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.client.OrderVerdict;
 import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.protocol.ExitOptions;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.protocol.SpecialTerms;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
@@ -73,6 +75,27 @@ class OrderPreviewTest {
                 .contains("new", "partially_filled", "filled", "cancelled", "POST_ONLY_WOULD_TAKE")
                 .contains("UNSUPPORTED", "INVALID_DISPLAY_QUANTITY", "INVALID_EXPIRE_TIME")
                 .contains("ACCOUNT_QUANTITY_LIMIT", "ACCOUNT_NOTIONAL_LIMIT", "POSITION_LIMIT");
+    }
+
+    /** A sale with a stop at the last price of 100 meets one bid, of a stranger or of its own account. */
+    @ParameterizedTest
+    @CsvSource({"false, 80, false, cancelled", "true, 80, false, new", "true, 99, true, new", "false, 93, false, new"})
+    void shouldSayWhetherATriggeredStopStaysOpen(
+            final boolean persistent, final long bid, final boolean isOwnBid, final String status) {
+        final PreviewMarket market = new PreviewMarket(2);
+        market.switchOn(EncodingVersions.LASTING_STOPS);
+        market.collar(50_000);
+        market.submit(FIRST_ACCOUNT, limit(Side.BUY, SpecialTerms.NONE));
+        market.submit(FIRST_ACCOUNT + 1, limit(Side.SELL, SpecialTerms.NONE));
+        market.submit(
+                isOwnBid ? FIRST_ACCOUNT : FIRST_ACCOUNT + 1,
+                plain(Side.BUY, OrderType.LIMIT, bid * ONE, SpecialTerms.NONE));
+        final NewOrderRequest stop = plain(Side.SELL, OrderType.STOP, 0, SpecialTerms.NONE.withStopPrice(100 * ONE))
+                .with(new ExitOptions(persistent, false));
+
+        assertThat(trial(market, FIRST_ACCOUNT, stop, false))
+                .startsWith(status)
+                .isEqualTo(market.place(FIRST_ACCOUNT, stop));
     }
 
     @Test
@@ -177,15 +200,20 @@ class OrderPreviewTest {
     }
 
     private static NewOrderRequest limit(final Side side, final SpecialTerms terms) {
+        return plain(side, OrderType.LIMIT, 100 * ONE, terms);
+    }
+
+    private static NewOrderRequest plain(
+            final Side side, final OrderType type, final long price, final SpecialTerms terms) {
         return new NewOrderRequest(
                 PreviewMarket.INSTRUMENT,
                 side,
-                OrderType.LIMIT,
+                type,
                 TimeInForce.GTC,
-                SelfTradePrevention.CANCEL_NEWEST,
+                SelfTradePrevention.NULL_VAL,
                 false,
                 false,
-                100 * ONE,
+                price,
                 10 * ONE,
                 terms,
                 "");

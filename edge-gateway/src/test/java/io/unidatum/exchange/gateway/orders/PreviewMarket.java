@@ -11,6 +11,7 @@ import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.auth.Caller;
 import io.unidatum.exchange.gateway.view.Instrument;
 import io.unidatum.exchange.node.TestCommands;
+import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
@@ -97,6 +98,17 @@ public final class PreviewMarket {
         send(operator, TestCommands.setInstrumentStatus(1, status));
     }
 
+    /** Halts trading beyond this distance from the last price, in parts per million. */
+    void collar(final int collar) {
+        final CommandEncoder command = new CommandEncoder().newRequestId().validUntil(timeNs);
+        command.setInstrumentRules()
+                .instrumentId(1)
+                .maxOrderQuantity(1_000_000 * ONE)
+                .protectionBand(100_000)
+                .collar(collar);
+        machine.onCommand(timeNs, operator, command.buffer(), 0, command.length());
+    }
+
     /** Limits an account in all markets; 0 is no limit. */
     void limit(final long account, final long maxQuantity, final long maxNotional, final long maxPosition) {
         send(operator, TestCommands.accountLimits(account, maxQuantity, maxNotional, maxPosition));
@@ -143,6 +155,7 @@ public final class PreviewMarket {
                     .trailingRate(order.terms().trailingRate());
         }
         encoder.flags().reduceOnly(order.reduceOnly()).postOnly(order.postOnly());
+        order.exitOptions().encode(encoder.flags());
         return send(gateway, command);
     }
 
