@@ -10,7 +10,6 @@ import io.unidatum.exchange.sbe.order.MassCancelDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
 import io.unidatum.exchange.sbe.order.TestOrderDecoder;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
@@ -27,6 +26,7 @@ import org.agrona.DirectBuffer;
  */
 public final class ExchangeStateMachine {
     private static final long NO_SESSION = -1;
+    private static final long NANOS_PER_MICRO = 1_000;
 
     private final Command command = new Command();
     private final Outcome outcome = new Outcome();
@@ -277,7 +277,7 @@ public final class ExchangeStateMachine {
         }
         final long now = Math.max(state.time, timestampNs);
         command.clear(now);
-        framer.skipTo(TimeUnit.NANOSECONDS.toMicros(now));
+        framer.skipTo(now / NANOS_PER_MICRO);
         framer.begin(now, state.encodingVersion);
         stateHashRecorder.onCommand(command, outcome);
         framer.end();
