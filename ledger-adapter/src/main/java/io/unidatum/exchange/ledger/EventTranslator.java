@@ -242,7 +242,7 @@ final class EventTranslator implements EventListener {
 
     @Override
     public void onOrderRested(final OrderRestedDecoder event) {
-        batch.orders.change(event.orderId()).touch(sequence, time).rest();
+        batch.orders.change(event.orderId()).touch(sequence, time).stopWaiting();
     }
 
     @Override

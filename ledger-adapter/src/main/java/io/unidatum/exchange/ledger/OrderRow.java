@@ -1,6 +1,7 @@
 package io.unidatum.exchange.ledger;
 
 import io.unidatum.exchange.protocol.OrderListing;
+import io.unidatum.exchange.sbe.common.OrderStatus;
 
 /**
  * What a batch does to one order: the whole row of an order accepted in this batch, or the difference to the row that
@@ -22,9 +23,10 @@ final class OrderRow {
     /** Whether an amendment cost it its priority, which is how an order that waits for its entry wakes up. */
     boolean isAwake;
 
-    boolean hasRested;
+    /** Whether it has rested or ended, so that it no longer waits for the order book. */
+    boolean hasStoppedWaiting;
 
-    /** Whether it was triggered or left the order book, and has not rested since. */
+    /** Whether it was triggered or left the order book, and has neither rested nor ended since. */
     boolean awaitsBook;
 
     long filledQuantity;
@@ -70,8 +72,8 @@ final class OrderRow {
         return this;
     }
 
-    void rest() {
-        hasRested = true;
+    void stopWaiting() {
+        hasStoppedWaiting = true;
         awaitsBook = false;
     }
 
@@ -96,5 +98,8 @@ final class OrderRow {
         filledNotional += fillNotional;
         fee += fillFee;
         status = statusAfter;
+        if (statusAfter == OrderStatus.FILLED.value()) {
+            stopWaiting();
+        }
     }
 }

@@ -28,12 +28,13 @@ final class OrderRows {
           status = CASE WHEN d.status = 0 THEN o.status ELSE d.status::smallint END,
           cancel_reason = CASE WHEN d.cancel_reason = 0 THEN o.cancel_reason ELSE d.cancel_reason::smallint END,
           flags = o.flags & ~d.cleared_flags::integer,
-          awaits_book = d.awaits_book = 1 OR o.awaits_book AND d.has_rested = 0,
+          awaits_book = d.awaits_book = 1 OR o.awaits_book AND d.stopped_waiting = 0,
           last_sequence = d.sequence,
           updated_at = time_of_micros(d.updated_at)
         FROM unnest(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) AS d
           (order_id, price, quantity, taken_off, reduced_quantity, stop_price, triggered_at, filled_quantity,
-           filled_notional, fee, status, cancel_reason, sequence, updated_at, cleared_flags, has_rested, awaits_book)
+           filled_notional, fee, status, cancel_reason, sequence, updated_at, cleared_flags, stopped_waiting,
+           awaits_book)
         WHERE o.order_id = d.order_id AND o.created_at >= time_of_micros(?) AND o.created_at < time_of_micros(?)
         """;
 
@@ -172,7 +173,7 @@ final class OrderRows {
                         row.lastSequence,
                         TimeUnit.NANOSECONDS.toMicros(row.updatedAtNs),
                         row.isAwake ? PENDING : 0,
-                        row.hasRested ? 1 : 0,
+                        row.hasStoppedWaiting ? 1 : 0,
                         row.awaitsBook ? 1 : 0);
     }
 
@@ -212,7 +213,7 @@ final class OrderRows {
         }
         encodeTerms(row);
         encodeList(row.list);
-        created.putBoolean(row.awaitsBook || (row.flags & PENDING) != 0 && !row.hasRested);
+        created.putBoolean(row.awaitsBook || (row.flags & PENDING) != 0 && !row.hasStoppedWaiting);
     }
 
     private void encodeList(final OrderListing list) {

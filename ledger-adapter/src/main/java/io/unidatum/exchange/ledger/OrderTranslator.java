@@ -56,6 +56,7 @@ final class OrderTranslator {
         final OrderRow row = batch.orders.change(event.orderId()).touch(sequence, time);
         row.status = event.statusRaw();
         row.cancelReason = event.reasonRaw();
+        row.stopWaiting();
         addStatusChange(batch, sequence, time, event.account(), event.orderId(), event.statusRaw());
         setHeldAsset(
                 batch,

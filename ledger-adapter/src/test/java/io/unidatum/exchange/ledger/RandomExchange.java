@@ -3,6 +3,7 @@ package io.unidatum.exchange.ledger;
 import io.unidatum.exchange.history.RandomHistory;
 import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
+import io.unidatum.exchange.sbe.common.OrderFlagsEncoder;
 import io.unidatum.exchange.sbe.common.OrderPlace;
 import io.unidatum.exchange.sbe.snapshot.BalanceStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.FirmVolumeStateDecoder;
@@ -19,6 +20,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** The real state machine under random commands, its journal in memory, and its own word on its state. */
 final class RandomExchange {
+    private static final int SNAPSHOT_ONLY_FLAGS =
+            OrderFlagsEncoder.interrupted((short) 0, true) | OrderFlagsEncoder.standby((short) 0, true);
+
     private final TestJournal journal = new TestJournal();
     private final RandomHistory history;
 
@@ -64,7 +68,8 @@ final class RandomExchange {
             return decoder.orderId() + "|" + decoder.account() + "|" + decoder.price() + "|" + decoder.quantity()
                     + "|" + (decoder.quantity() - decoder.leaves()) + "|"
                     + (decoder.makerNotional() + decoder.takerNotional()) + "|" + decoder.fee() + "|"
-                    + decoder.flags().getRaw() + "|" + decoder.displayQuantity() + "|" + decoder.expireTime() / 1_000
+                    + (decoder.flags().getRaw() & ~SNAPSHOT_ONLY_FLAGS) + "|" + decoder.displayQuantity() + "|"
+                    + decoder.expireTime() / 1_000
                     + "|" + (decoder.place() == OrderPlace.BOOK ? "book" : "trigger");
         });
     }
