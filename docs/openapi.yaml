@@ -20,6 +20,7 @@ security:
 #   x-repeatable     repeating it does no harm, although it takes no Idempotency-Key
 #   x-places-orders  new orders get a client_order_id if they have none
 #   x-not-null       query parameters that may be left out, but not passed as null: that would widen the request
+#   x-session-only   on a field: only browser sessions send it, so the SDKs leave it out
 #   x-variants       further methods with fewer parameters, none of which may be null
 paths:
   /health:
@@ -714,6 +715,8 @@ paths:
                 address: {type: string, description: "The recipient's address on the network; a payment cannot be reversed"}
                 network: {type: string, description: "Needed only for an asset that has several; GET /api/v1/market/assets names them"}
                 max_fee: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "Reject the withdrawal if its fee, in the same asset, is above this"}
+                code: {type: string, x-session-only: true, description: "For a browser session with a second factor: a code of the authenticator app, or a recovery code"}
+                passkey: {allOf: [{$ref: "#/components/schemas/Credential"}], x-session-only: true, description: "For a browser session: a passkey's signature in place of a code"}
       responses: {"201": {$ref: "#/components/responses/Withdrawal"}, default: {$ref: "#/components/responses/Error"}}
   /api/v1/account/withdrawals/{id}:
     get:
@@ -933,6 +936,7 @@ paths:
               type: object
               properties:
                 email: {type: string}
+                reset: {type: boolean, description: "Send the link only if the address already has an account"}
       responses: {"200": {$ref: "#/components/responses/Invitation"}, default: {$ref: "#/components/responses/Error"}}
 
   /api/v1/people/password:
@@ -1074,6 +1078,22 @@ paths:
                 code: {type: string}
                 present_code: {type: string}
                 passkey: {$ref: "#/components/schemas/Credential"}
+      responses: {"200": {$ref: "#/components/responses/RecoveryCodes"}, default: {$ref: "#/components/responses/Error"}}
+
+  /api/v1/people/recovery-codes:
+    post:
+      tags: [People]
+      summary: Replace all recovery codes
+      operationId: renewRecoveryCodes
+      security: [{session: [], sessionAccount: []}]
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                code: {type: string, description: "A code of the authenticator app, or a recovery code"}
+                passkey: {allOf: [{$ref: "#/components/schemas/Credential"}], description: "A passkey's signature in place of a code"}
       responses: {"200": {$ref: "#/components/responses/RecoveryCodes"}, default: {$ref: "#/components/responses/Error"}}
 
   /api/v1/people/email:
@@ -1636,7 +1656,7 @@ components:
         time: {type: string, format: date-time}
         services:
           type: object
-          description: "`trading` (orders are accepted), `market_data`, and `funds` (deposits and withdrawals)"
+          description: "`trading` (orders are accepted), `market_data`, `funds` (deposits and withdrawals) and, with user accounts, `log_in`"
           additionalProperties: {type: string, enum: [up, down]}
         history:
           type: object
@@ -1646,6 +1666,7 @@ components:
           properties:
             since: {type: string, format: date-time, nullable: true, description: Null until a whole minute is measured}
             until: {type: string, format: date-time, nullable: true}
+            log_in_since: {type: string, format: date-time, nullable: true, description: "When the history of log_in begins; null if it has none"}
             uptime_percent: {type: object, nullable: true, additionalProperties: {type: number}, description: "By service, rounded down"}
             days:
               type: array

@@ -36,20 +36,30 @@ public final class AccountsService implements AutoCloseable {
         final MarketKeys keys = new MarketKeys(database, commands, warnings);
         final Passwords passwords = new Passwords(ctx.passwordMemoryKb);
         final Devices devices = new Devices(database);
-        final SecondFactors factors = new SecondFactors(database, attempts, passwords);
+        final SecondFactors factors = new SecondFactors(database, attempts, passwords, warnings);
         final Passkeys passkeys = new Passkeys(ctx, database, warnings);
         final FactorCheck check = new FactorCheck(factors, passkeys, devices);
         final People people = new People(
-                ctx, database, attempts, commands, keys, new CustomerChecks(database, ctx.checks), devices, passwords);
+                ctx,
+                database,
+                attempts,
+                commands,
+                keys,
+                new CustomerChecks(database, ctx.checks),
+                devices,
+                passwords,
+                warnings);
         final Invitations invitations = new Invitations(ctx, database, attempts, mails);
         final Firms firms = new Firms(database, commands);
         final Closing closing = new Closing(database, commands, firms, mails);
-        support = new Support(ctx, database, attempts, warnings, keys, factors, invitations, closing, mails).start();
+        support = new Support(ctx, database, attempts, warnings, keys, factors, invitations, closing, mails)
+                .start(new WithdrawalMail(database, warnings));
         final PeopleEndpoint endpoint =
                 new Operations(ctx, invitations, people, keys, passkeys, check, devices).endpoint();
         new OwnKeys(people, firms, keys, factors, passkeys, check, support).addTo(endpoint);
         new OwnAddresses(people, new AddressBook(ctx, database, warnings), keys, check, warnings).addTo(endpoint);
         new OwnPasskeys(people, passkeys, factors, check, attempts).addTo(endpoint);
+        new WithdrawalConfirmations(database, people, check, firms).addTo(endpoint);
         try {
             server = StatusServer.launch(ctx.bindHost, ctx.port, "accounts", this::health, metrics)
                     .handle(PeopleEndpoint.PATH, endpoint);

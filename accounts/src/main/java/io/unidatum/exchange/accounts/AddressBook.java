@@ -80,19 +80,36 @@ record AddressBook(AccountsContext context, Database database, Warnings warnings
     }
 
     void remove(final Person person, final long id) {
-        final int removed = database.change(
-                "DELETE FROM withdrawal_address WHERE person_id = ? AND address_id = ?", person.id(), id);
-        if (removed == 0) {
-            throw new Refusal(404, "UNKNOWN_ADDRESS", "there is no such address in your address book");
-        }
+        database.run(connection -> {
+            final String address = Sql.find(
+                    connection,
+                    "DELETE FROM withdrawal_address WHERE person_id = ? AND address_id = ? RETURNING address",
+                    row -> row.getString(1),
+                    person.id(),
+                    id);
+            if (address == null) {
+                throw new Refusal(404, "UNKNOWN_ADDRESS", "there is no such address in your address book");
+            }
+            warnings.inform(
+                    connection, person, "Withdrawal address removed", address + " is no longer in your address book.");
+            return null;
+        });
     }
 
     /** Binds withdrawals to the book, from now on. */
     void switchOn(final Person person) {
-        database.change(
-                "INSERT INTO address_book (person_id) VALUES (?)"
-                        + " ON CONFLICT (person_id) DO UPDATE SET ends_at = NULL, stop_hash = NULL",
-                person.id());
+        database.run(connection -> {
+            final int changed = Sql.change(
+                    connection,
+                    "INSERT INTO address_book AS b (person_id) VALUES (?) ON CONFLICT (person_id)"
+                            + " DO UPDATE SET ends_at = NULL, stop_hash = NULL WHERE b.ends_at IS NOT NULL",
+                    person.id());
+            if (changed > 0) {
+                warnings.inform(
+                        connection, person, "Address book turned on", "Withdrawals can now go only to its addresses.");
+            }
+            return null;
+        });
     }
 
     /**

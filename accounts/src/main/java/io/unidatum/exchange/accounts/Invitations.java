@@ -29,13 +29,13 @@ record Invitations(AccountsContext context, Database database, Attempts attempts
      * Sends a link. The answer is the same whether somebody has this address or not. Returns the message where messages
      * are shown, else null.
      */
-    String invite(final String email, final String address) {
+    String invite(final String email, final String address, final boolean isReset) {
         attempts.take(FROM + address, MESSAGES_FROM_ONE, SPAN);
         attempts.take("mail-to " + Person.keyOf(email), MESSAGES_TO_ONE, SPAN);
         final String token = Tokens.random();
         return database.run(connection -> {
             final boolean isKnown = Person.find(connection, email) != null;
-            if (!isKnown && !context.signUpOpen) {
+            if (!isKnown && (isReset || !context.signUpOpen)) {
                 return null;
             }
             Sql.change(connection, "DELETE FROM link WHERE expires_at < now()");

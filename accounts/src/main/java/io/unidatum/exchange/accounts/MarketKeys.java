@@ -229,11 +229,18 @@ final class MarketKeys {
 
     /** Ends somebody's key by its id. */
     void end(final Person person, final long id) {
-        end(list(person).stream()
+        final Listed ended = list(person).stream()
                 .filter(key -> key.terms().id() == id)
                 .findFirst()
-                .orElseThrow(() -> new Refusal(404, "UNKNOWN_KEY", "you have no such session or key"))
-                .terms());
+                .orElseThrow(() -> new Refusal(404, "UNKNOWN_KEY", "you have no such session or key"));
+        end(ended.terms());
+        if (!ended.isSession()) {
+            final String what = "An API key was revoked: " + Warnings.quote(ended.label()) + ".";
+            database.run(connection -> {
+                warnings.inform(connection, person, "API key revoked", what);
+                return null;
+            });
+        }
     }
 
     /** Comes before all keys are ended, so that no session can move to another account and escape. */

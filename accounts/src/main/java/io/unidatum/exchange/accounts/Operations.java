@@ -22,7 +22,8 @@ record Operations(
     }
 
     private Answer invite(final Question question) {
-        return Answer.told(invitations.invite(Person.checkEmail(question.text("email")), question.address()));
+        final String email = Person.checkEmail(question.text("email"));
+        return Answer.told(invitations.invite(email, question.address(), question.flag("reset")));
     }
 
     private Answer choosePassword(final Question question) {

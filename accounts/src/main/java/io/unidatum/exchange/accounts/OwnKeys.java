@@ -31,6 +31,7 @@ record OwnKeys(
                 .with("DELETE keys", this::endKey)
                 .with("POST second-factor", this::beginSecondFactor)
                 .with("PUT second-factor", this::changeSecondFactor)
+                .with("POST recovery-codes", this::renewRecoveryCodes)
                 .with("POST email", question -> ask(question, Kind.EMAIL, Person.checkEmail(question.text("email"))))
                 .with("POST close", question -> ask(question, Kind.CLOSE, null));
     }
@@ -143,6 +144,12 @@ record OwnKeys(
         final String uri = SecondFactors.uri(person, secret);
         return Answer.of(
                 Map.of("secret", secret, "uri", uri, "qr_path", QrCodes.path(uri), "qr_size", QrCodes.size(uri)));
+    }
+
+    private Answer renewRecoveryCodes(final Question question) {
+        final Person person = people.of(question.token());
+        check.require(person, question);
+        return Answer.of(Map.of("recovery_codes", factors.renewRecoveryCodes(person)));
     }
 
     private Answer ask(final Question question, final Kind kind, final String email) {

@@ -135,11 +135,20 @@ final class Passkeys {
     }
 
     void remove(final Person person, final String id) {
-        final int removed =
-                database.change("DELETE FROM passkey WHERE person_id = ? AND passkey_id::text = ?", person.id(), id);
-        if (removed == 0) {
-            throw new Refusal(404, "UNKNOWN_PASSKEY", "you have no such passkey");
-        }
+        database.run(connection -> {
+            final String label = Sql.find(
+                    connection,
+                    "DELETE FROM passkey WHERE person_id = ? AND passkey_id::text = ? RETURNING label",
+                    row -> row.getString(1),
+                    person.id(),
+                    id);
+            if (label == null) {
+                throw new Refusal(404, "UNKNOWN_PASSKEY", "you have no such passkey");
+            }
+            warnings.inform(
+                    connection, person, "Passkey removed", "A passkey was removed: " + Warnings.quote(label) + ".");
+            return null;
+        });
     }
 
     /** Who holds the device that has signed. */

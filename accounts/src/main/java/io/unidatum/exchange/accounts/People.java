@@ -20,7 +20,8 @@ record People(
         MarketKeys keys,
         CustomerChecks checks,
         Devices devices,
-        Passwords passwords) {
+        Passwords passwords,
+        Warnings warnings) {
     private static final Logger LOGGER = LoggerFactory.getLogger(People.class);
     private static final Duration SPAN = Duration.ofMinutes(15);
     private static final int TRIES_OF_ONE = 10;
@@ -35,6 +36,7 @@ record People(
         final String email = link.email();
         final String hash = passwords.hash(password);
         final Person person = database.run(connection -> {
+            reportChange(connection, link);
             if (link.person() != 0) {
                 SupportRequests.requireFree(connection, email);
                 Sql.change(
@@ -58,6 +60,20 @@ record People(
             return person;
         }
         return openAccount(person, address);
+    }
+
+    /** Comes before the change, so that a replaced address is the one that gets the message. */
+    private void reportChange(final Connection connection, final Invitations.Link link) throws SQLException {
+        final boolean isMove = link.person() != 0;
+        final Person owner = isMove ? Person.find(connection, link.person()) : Person.find(connection, link.email());
+        if (owner == null) {
+            return;
+        }
+        if (isMove) {
+            warnings.inform(connection, owner, "E-mail address changed", "Your account now uses " + link.email() + ".");
+        } else {
+            warnings.inform(connection, owner, "Password changed", "The password of your account was changed.");
+        }
     }
 
     /** A number is used once, whatever becomes of it: what an account holds is for its first owner alone. */

@@ -18,8 +18,11 @@ final class SecondFactors {
     private final RecoveryCodes recoveryCodes;
     private final Database database;
     private final Attempts attempts;
+    private final Warnings warnings;
 
-    SecondFactors(final Database database, final Attempts attempts, final Passwords passwords) {
+    SecondFactors(
+            final Database database, final Attempts attempts, final Passwords passwords, final Warnings warnings) {
+        this.warnings = warnings;
         this.database = database;
         this.attempts = attempts;
         recoveryCodes = new RecoveryCodes(passwords);
@@ -49,6 +52,12 @@ final class SecondFactors {
                     connection,
                     "UPDATE person SET totp_secret = totp_pending, totp_pending = NULL WHERE person_id = ?",
                     person.id());
+            warnings.inform(
+                    connection,
+                    person,
+                    "Authenticator app turned on",
+                    "An authenticator app now protects your account. If you have not saved your recovery codes,"
+                            + " create new ones under Security and API keys.");
             return recoveryCodes.renew(connection, person);
         });
         attempts.forget("code " + person.id());
@@ -59,6 +68,21 @@ final class SecondFactors {
     List<String> firstRecoveryCodes(final Person person) {
         return database.run(connection ->
                 recoveryCodes.hasSome(connection, person) ? List.of() : recoveryCodes.renew(connection, person));
+    }
+
+    /** Replaces all recovery codes. The caller has checked the second factor. */
+    List<String> renewRecoveryCodes(final Person person) {
+        if (!person.hasSecondFactor()) {
+            throw new Refusal(409, "NO_SECOND_FACTOR", "set up an authenticator app or a passkey first");
+        }
+        // Each renewal costs ten password hashes.
+        attempts.take("recovery codes " + person.id(), TRIES, SPAN);
+        return database.run(connection -> {
+            // Concurrent renewals would leave two sets with different salts.
+            Sql.execute(connection, "SELECT FROM person WHERE person_id = ? FOR UPDATE", person.id());
+            warnings.inform(connection, person, "New recovery codes", "Your recovery codes were replaced.");
+            return recoveryCodes.renew(connection, person);
+        });
     }
 
     /** Whether codes of an authenticator app count. */
@@ -81,11 +105,20 @@ final class SecondFactors {
         final String subject = "code " + person.id() + (isKnownDevice ? " by known device" : "");
         attempts.take(subject, TRIES, SPAN);
         final boolean isRight = database.run(connection ->
-                isNext(connection, person, "totp_secret", code) || recoveryCodes.use(connection, person, plain(code)));
+                isNext(connection, person, "totp_secret", code) || useRecoveryCode(connection, person, code));
         if (!isRight) {
             throw wrong();
         }
         attempts.forget(subject);
+    }
+
+    private boolean useRecoveryCode(final Connection connection, final Person person, final String code)
+            throws SQLException {
+        final boolean isUsed = recoveryCodes.use(connection, person, plain(code));
+        if (isUsed) {
+            warnings.inform(connection, person, "Recovery code used", "One of your recovery codes was used.");
+        }
+        return isUsed;
     }
 
     /** Switches the app off. Recovery codes stay for as long as a passkey may get lost. */
@@ -96,13 +129,29 @@ final class SecondFactors {
                     "DELETE FROM recovery_code r WHERE person_id = ?"
                             + " AND NOT EXISTS (SELECT FROM passkey p WHERE p.person_id = r.person_id)",
                     person.id());
-            return Sql.change(connection, "UPDATE person SET totp_secret = NULL WHERE person_id = ?", person.id());
+            final int ended = Sql.change(
+                    connection,
+                    "UPDATE person SET totp_secret = NULL WHERE person_id = ? AND totp_secret IS NOT NULL",
+                    person.id());
+            if (ended > 0) {
+                warnings.inform(
+                        connection,
+                        person,
+                        "Authenticator app turned off",
+                        "Your account no longer asks for the app's codes.");
+            }
+            return ended;
         });
     }
 
     /** Takes away all that somebody has lost: app, recovery codes and passkeys. */
     void removeAll(final Person person) {
         database.run(connection -> {
+            warnings.inform(
+                    connection,
+                    person,
+                    "Second factors removed",
+                    "Support removed your authenticator app, recovery codes and passkeys.");
             Sql.change(connection, "DELETE FROM passkey WHERE person_id = ?", person.id());
             Sql.change(connection, "DELETE FROM recovery_code WHERE person_id = ?", person.id());
             return Sql.change(

@@ -78,7 +78,9 @@ final class Support implements AutoCloseable {
         this.mails = mails;
     }
 
-    Support start() {
+    /** Starts its own work, and the e-mail about withdrawals, which shares the thread. */
+    Support start(final WithdrawalMail withdrawals) {
+        repeat(withdrawals::queueNext);
         repeat(() -> database.run(this::announce));
         repeat(this::carryOut);
         repeat(this::eraseAgain);

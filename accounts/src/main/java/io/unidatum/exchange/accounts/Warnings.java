@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells people of what somebody who robbed them would do: a new way out for money, a new way in. Each message has a
- * link that undoes it, without a log-in. Thread safe.
+ * Tells people of what somebody who robbed them would do: a new way out for money, a new way in. Where that can
+ * be undone, the message has a link that does so without a log-in. Thread safe.
  */
 record Warnings(AccountsContext context, Database database, MailQueue mails) {
     private static final int MESSAGES = 60;
@@ -58,6 +58,23 @@ record Warnings(AccountsContext context, Database database, MailQueue mails) {
                 what + "\n\nIf this was not you, undo it. This also ends all your sessions and API keys:\n\n"
                         + context.publicUrl() + "/#stop=" + token + "\n",
                 LIFE);
+    }
+
+    /**
+     * Reports a change that no link can undo, in the transaction that makes it. Unlike {@link #tell}, it does not
+     * refuse the change if no e-mail can be sent: people must always be able to secure their accounts.
+     */
+    void inform(final Connection connection, final Person person, final String subject, final String what)
+            throws SQLException {
+        final String text = what + "\n\nIf this was not you, contact support and reset your password, which ends all"
+                + " your sessions and API keys:\n\n" + context.publicUrl() + "/#reset-password\n";
+        try {
+            if (mails.put(connection, person.email(), subject, text, LIFE) != null) {
+                LOGGER.info("event=mail_shown text=\"{}\"", what.replace('\n', ' '));
+            }
+        } catch (final Refusal ex) {
+            LOGGER.warn("event=owner_not_told account={} reason=\"{}\"", person.account(), ex.getMessage());
+        }
     }
 
     /**

@@ -8,6 +8,7 @@ import io.unidatum.exchange.gateway.health.HealthMonitor;
 import io.unidatum.exchange.gateway.history.GatewayPostgres;
 import io.unidatum.exchange.gateway.people.PeopleClient;
 import io.unidatum.exchange.gateway.people.PeopleRoutes;
+import io.unidatum.exchange.gateway.people.WithdrawalGuard;
 import io.unidatum.exchange.gateway.rest.Endpoints;
 import io.unidatum.exchange.gateway.rest.HealthEndpoint;
 import io.unidatum.exchange.gateway.rest.InsideEndpoints;
@@ -41,6 +42,7 @@ final class RestApi {
     private final HealthMonitor monitor;
     private final RequestMetrics requests;
     private final Pages pages;
+    private final PeopleClient accounts;
     private final PublicStatus status;
 
     RestApi(
@@ -54,6 +56,7 @@ final class RestApi {
         this.parts = parts;
         this.monitor = monitor;
         pages = new Pages(ctx.brand);
+        accounts = new PeopleClient(vertx, ctx.neighbours.accounts, monitor::isLedgerHistoryLost);
         requests = new RequestMetrics(metrics);
         final Neighbours near = ctx.neighbours;
         status = parts.keep(new PublicStatus(
@@ -77,6 +80,7 @@ final class RestApi {
                 core,
                 ledger,
                 networks,
+                new WithdrawalGuard(accounts),
                 new HealthEndpoint(monitor::report, ctx.tls.isPresent()),
                 webhooks(keys, networks),
                 other);
@@ -123,11 +127,8 @@ final class RestApi {
             final RestLoad load,
             final Tracing tracing,
             final WebSocketVerticle webSocket) {
-        final PeopleRoutes people = new PeopleRoutes(
-                new PeopleClient(vertx, ctx.neighbours.accounts, monitor::isLedgerHistoryLost),
-                trading.authenticator(),
-                readModel,
-                trading.sender()::knowsLists);
+        final PeopleRoutes people =
+                new PeopleRoutes(accounts, trading.authenticator(), readModel, trading.sender()::knowsLists);
         final DocsPages docs = DocsPages.get();
         final Consumer<Router> besides = router -> {
             pages.addTrading(router);

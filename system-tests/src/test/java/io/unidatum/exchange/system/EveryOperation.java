@@ -227,7 +227,10 @@ final class EveryOperation {
         final JsonNode added = ask("POST", passkeys, "", "{'label':'phone','credential':" + made + "}");
         final String id =
                 ask("GET", people + "/profile", "", null).at("/passkeys/0/id").asText();
-        final String code = added.at("/recovery_codes/0").asText();
+        final String first = added.at("/recovery_codes/0").asText();
+        final String code = ask("POST", people + "/recovery-codes", "", "{'code':'" + first + "'}")
+                .at("/recovery_codes/0")
+                .asText();
         ask("POST", passkeys + "/end", "", "{'id':'" + id + "','code':'" + code + "'}");
     }
 

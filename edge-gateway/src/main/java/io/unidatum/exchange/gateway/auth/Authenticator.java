@@ -117,6 +117,18 @@ public final class Authenticator {
         return Caller.ofKey(key, signature);
     }
 
+    /**
+     * Returns the browser session by which {@link #authenticate} accepts these credentials; null if they are those of
+     * an API key or a test account.
+     *
+     * @throws ApiException 401 if the session has ended.
+     */
+    public SessionTokens.Session sessionOf(final Credentials credentials) {
+        return credentials.hasSignature() || credentials.session() == null
+                ? null
+                : sessions.require(credentials.session());
+    }
+
     /** False if a caller's key has since been switched off, renewed or given other permissions. */
     public boolean isUnchanged(final Caller caller) {
         return keys.isUnchanged(caller);

@@ -72,12 +72,17 @@ public final class SessionTokens {
         return null;
     }
 
-    /** Whom a session acts for, if it is for the account that the page thinks it is. */
-    Caller caller(final String text, final String account) {
+    Session require(final String text) {
         final Session session = find(text);
         if (session == null) {
             throw new ApiException(401, "SESSION_ENDED", "your session has ended: log in again");
         }
+        return session;
+    }
+
+    /** Whom a session acts for, if it is for the account that the page thinks it is. */
+    Caller caller(final String text, final String account) {
+        final Session session = require(text);
         if (!Long.toString(session.key().account()).equals(account)) {
             throw new ApiException(
                     403,

@@ -15,7 +15,7 @@ public record PeopleRoute(HttpMethod method, String path, Set<String> fields) {
 
     public static final List<PeopleRoute> ALL = List.of(
             new PeopleRoute(HttpMethod.GET, ""),
-            new PeopleRoute(HttpMethod.POST, "", "email"),
+            new PeopleRoute(HttpMethod.POST, "", "email", "reset"),
             new PeopleRoute(HttpMethod.PUT, "/password", "token", "password"),
             new PeopleRoute(HttpMethod.GET, "/session"),
             new PeopleRoute(HttpMethod.POST, "/session", "email", "password", "code", "passkey"),
@@ -38,6 +38,7 @@ public record PeopleRoute(HttpMethod method, String path, Set<String> fields) {
             new PeopleRoute(HttpMethod.DELETE, "/keys/:id"),
             new PeopleRoute(HttpMethod.POST, "/second-factor"),
             new PeopleRoute(HttpMethod.PUT, "/second-factor", "code", "present_code", "passkey"),
+            new PeopleRoute(HttpMethod.POST, "/recovery-codes", "code", "passkey"),
             new PeopleRoute(HttpMethod.POST, "/email", "email", "code", "passkey"),
             new PeopleRoute(HttpMethod.POST, "/close", "code", "passkey"),
             new PeopleRoute(HttpMethod.POST, "/passkeys/request"),

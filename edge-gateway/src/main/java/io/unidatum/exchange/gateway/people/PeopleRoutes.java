@@ -168,11 +168,7 @@ public final class PeopleRoutes {
                 .put("agent", BrowserName.of(request.getHeader("User-Agent")));
         question.set("body", body);
         if (request.getHeader(SessionCookie.ACCOUNT_HEADER) != null) {
-            final SessionTokens.Session session = require(request);
-            question.put("token", session.token())
-                    .put(KEY_ID, session.key().apiKeyId())
-                    .put("account", session.key().account())
-                    .put(GENERATION, session.key().generation());
+            putSession(question, require(request));
         }
         if (ctx.pathParam("id") != null) {
             question.put("id", ctx.pathParam("id"));
@@ -197,16 +193,29 @@ public final class PeopleRoutes {
                 .otherwise(answer);
     }
 
-    /** Makes what needs the gateways' secret: a session's cookie, or the secret of a key. */
-    private ObjectNode finish(final RoutingContext ctx, final PeopleRoute route, final ObjectNode answer) {
-        final ObjectNode body = answer.withObject("/body");
-        final int status = answer.path("status").asInt();
+    static void putSession(final ObjectNode request, final SessionTokens.Session session) {
+        request.put("token", session.token())
+                .put(KEY_ID, session.key().apiKeyId())
+                .put("account", session.key().account())
+                .put(GENERATION, session.key().generation());
+    }
+
+    /** Unwraps a response of the accounts service, and throws if it is a refusal. */
+    static ObjectNode bodyOf(final ObjectNode response) {
+        final ObjectNode body = response.withObject("/body");
+        final int status = response.path("status").asInt(500);
         if (status >= 400) {
             final JsonNode error = body.path("error");
             throw new ApiException(
                     status, error.path("code").asText(), error.path("message").asText());
         }
-        ctx.response().setStatusCode(status);
+        return body;
+    }
+
+    /** Makes what needs the gateways' secret: a session's cookie, or the secret of a key. */
+    private ObjectNode finish(final RoutingContext ctx, final PeopleRoute route, final ObjectNode answer) {
+        final ObjectNode body = bodyOf(answer);
+        ctx.response().setStatusCode(answer.path("status").asInt());
         if (answer.has("device")) {
             SessionCookie.writeDevice(ctx.request(), answer.path("device").asText());
         }

@@ -9,6 +9,7 @@ import io.unidatum.exchange.gateway.auth.Access;
 import io.unidatum.exchange.gateway.auth.Authenticator;
 import io.unidatum.exchange.gateway.auth.Caller;
 import io.unidatum.exchange.gateway.auth.Credentials;
+import io.unidatum.exchange.gateway.auth.SessionTokens;
 import io.unidatum.exchange.gateway.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.orders.OrderName;
 import io.unidatum.exchange.gateway.orders.OrderParser;
@@ -215,6 +216,11 @@ final class ApiRequest {
                 authenticator.authenticate(credentials, request.method().name(), request.uri(), idempotencyKey, body);
         ctx.put(ACCOUNT, caller.account());
         return caller;
+    }
+
+    /** The browser session that sent it; null for an API key or a test account. */
+    SessionTokens.Session session() {
+        return authenticator.sessionOf(SessionCookie.credentials(ctx.request()));
     }
 
     /** From now on it is a request of a sub-account, which must be the caller's. */

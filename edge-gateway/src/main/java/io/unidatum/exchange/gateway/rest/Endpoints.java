@@ -5,6 +5,7 @@ import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.funds.KnownNetworks;
 import io.unidatum.exchange.gateway.funds.LedgerClient;
 import io.unidatum.exchange.gateway.orders.BodyFields;
+import io.unidatum.exchange.gateway.people.WithdrawalGuard;
 import io.vertx.core.http.HttpMethod;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,7 @@ public final class Endpoints {
             final Core core,
             final LedgerClient ledger,
             final KnownNetworks networks,
+            final WithdrawalGuard withdrawals,
             final HealthEndpoint health,
             final WebhookEndpoints webhooks,
             final MountedApi mounted) {
@@ -35,7 +37,7 @@ public final class Endpoints {
         get("/api/v1/ping", TimeEndpoint::ping);
         final RiskEndpoints risk = new RiskEndpoints(core);
         final HistoryEndpoints history = new HistoryEndpoints(core);
-        final FundEndpoints funds = new FundEndpoints(core, ledger, networks);
+        final FundEndpoints funds = new FundEndpoints(core, ledger, networks, withdrawals);
         get("/api/v1/candles", history::candles, "symbol", "interval", "from", "to", "limit");
 
         addQuotes(risk);

@@ -10,6 +10,7 @@ import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.Times;
 import io.unidatum.exchange.gateway.auth.Access;
 import io.unidatum.exchange.gateway.auth.Caller;
+import io.unidatum.exchange.gateway.auth.SessionTokens;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.funds.AccountLedger;
 import io.unidatum.exchange.gateway.funds.KnownNetworks;
@@ -18,6 +19,7 @@ import io.unidatum.exchange.gateway.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.orders.Receipt;
 import io.unidatum.exchange.gateway.orders.WithdrawalParser;
 import io.unidatum.exchange.gateway.orders.WithdrawalRequest;
+import io.unidatum.exchange.gateway.people.WithdrawalGuard;
 import io.unidatum.exchange.gateway.view.AssetNetworks;
 import io.unidatum.exchange.runtime.QrCodes;
 import java.util.Locale;
@@ -36,8 +38,11 @@ final class FundEndpoints {
     private final Core core;
     private final AccountLedger ledger;
     private final KnownNetworks networks;
+    private final WithdrawalGuard guard;
 
-    FundEndpoints(final Core core, final LedgerClient client, final KnownNetworks networks) {
+    FundEndpoints(
+            final Core core, final LedgerClient client, final KnownNetworks networks, final WithdrawalGuard guard) {
+        this.guard = guard;
         this.core = core;
         this.ledger = new AccountLedger(client, core.readModel(), core.readWait());
         this.networks = networks;
@@ -51,12 +56,15 @@ final class FundEndpoints {
 
     CompletableFuture<Reply> withdraw(final ApiRequest request) {
         final CommandOrigin origin = request.origin(Access.WITHDRAW);
+        final SessionTokens.Session session = request.session();
         final ObjectNode body = request.json();
         return networks.get().thenCompose(known -> {
             final WithdrawalRequest withdrawal = WithdrawalParser.parse(body, known);
             return core.readModel()
                     .asset(origin.account(), withdrawal.asset(), core.readWait())
-                    .thenCompose(assetId -> core.commands().withdraw(origin, assetId, withdrawal))
+                    .thenCompose(assetId -> guard.check(session, origin.requestId(), withdrawal, body)
+                            .thenCompose(earlier -> earlier.map(CompletableFuture::completedFuture)
+                                    .orElseGet(() -> core.commands().withdraw(origin, assetId, withdrawal))))
                     .thenCompose(receipt -> created(origin.account(), withdrawal, receipt));
         });
     }

@@ -82,6 +82,6 @@ class OpenApiTest {
 
     private static Endpoints endpoints() {
         final Core core = new Core(null, null, null, null, null, null, null, null, null, null, null, null);
-        return new Endpoints(core, null, null, new HealthEndpoint(() -> null, false), WebhookEndpoints.OFF, null);
+        return new Endpoints(core, null, null, null, new HealthEndpoint(() -> null, false), WebhookEndpoints.OFF, null);
     }
 }

@@ -1,0 +1,75 @@
+package io.unidatum.exchange.accounts;
+
+import io.unidatum.exchange.runtime.postgres.Sql;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * E-mails people about their withdrawals. It follows the ledger and keeps its position with the mail queue, so each
+ * withdrawal is reported once, whichever key requested it and whichever process fails. Thread safe.
+ */
+record WithdrawalMail(Database database, Warnings warnings) {
+    private static final int BATCH = 200;
+
+    /** Leaves room for password links. Withdrawals that have to wait are combined into fewer messages. */
+    private static final int MAX_QUEUED = 1_000;
+
+    private static final String POSITION = """
+            SELECT last_id FROM withdrawal_mail
+            WHERE last_id < (SELECT max(withdrawal_id) FROM public.withdrawals) AND (SELECT count(*) FROM message) < ?
+            FOR UPDATE SKIP LOCKED""";
+
+    /** The journal appends the chain's id to an Ethereum address. */
+    private static final String NEXT = """
+            SELECT withdrawal_id, person_id, trim_scale(public.decimal8(amount))::text, a.name,
+              regexp_replace(address, '^(0x.{40})on([0-9]+)$', '\\1 on chain \\2'), requested_at
+            FROM public.withdrawals JOIN public.assets a USING (asset_id) LEFT JOIN person ON account = account_id
+            WHERE withdrawal_id > ? ORDER BY withdrawal_id LIMIT ?""";
+
+    /** The person is 0 for an account that an operator opened. */
+    private record Withdrawal(long id, long person, String text) {}
+
+    /** Queues the next batch, and returns whether more may be waiting. */
+    boolean queueNext() {
+        return database.run(connection ->
+                Sql.is(connection, "SELECT to_regclass('public.withdrawals') IS NOT NULL") && queueNext(connection));
+    }
+
+    private boolean queueNext(final Connection connection) throws SQLException {
+        final Long position = Sql.find(connection, POSITION, row -> row.getLong(1), MAX_QUEUED);
+        final List<Withdrawal> batch =
+                position == null ? List.of() : Sql.list(connection, NEXT, WithdrawalMail::read, position, BATCH);
+        if (batch.isEmpty()) {
+            return false;
+        }
+        final Map<Long, String> texts = batch.stream()
+                .collect(Collectors.toMap(Withdrawal::person, Withdrawal::text, (one, next) -> one + "\n\n" + next));
+        for (final Map.Entry<Long, String> text : texts.entrySet()) {
+            final Person person = Person.find(connection, text.getKey());
+            if (person != null) {
+                warnings.inform(connection, person, "Withdrawal requested", text.getValue());
+            }
+        }
+        Sql.change(
+                connection,
+                "UPDATE withdrawal_mail SET last_id = ?",
+                batch.get(batch.size() - 1).id());
+        return batch.size() == BATCH;
+    }
+
+    private static Withdrawal read(final ResultSet row) throws SQLException {
+        final String text = "Withdrawal %s was requested from your account at %s:\n%s %s to %s"
+                .formatted(
+                        row.getLong(1),
+                        row.getTimestamp(6).toInstant().truncatedTo(ChronoUnit.SECONDS),
+                        row.getString(3),
+                        row.getString(4),
+                        row.getString(5));
+        return new Withdrawal(row.getLong(1), row.getLong(2), text);
+    }
+}
