@@ -124,6 +124,16 @@ public final class HealthMonitor {
         return probes.ledger().reports("historyLost");
     }
 
+    /** Whether this exchange has an accounts service. */
+    public boolean hasAccountsService() {
+        return !ProbeResult.NOT_CONFIGURED.equals(probes.accounts().result());
+    }
+
+    /** Whether an instance of the accounts service is healthy, and this gateway passes requests to it. */
+    public boolean isAccountsServiceUp() {
+        return probes.accounts().result().isUp() && !isLedgerHistoryLost();
+    }
+
     /** For operators only; -1 where nobody has answered. The disk is the fullest node's. */
     public record Figures(long ledgerLagMs, long diskPercent) {}
 
@@ -353,10 +363,11 @@ public final class HealthMonitor {
     }
 
     /** The probes of everything but the nodes. */
-    record Probes(Copies marketData, Copies ledger, Probe postgres, Probe redis) {
+    record Probes(Copies marketData, Copies ledger, Copies accounts, Probe postgres, Probe redis) {
         void ask() {
             marketData.ask();
             ledger.ask();
+            accounts.ask();
             postgres.ask();
             redis.ask();
         }

@@ -41,6 +41,12 @@ public final class HealthPolling implements AutoCloseable {
         final HealthMonitor.Probes probes = new HealthMonitor.Probes(
                 copies("market-data", neighbours.marketDataStatusUrls, http),
                 copies("ledger", neighbours.ledgerStatusUrls, http),
+                copies(
+                        "accounts",
+                        neighbours.accounts.stream()
+                                .map(address -> "http://" + address + "/health")
+                                .toList(),
+                        http),
                 history == null
                         ? Probe.notConfigured("postgres")
                         : new Probe("postgres", () -> history.probe()

@@ -45,8 +45,8 @@ final class Minute {
     }
 
     /** As a row of {@code status_minutes}, in JSON. */
-    String row() {
-        for (final Service service : Service.values()) {
+    String row(final Set<Service> offered) {
+        for (final Service service : offered) {
             final StringBuilder down = new StringBuilder();
             for (int second = 0; second < SECONDS; second++) {
                 down.append(working.get(service.ordinal() * SECONDS + second) ? '0' : '1');

@@ -49,12 +49,12 @@ public final class PublicStatus implements AutoCloseable {
         this.vertx = vertx;
         this.monitor = monitor;
         records = postgres == null ? null : new StatusRecords(postgres);
-        recorder = new StatusRecorder(records, metrics);
+        recorder = new StatusRecorder(records, metrics, Service.offered(monitor));
         timer = postgres == null ? -1 : vertx.setPeriodic(LOOK_MS, id -> look());
     }
 
     private void look() {
-        if (recorder.note(Instant.now().getEpochSecond(), Service.working(monitor.report()), monitor.figures())) {
+        if (recorder.note(Instant.now().getEpochSecond(), Service.working(monitor), monitor.figures())) {
             database.execute(recorder::write);
         }
     }
@@ -98,10 +98,10 @@ public final class PublicStatus implements AutoCloseable {
     }
 
     private String compose() {
-        final Set<Service> working = Service.working(monitor.report());
+        final Set<Service> working = Service.working(monitor);
         final ObjectNode json = Json.object().put("time", Times.now());
         final ObjectNode services = json.putObject("services");
-        for (final Service service : Service.values()) {
+        for (final Service service : Service.offered(monitor)) {
             services.put(service.word(), working.contains(service) ? "up" : "down");
         }
         return Json.text(json.set("history", history));

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.status;
 
+import io.unidatum.exchange.gateway.health.HealthMonitor;
 import io.unidatum.exchange.gateway.health.HealthReport;
 import java.util.EnumSet;
 import java.util.Locale;
@@ -10,10 +11,17 @@ import java.util.stream.Stream;
 enum Service {
     TRADING,
     MARKET_DATA,
-    FUNDS;
+    FUNDS,
+    LOG_IN;
+
+    /** An exchange whose operator opens all accounts has no log-in. */
+    static Set<Service> offered(final HealthMonitor monitor) {
+        return monitor.hasAccountsService() ? EnumSet.allOf(Service.class) : EnumSet.complementOf(EnumSet.of(LOG_IN));
+    }
 
     /** Those that work, as far as this gateway can tell. */
-    static Set<Service> working(final HealthReport report) {
+    static Set<Service> working(final HealthMonitor monitor) {
+        final HealthReport report = monitor.report();
         final Set<Service> working = EnumSet.noneOf(Service.class);
         if (report.serving() && report.acceptingOrders()) {
             working.add(TRADING);
@@ -23,6 +31,9 @@ enum Service {
         }
         if (noneDown(report, "cluster", "ledger", "postgres", "decoin")) {
             working.add(FUNDS);
+        }
+        if (monitor.isAccountsServiceUp() && noneDown(report, "cluster", "postgres")) {
+            working.add(LOG_IN);
         }
         return working;
     }

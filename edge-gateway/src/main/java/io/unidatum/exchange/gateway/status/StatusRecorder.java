@@ -28,12 +28,14 @@ final class StatusRecorder {
     private final Queue<String> unwritten = new ArrayBlockingQueue<>(KEPT_MINUTES);
     private final Map<Double, Long> counted = new HashMap<>();
     private final StatusRecords records;
+    private final Set<Service> offered;
     private final List<Timer> commands;
     private Minute minute;
     private long lastSecond;
     private volatile boolean isFailing;
 
-    StatusRecorder(final StatusRecords records, final Metrics metrics) {
+    StatusRecorder(final StatusRecords records, final Metrics metrics, final Set<Service> offered) {
+        this.offered = offered;
         this.records = records;
         commands = metrics.latencies("exchange_gateway_(binary_)?command_seconds");
     }
@@ -61,7 +63,7 @@ final class StatusRecorder {
             minute.count(bound, total - counted.getOrDefault(bound, 0L));
             counted.put(bound, total);
         });
-        while (!unwritten.offer(minute.row())) {
+        while (!unwritten.offer(minute.row(offered))) {
             unwritten.poll();
         }
         minute = null;

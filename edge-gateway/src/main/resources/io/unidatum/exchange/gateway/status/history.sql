@@ -3,8 +3,10 @@ WITH span AS (
   SELECT greatest(min(minute), date_trunc('day', now()) - interval '89 days') AS since,
     least(max(minute) + interval '1 minute', date_trunc('minute', now() - interval '5 seconds')) AS until
   FROM status_minutes HAVING min(minute) < date_trunc('minute', now() - interval '5 seconds')
-), services (service) AS (
-  VALUES ('trading'), ('market_data'), ('funds')
+), services (service, measured_since) AS (
+  SELECT unnest(ARRAY['trading', 'market_data', 'funds']), since FROM span
+  UNION ALL SELECT 'log_in', greatest(first, since)
+  FROM span, (SELECT min(minute) AS first FROM status_minutes WHERE log_in IS NOT NULL) log_in WHERE first < until
 ), down AS (
   SELECT minute, service, bit_count(bits) AS seconds,
     minute + (position(B'1' IN bits) - 1) * interval '1 second' AS began,
@@ -12,8 +14,9 @@ WITH span AS (
     -- The same for minutes in a row.
     minute - row_number() OVER (PARTITION BY service ORDER BY minute) * interval '1 minute' AS run
   FROM status_minutes,
-    LATERAL (VALUES ('trading', trading), ('market_data', market_data), ('funds', funds)) AS part (service, bits)
-  WHERE (trading | market_data | funds) <> 0::bit(60) AND bits <> 0::bit(60)
+    LATERAL (VALUES ('trading', trading), ('market_data', market_data), ('funds', funds), ('log_in', log_in))
+      AS part (service, bits)
+  WHERE ((trading | market_data | funds) <> 0::bit(60) OR log_in <> 0::bit(60)) AND bits <> 0::bit(60)
     AND minute >= (SELECT since FROM span) AND minute < (SELECT until FROM span)
 ), daily AS (
   SELECT minute::date AS day, service, sum(seconds) AS seconds FROM down GROUP BY 1, 2
@@ -32,10 +35,11 @@ WITH span AS (
 SELECT json_build_object(
   'since', (SELECT utc_text(since) FROM span),
   'until', (SELECT utc_text(until) FROM span),
+  'log_in_since', (SELECT utc_text(measured_since) FROM services WHERE service = 'log_in'),
   'uptime_percent', (
     SELECT json_object_agg(service, trim_scale(trunc(100 - 100 *
       (SELECT coalesce(sum(seconds), 0) FROM daily WHERE daily.service = services.service)
-      / extract(epoch FROM until - since), 3)))
+      / extract(epoch FROM until - measured_since), 3)))
     FROM services, span WHERE until > since),
   'days', (
     SELECT coalesce(json_agg(json_build_object(

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 class StatusRecorderTest {
     private static final Set<Service> ALL = EnumSet.allOf(Service.class);
     private static final Set<Service> NO_TRADING = EnumSet.of(Service.MARKET_DATA, Service.FUNDS);
+    private static final Set<Service> WITHOUT_LOG_IN = EnumSet.complementOf(EnumSet.of(Service.LOG_IN));
     private static final Instant START =
             Instant.now().truncatedTo(ChronoUnit.DAYS).minus(Duration.ofDays(1).plusMinutes(5));
 
@@ -36,7 +37,7 @@ class StatusRecorderTest {
     private final StatusRecords records = recordsOf(TestPostgres.USER);
     private final Metrics metrics = new Metrics("gateway");
     private final Timer commands = metrics.latency("exchange_gateway_command_seconds", "Commands");
-    private final StatusRecorder one = new StatusRecorder(records, metrics);
+    private final StatusRecorder one = new StatusRecorder(records, metrics, WITHOUT_LOG_IN);
 
     @AfterEach
     void close() {
@@ -45,7 +46,7 @@ class StatusRecorderTest {
 
     @Test
     void shouldCountAsDownWhatNoGatewaySawWork() throws SQLException {
-        final StatusRecorder other = new StatusRecorder(records, metrics);
+        final StatusRecorder other = new StatusRecorder(records, metrics, WITHOUT_LOG_IN);
         see(one, 0, 70, ALL);
         see(one, 70, 130, NO_TRADING);
         see(one, 130, 600, ALL);
@@ -110,13 +111,33 @@ class StatusRecorderTest {
                 CREATE ROLE status_gateway LOGIN; CREATE ROLE status_reader LOGIN;
                 CREATE SCHEMA fix AUTHORIZATION status_gateway;
                 GRANT SELECT ON ALL TABLES IN SCHEMA public TO status_gateway, status_reader""");
-        final StatusRecorder gateway = new StatusRecorder(recordsOf("status_gateway"), metrics);
+        final StatusRecorder gateway = new StatusRecorder(recordsOf("status_gateway"), metrics, WITHOUT_LOG_IN);
         see(gateway, 0, 60, ALL);
         stop(gateway);
 
         assertThat(recordsOf("status_gateway").history().path("until").asText()).isEqualTo(at(60));
         assertThatThrownBy(() -> recordsOf("status_reader").write(1, new ArrayDeque<>(List.of("{}"))))
                 .hasMessageContaining("only the gateways' role");
+    }
+
+    @Test
+    void shouldMeasureLogInFromItsFirstWholeMinuteBesideAGatewayThatDoesNot() throws SQLException {
+        final StatusRecorder upgraded = new StatusRecorder(records, metrics, ALL);
+        see(one, 0, 360, ALL);
+        one.write();
+        see(upgraded, 270, 400, ALL);
+        see(upgraded, 400, 430, WITHOUT_LOG_IN);
+        see(upgraded, 430, 600, ALL);
+        stop(upgraded);
+        see(one, 360, 600, ALL);
+        stop(one);
+
+        final JsonNode history = records.history();
+
+        assertThat(history.path("log_in_since").asText()).isEqualTo(at(300));
+        assertThat(incidents(history)).containsExactly(at(400) + " " + at(430) + " {\"log_in\":30}");
+        assertThat(history.at("/uptime_percent/log_in").asDouble()).isEqualTo(90);
+        assertThat(history.at("/uptime_percent/trading").asDouble()).isEqualTo(100);
     }
 
     private StatusRecords recordsOf(final String user) {

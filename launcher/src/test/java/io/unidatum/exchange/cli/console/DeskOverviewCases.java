@@ -36,7 +36,7 @@ abstract class DeskOverviewCases extends DeskCases {
         // An hour as a gateway records it, of which five minutes are missing.
         exchange.execute("""
                 SELECT record_status(1, ROW(date_trunc('minute', now()) - ago * interval '1 minute', 0::bit(60),
-                  0::bit(60), 0::bit(60), '{"2.0": 570, "50.0": 30}', 1500, 42, '{}')::status_minutes)
+                  0::bit(60), 0::bit(60), '{"2.0": 570, "50.0": 30}', 1500, 42, '{}', NULL)::status_minutes)
                 FROM generate_series(60, 1, -1) ago WHERE ago NOT BETWEEN 31 AND 35""");
         visit("overview");
         browser.awaitText(".charts", "peak 10/s");
