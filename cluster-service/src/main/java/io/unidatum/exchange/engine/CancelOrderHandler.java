@@ -1,6 +1,7 @@
 package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.sbe.common.CancelReason;
+import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.CancelOrderDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
@@ -30,7 +31,7 @@ final class CancelOrderHandler implements CommandHandler {
         if (order == null) {
             return RejectReason.UNKNOWN_ORDER;
         }
-        execution.cancel(order, CancelReason.USER, outcome);
+        execution.cancel(order, command.role() == Role.OPERATOR ? CancelReason.OPERATOR : CancelReason.USER, outcome);
         return RejectReason.NONE;
     }
 }

@@ -106,7 +106,7 @@ final class CommandRouter {
 
         add(new NewOrderDecoder(), 1, GATEWAY, new NewOrderHandler(state, orders, acceptance, execution));
         add(new AmendOrderDecoder(), 1, GATEWAY, new AmendOrderHandler(state, orderEvents, execution));
-        add(new CancelOrderDecoder(), 1, GATEWAY, new CancelOrderHandler(state, execution));
+        add(new CancelOrderDecoder(), 1, GATEWAY | OPERATOR, new CancelOrderHandler(state, execution));
         add(new NewOcoDecoder(), 2, GATEWAY, new NewOcoHandler(state, orders, acceptance, execution));
         add(
                 new MassQuoteDecoder(),
@@ -194,6 +194,9 @@ final class CommandRouter {
     boolean mayBeSentBy(final Command command, final Role role) {
         if (role == Role.GATEWAY && command.templateId() == SetAccountLimitsDecoder.TEMPLATE_ID) {
             return masterOf(command) != command.account();
+        }
+        if (role == Role.OPERATOR && command.templateId() == CancelOrderDecoder.TEMPLATE_ID) {
+            return state.knowsVersion9();
         }
         return mayBeSentBy(command.templateId(), role)
                 && (role != Role.ACCOUNTS || masterOf(command) >= ReservedAccounts.FIRST_PERSON);

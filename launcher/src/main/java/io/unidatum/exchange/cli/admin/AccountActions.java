@@ -187,7 +187,13 @@ final class AccountActions {
             // A leaked key can be disabled on a machine without the master secret.
             final String secret = disable ? null : secretOf(key);
             final List<SpendingLimit> limits = limits();
-            beforeChange(client, effect(before, key, limits));
+            final String number = id == null ? "" : " " + key.apiKeyId();
+            final String verb = disable ? "Disable" : before == null ? "Create" : "Change";
+            final String instruction =
+                    verb + " API key" + number + " of account " + account + (disable ? "" : ": " + permissions(key));
+            final String outcome = (before == null ? "A new API key" : "API key") + number + state(key);
+            propose(client, effect(instruction, before, key, limits));
+            beforeChange(client, effect(outcome, before, key, limits));
             applyAndTell(client, Requests.setApiKey(key), "API key " + keyId + state(key));
             if (spendFreely) {
                 applyAndTell(
@@ -210,11 +216,10 @@ final class AccountActions {
         }
 
         /** All that a second person approves. It must read the same each time, so it leaves a random id out. */
-        private String effect(final ApiKeyView before, final ApiKeyView key, final List<SpendingLimit> limits) {
+        private String effect(
+                final String summary, final ApiKeyView before, final ApiKeyView key, final List<SpendingLimit> limits) {
             final StringJoiner effect = new StringJoiner(". ");
-            effect.add((before == null ? "A new API key" : "API key")
-                    + (id == null ? "" : " " + key.apiKeyId())
-                    + state(key));
+            effect.add(summary);
             if (before != null && !before.enabled() && key.enabled()) {
                 effect.add("It is enabled again");
             }

@@ -71,6 +71,13 @@ abstract class AdminAction extends ClusterCommand {
         return second;
     }
 
+    /** Words the action as an instruction, so that a request that awaits approval does not read as if it were done. */
+    static void propose(final OperatorClient client, final String instruction) {
+        if (client instanceof Rehearsal rehearsal) {
+            rehearsal.propose(instruction);
+        }
+    }
+
     /** Ends a rehearsal before a change that the cluster does not know of, or that takes several commands. */
     final void beforeChange(final OperatorClient client, final String effect) {
         if (client instanceof Rehearsal) {

@@ -40,6 +40,7 @@ import picocli.CommandLine.Spec;
             StatusPageActions.Announce.class,
             StatusPageActions.Retract.class,
             RiskActions.AccountLimits.class,
+            CancelOrderAction.class,
             RiskActions.MassCancel.class,
             RiskActions.KillSwitch.class,
             ClusterActions.Principal.class,

@@ -57,8 +57,14 @@ public final class AdminConsole implements AutoCloseable {
         client.beforeSending(view::release);
     }
 
-    /** What an action would do; the movement is null if it moves no money. */
-    public record Plan(String command, String effect, Movement movement) {}
+    /**
+     * What an action would do.
+     *
+     * @param effect as it is shown beforehand.
+     * @param outcome the same, worded as done.
+     * @param movement null if it moves no money.
+     */
+    public record Plan(String command, String effect, String outcome, Movement movement) {}
 
     /** A form for each action, in the order of the help. */
     public List<ActionForm> forms() {
@@ -94,11 +100,15 @@ public final class AdminConsole implements AutoCloseable {
             final String effect =
                     told.isEmpty() ? String.join(" ", spec.usageMessage().description()) : told;
             return new Plan(
-                    typed(words), effect, rehearsal.command() == null ? action.movement() : movement(rehearsal));
+                    typed(words),
+                    rehearsal.proposalOr(effect),
+                    effect,
+                    rehearsal.command() == null ? action.movement() : movement(rehearsal));
         } finally {
             view.release();
         }
-        return new Plan(typed(words), out.toString().strip(), null);
+        final String shown = out.toString().strip();
+        return new Plan(typed(words), shown, shown, null);
     }
 
     private Movement movement(final Rehearsal rehearsal) {

@@ -120,6 +120,7 @@ final class ChecksAction extends AdminAction implements LooksAtRunning {
             } else {
                 final String state = verdict.accept ? "accepted" : "refused";
                 final String done = "The " + what + " " + which + " is " + state;
+                propose(client, (verdict.accept ? "Accept the " : "Refuse the ") + what + " " + which);
                 beforeChange(client, done);
                 // The operators' page begins each reason with a name, which is not for customers.
                 final String told = reason.startsWith(by() + ": ") ? reason.substring(by().length() + 2) : reason;

@@ -29,6 +29,9 @@ final class ClusterActions {
 
         @Override
         void run(final OperatorClient client) {
+            propose(
+                    client,
+                    (disable ? "Stop accepting" : "Accept") + " the key " + publicKey + " for the role " + role);
             applyAndTell(
                     client,
                     Requests.setPrincipal(

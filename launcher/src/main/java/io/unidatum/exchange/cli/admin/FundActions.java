@@ -34,6 +34,7 @@ final class FundActions {
         void run(final OperatorClient client) {
             final AssetView target = asset(view(), asset);
             final long units = decimal(amount);
+            propose(client, "Credit account " + account + " with " + Decimal8.format(units) + " " + target.name());
             applyAndTell(
                     client,
                     Requests.deposit(account, target.assetId(), units, Bootstrap.transactionId(id)),
@@ -62,6 +63,7 @@ final class FundActions {
         void run(final OperatorClient client) {
             final AssetView target = asset(view(), asset);
             final long units = decimal(amount);
+            propose(client, "Adjust account " + account + " by " + Decimal8.format(units) + " " + target.name());
             applyAndTell(
                     client,
                     Requests.adjust(account, target.assetId(), units, reason(reason)),

@@ -97,6 +97,10 @@ final class HeldActions implements Runnable, LooksAtRunning {
                     HeldDecisions.find(connection, number).orElseThrow(this::notHeld);
             final String done = "Item " + number + " is " + decision().text() + ": " + entry.subject() + " ("
                     + entry.reason() + "). " + effect(entry.kind());
+            propose(
+                    client,
+                    "Mark item " + number + " as " + decision().text() + ": " + entry.subject() + " (" + entry.reason()
+                            + "). " + effect(entry.kind()));
             beforeChange(client, done);
             HeldDecisions.Outcome outcome = HeldDecisions.decide(connection, number, decision(), by(), reason(reason));
             if (outcome == HeldDecisions.Outcome.PROPOSED && second() != null) {

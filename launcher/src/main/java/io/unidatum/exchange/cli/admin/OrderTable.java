@@ -4,6 +4,7 @@ import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.OrderView;
 import io.unidatum.exchange.protocol.Decimal8;
+import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.protocol.SpecialTerms;
 import java.io.PrintWriter;
 import java.time.Instant;
@@ -30,7 +31,7 @@ final class OrderTable {
                         order.side(),
                         order.orderType().name().toLowerCase(Locale.ROOT),
                         order.timeInForce(),
-                        order.price() == 0 ? "-" : Decimal8.format(order.price()),
+                        OrderTypes.hasLimitPrice(order.orderType()) ? Decimal8.format(order.price()) : "-",
                         Decimal8.format(order.quantity()),
                         Decimal8.format(order.leaves()),
                         order.clientOrderId(),
@@ -46,6 +47,9 @@ final class OrderTable {
             words.add("waits for its trigger");
         }
         add(words, "stop ", terms.stopPrice());
+        if (!OrderTypes.hasLimitPrice(order.orderType())) {
+            add(words, "protection price ", order.price());
+        }
         add(words, "displays ", terms.displayQuantity());
         add(words, "trails by ", terms.trailingOffset());
         if (terms.trailingRate() != 0) {

@@ -8,6 +8,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Stands in the cluster's place to see what an action would send: the action ends there. Not thread safe. */
 final class Rehearsal extends OperatorClient {
     private DirectBuffer command;
+    private String proposal;
 
     Rehearsal() {
         super(null, null);
@@ -25,6 +26,15 @@ final class Rehearsal extends OperatorClient {
     /** The command that would have been sent; null if it was none for the state machine. */
     DirectBuffer command() {
         return command;
+    }
+
+    void propose(final String instruction) {
+        proposal = instruction;
+    }
+
+    /** The action as an instruction, if it has worded one. */
+    String proposalOr(final String outcome) {
+        return proposal == null ? outcome : proposal;
     }
 
     @Override

@@ -186,6 +186,7 @@ final class WithdrawalActions {
                             new UserError("there is no open withdrawal " + id + ": see 'exchange admin withdrawals'"));
             final String what = "Withdrawal " + id + " of " + Decimal8.format(withdrawal.amount()) + " "
                     + view.asset(withdrawal.assetId()).name() + " of account " + withdrawal.account();
+            propose(client, (end.failed ? "Mark as not paid: " : "Mark as paid: ") + what);
             if (end.failed) {
                 applyAndTell(
                         client,

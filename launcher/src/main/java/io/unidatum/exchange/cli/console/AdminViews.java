@@ -10,6 +10,7 @@ import io.unidatum.exchange.client.view.OrderView;
 import io.unidatum.exchange.client.view.WithdrawalRulesView;
 import io.unidatum.exchange.client.view.WithdrawalView;
 import io.unidatum.exchange.protocol.Decimal8;
+import io.unidatum.exchange.protocol.OrderTypes;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -93,6 +94,7 @@ final class AdminViews {
             hits.add(Map.of("account", Long.toString(order.account()), "what", "order", "id", Long.toString(number)));
         }
         view.accounts().stream()
+                .filter(account -> !text.isEmpty() || account.account() >= FIRST_ACCOUNT)
                 .map(account -> Long.toString(account.account()))
                 .filter(account -> account.startsWith(text) && !account.equals(text))
                 .limit(MOST_FOUND)
@@ -175,7 +177,10 @@ final class AdminViews {
         row.put("symbol", view.instrument(order.instrumentId()).symbol());
         row.put("side", word(order.side()));
         row.put("type", word(order.orderType()).replace('-', ' '));
-        row.put("price", order.price() == 0 ? null : Decimal8.format(order.price()));
+        // The price of a market or stop order is its protection price, which the customer never entered.
+        row.put("price", OrderTypes.hasLimitPrice(order.orderType()) ? Decimal8.format(order.price()) : null);
+        final long trigger = order.specialTerms().stopPrice();
+        row.put("stop_price", trigger == 0 ? null : Decimal8.format(trigger));
         row.put("quantity", Decimal8.format(order.quantity()));
         row.put("open", Decimal8.format(order.leaves()));
         row.put("since", TimeUnit.NANOSECONDS.toMillis(order.acceptedTime()));

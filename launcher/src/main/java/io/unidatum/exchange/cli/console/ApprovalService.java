@@ -94,7 +94,8 @@ final class ApprovalService {
         }
         final AdminConsole.Plan plan = plan(request.person(), request.wish());
         waiting.take(id);
-        if (!plan.effect().equals(request.shown().effect())) {
+        // A request that an earlier version stored has the wording of the outcome.
+        if (!List.of(plan.effect(), plan.outcome()).contains(request.shown().effect())) {
             throw new UserError("its effect has changed: " + plan.effect() + ". Request it again");
         }
         return new Outcome(carryOut(request.person(), person.name(), request.wish(), plan), null);
@@ -114,7 +115,9 @@ final class ApprovalService {
 
     private AdminConsole.Plan plan(final String person, final Wish wish) {
         final AdminConsole.Plan plan = actions.plan(wish.action(), values(person, wish));
-        return hasCounted(wish, plan.movement()) ? new AdminConsole.Plan(plan.command(), plan.effect(), null) : plan;
+        return hasCounted(wish, plan.movement())
+                ? new AdminConsole.Plan(plan.command(), plan.effect(), plan.outcome(), null)
+                : plan;
     }
 
     /** Whether this completes a withdrawal that an operator has accepted, which has counted already. */

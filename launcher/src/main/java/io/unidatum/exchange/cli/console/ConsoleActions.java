@@ -52,6 +52,7 @@ final class ConsoleActions {
         final String roles = Role.words(roles(values));
         return new AdminConsole.Plan(
                 "exchange desk --invite " + name + " --roles " + roles.replace(" ", ""),
+                "Invite " + name + " as " + roles + ", by a link that works once, within an hour",
                 name + " can log in as " + roles + ", by a link that works once, within an hour",
                 null);
     }

@@ -51,24 +51,25 @@ final class CustomerService {
         final String text = plain(call.text("find", ""));
         final List<Map<String, Object>> hits = new ArrayList<>(console.read(view -> AdminViews.search(view, text)));
         final Map<String, Object> answer = new HashMap<>(Map.of("hits", hits));
-        if (!text.isEmpty()) {
-            look(call.person(), AuditLog.SEARCH + text);
-            try {
-                inRecords(call.person(), text).values().forEach(hits::addAll);
-                final String accounts = hits.stream()
-                        .map(hit -> (String) hit.get("account"))
-                        .filter(Objects::nonNull)
-                        .collect(Collectors.joining(",", "{", "}"));
-                answer.putAll(records.ask(call.person(), List.of("names", "emails"), Map.of("accounts", accounts)));
-            } catch (final Refusal | UserError ex) {
-                answer.put("problem", ex.getMessage());
-            }
+        look(call.person(), text.isEmpty() ? "listed the customers" : AuditLog.SEARCH + text);
+        try {
+            inRecords(call.person(), text).values().forEach(hits::addAll);
+            final String accounts = hits.stream()
+                    .map(hit -> (String) hit.get("account"))
+                    .filter(Objects::nonNull)
+                    .collect(Collectors.joining(",", "{", "}"));
+            answer.putAll(records.ask(call.person(), List.of("names", "emails"), Map.of("accounts", accounts)));
+        } catch (final Refusal | UserError ex) {
+            answer.put("problem", ex.getMessage());
         }
         answer.put("accounts", console.read(view -> AdminViews.accounts(view, hits)));
         return answer;
     }
 
     private Map<String, List<Map<String, Object>>> inRecords(final Person person, final String text) {
+        if (text.isEmpty()) {
+            return records.ask(person, List.of("newest"), Map.of());
+        }
         final List<String> searches = new ArrayList<>(List.of("by-reference"));
         final String words = words(text).map(word -> "'" + word + "':*").collect(Collectors.joining(" & "));
         if (!words.isEmpty()) {

@@ -39,6 +39,7 @@ enum Role {
             Map.entry("sub-account", SUPPORT),
             Map.entry("set-account", SUPPORT),
             Map.entry("account-limits", SUPPORT),
+            Map.entry("cancel-order", SUPPORT),
             Map.entry("mass-cancel", SUPPORT),
             Map.entry("kill-switch", SUPPORT),
             Map.entry("create-asset", MARKETS),

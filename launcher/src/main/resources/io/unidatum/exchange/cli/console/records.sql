@@ -33,6 +33,9 @@ SELECT account_id AS account, 'name' AS what FROM desk.names WHERE words @@ :wor
 UNION ALL (SELECT account, 'e-mail', email FROM people.person
   WHERE people.email_words(email_key) @@ :words::tsquery AND email_key <> :email LIMIT 51);
 
+-- newest personal people
+SELECT account, 'sign-up' AS what, email FROM people.person ORDER BY person_id DESC LIMIT 51;
+
 -- names personal
 SELECT account_id AS account, name FROM desk.names WHERE account_id = ANY (:accounts::bigint[]);
 
@@ -40,7 +43,8 @@ SELECT account_id AS account, name FROM desk.names WHERE account_id = ANY (:acco
 SELECT account, email FROM people.person WHERE account = ANY (:accounts::bigint[]);
 
 -- orders
-SELECT order_id AS id, created_at AS time, symbol, side, order_type AS type, nullif(price, 0) AS price, stop_price,
+SELECT order_id AS id, created_at AS time, symbol, side, order_type AS type, stop_price,
+  CASE WHEN order_type LIKE '%limit' THEN price END AS price,
   quantity, filled_quantity AS filled, average_price, status, cancel_reason, client_order_id
 FROM orders_decimal WHERE account_id = :account AND order_id < :before ORDER BY order_id DESC LIMIT 51;
 
@@ -66,8 +70,8 @@ FROM chain_deposits WHERE account_id = :account AND state <> 'credited'
 ORDER BY 1 DESC LIMIT 50;
 
 -- withdrawals
-SELECT withdrawal_id AS id, requested_at AS time, asset, amount, fee, address, state, transaction_id AS transaction,
-  reason
+SELECT withdrawal_id AS id, requested_at AS time, asset, amount, fee, address, state, reason,
+  CASE WHEN address LIKE '0x%' THEN '0x' ELSE '' END || transaction_id AS transaction
 FROM withdrawals_decimal WHERE account_id = :account AND withdrawal_id < :before ORDER BY withdrawal_id DESC LIMIT 51;
 
 -- addresses

@@ -50,7 +50,7 @@ abstract class DeskAccessCases extends DeskCases {
         confirm("joins on Monday", "waiting for a second person");
 
         enter("dora", Role.OWNER);
-        approve("cy can log in as support, markets");
+        approve("Invite cy as support, markets");
         browser.awaitText("#result", exchange.url("#invitation="));
         operator = null;
         browser.open(browser.text("#result").lines().skip(1).findFirst().orElseThrow());
@@ -66,7 +66,7 @@ abstract class DeskAccessCases extends DeskCases {
         confirm("for a bot", "waiting for a second person");
 
         enter("eve", Role.OWNER);
-        approve("A new API key of account 1006 is set: read, trade. It may spend USD=100/day");
+        approve("Create API key of account 1006: read, trade. It may spend USD=100/day");
         browser.awaitText("#result", "secret:");
         final String made = browser.text("#result");
         final String id = made.replaceFirst("(?s).*X-API-Key: (\\d+).*", "$1");
@@ -82,7 +82,7 @@ abstract class DeskAccessCases extends DeskCases {
         confirm("the bot has proved itself", "waiting for a second person");
 
         visit("overview");
-        browser.awaitText(".waiting", "is set: read, trade. It may spend without limit");
+        browser.awaitText(".waiting", "of account 1006: read, trade. It may spend without limit");
         approve("exchange admin api-key --id=" + id + " --spend-freely -- 1006");
         browser.awaitText("#result", "It may spend without limit (sequence ");
         assertThat(browser.text("#result")).doesNotContain(secret);

@@ -7,7 +7,10 @@ import static io.unidatum.exchange.node.TestCommands.requestWithdrawal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.node.TestCommands;
+import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
+import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.sbe.order.NewOrderEncoder;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,6 +91,10 @@ abstract class DeskCustomerCases extends DeskCases {
                     find(text);
                     awaitRow("1001 Zoë O'Müller Zoe.Lang@example.org " + match);
                 });
+        visit("customers");
+        awaitRow("1001 Zoë O'Müller Zoe.Lang@example.org Active");
+        assertThat(browser.run("return document.querySelector('#show-1, #show-2')"))
+                .isNull();
         find("' | !:* \\ " + MARKUP);
         browser.awaitText("#view", "Nothing was found");
         visit("audit");
@@ -116,15 +123,52 @@ abstract class DeskCustomerCases extends DeskCases {
     }
 
     @Test
+    void shouldShowAStopAsItsOwnerSeesItAndCancelOnlyThatOrder() throws SQLException {
+        final TestCommands.Command stop = limitOrder(1002, 1, Side.SELL, 0, 3 * ONE);
+        new NewOrderEncoder()
+                .wrap(stop.buffer(), MessageHeaderEncoder.ENCODED_LENGTH)
+                .orderType(OrderType.STOP)
+                .stopPrice(23 * ONE);
+        exchange.trade(List.of(stop, limitOrder(1002, 1, Side.SELL, 777 * ONE, ONE)));
+        final long order =
+                exchange.number("SELECT max(order_id) FROM orders WHERE account_id = 1002 AND order_type = 3");
+
+        visit("customer/1002/orders");
+        awaitRow("Sell stop market 23 3 3");
+        awaitRow("Sell stop market trigger 23 3 0");
+        choose("order-" + order, "cancel-order");
+        confirm("asked by phone", "Order " + order + " of account 1002 is cancelled");
+
+        Awaitility.await()
+                .until(() -> exchange.number(
+                                "SELECT count(*) FROM orders_decimal WHERE cancel_reason = 'operator' AND order_id = "
+                                        + order)
+                        == 1);
+        visit("customer/1002/orders");
+        awaitRow("Sell limit 777 – 1 1");
+    }
+
+    @Test
+    void shouldShowATransactionAsItsNetworkWritesIt() throws SQLException {
+        exchange.trade(List.of(requestWithdrawal(1002, USD, 7 * ONE, "0x" + "12".repeat(20))));
+        exchange.execute(
+                "UPDATE withdrawals SET transaction_id = decode(repeat('ef', 32), 'hex') WHERE account_id = 1002");
+
+        visit("customer/1002");
+
+        awaitRow("0x" + "ef".repeat(32));
+    }
+
+    @Test
     void shouldBlockAnAccountWithItsOrders() {
         exchange.trade(List.of(limitOrder(1003, 1, Side.SELL, 200 * ONE, ONE)));
         visit("accounts");
         choose("account-1003", "block");
         confirm("runaway quoting", "blocked and 1 orders are cancelled");
-        awaitRow("1003 Blocked 0 0");
+        awaitRow("1003 – Blocked 0 0");
         choose("account-1003", "unblock");
         confirm("cleared by phone", "Account 1003 is changed");
-        awaitRow("1003 Active 0 0");
+        awaitRow("1003 – Active 0 0");
     }
 
     @Test

@@ -24,10 +24,14 @@ abstract class DeskMoneyCases extends DeskCases {
         browser.type("#field-amount", "500");
         browser.choose("#direction", "-");
         review("booked twice");
-        assertThat(browser.text("dialog")).contains("adjusted by -500 USD", "one person may move 100 USD a day");
+        assertThat(browser.text("dialog"))
+                .contains("Adjust account 1004 by -500 USD", "one person may move 100 USD a day");
         carryOut("waiting for a second person");
         browser.click("#to-overview");
         browser.awaitText(".waiting", "needs another person with the role treasury");
+        assertThat(browser.text(".waiting"))
+                .contains("Adjust account", "by -500 USD")
+                .doesNotContain("is adjusted");
         final Object own = browser.run("""
                 const id = document.querySelector('[id^=reject-request]').id.split('-').pop();
                 return fetch('api/actions/approve', {method: 'POST', headers: {'X-Desk': 1},

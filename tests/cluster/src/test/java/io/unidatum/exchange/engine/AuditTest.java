@@ -59,6 +59,7 @@ class AuditTest {
         add(1001, c -> c.setSpendingLimit(5, "USD", 1, SpendingPeriod.DAY));
         add(1001, c -> c.massCancel(0, Side.NULL_VAL));
         add(1001, c -> c.firmMassCancel(0, Side.NULL_VAL));
+        add(1001, c -> c.cancel(1, ""));
         add(1001, c -> c.killSwitch("why"));
     }
 

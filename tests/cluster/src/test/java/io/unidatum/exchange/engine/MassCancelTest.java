@@ -9,6 +9,7 @@ import static io.unidatum.exchange.sbe.common.Side.NULL_VAL;
 import static io.unidatum.exchange.sbe.common.Side.SELL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
@@ -77,6 +78,18 @@ class MassCancelTest {
         assertThat(answer.firstSequence()).isZero();
         assertThat(answer.lastSequence()).isZero();
         assertThat(exchange.journal.take()).isEmpty();
+    }
+
+    @Test
+    void shouldLetAnOperatorCancelOneOrderFromVersion9On() {
+        assertThat(exchange.operate(BOB, c -> c.cancel(3, "")).reason()).isEqualTo(RejectReason.NOT_AUTHORISED);
+        accept(exchange.operate(c -> c.setEncodingVersion(EncodingVersions.LASTING_STOPS)));
+        EventTexts.take(exchange);
+
+        assertThat(exchange.operate(ALICE, c -> c.cancel(3, "")).reason()).isEqualTo(RejectReason.UNKNOWN_ORDER);
+        accept(exchange.operate(BOB, c -> c.cancel(3, "")));
+
+        assertThat(EventTexts.take(exchange)).containsExactly("cancelled 3: 3 at 91, OPERATOR, held 0");
     }
 
     @Test

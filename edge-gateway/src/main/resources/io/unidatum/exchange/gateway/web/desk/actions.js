@@ -142,7 +142,7 @@ async function open(action, given, options) {
       tell(waiting ? `Request ${waiting} is waiting for a second person to approve it.` : result);
     };
     const changes = changed.map(([{ name, label, say }, value]) => [label, state.now[name] ? `${say(state.now[name])} → ${say(value)}` : say(value)]);
-    const confirm = form(second ? 'Request approval' : 'Confirm', perform, h('p', { class: 'effect' }, plain(effect)),
+    const confirm = form(second ? 'Request approval' : 'Confirm', perform, hint('Nothing has been done yet. The effect will be:'), h('p', { class: 'effect' }, plain(effect)),
       facts('sums', [...settled, ...changes, ['Reason', wish.reason], second && ['Needs a second person', second]]),
       h('pre', { id: 'command' }, command), h('button', { type: 'button', id: 'edit', onclick: () => present(filling) }, 'Edit'));
     confirm.querySelector('.submit').classList.toggle('stops', Boolean(action.stops));

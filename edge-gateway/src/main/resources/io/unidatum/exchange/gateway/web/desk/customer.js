@@ -18,6 +18,7 @@ const CHANGES = { AccountChanged: 'State or terms', BalanceChanged: 'Balance cor
 const now = (account, draw) => live(`account?account=${account}`, draw);
 const lists = (account, names, draw, before = '') => live(`account/lists?account=${account}&lists=${names}&before=${before}`, draw, SLOW_MS);
 const side = (name) => capital(name);
+const priceOf = ({ price }) => amount(price) ?? 'market';
 const spaced = (word) => word?.replaceAll('_', ' ');
 
 /** A list that goes back page by page, from the row `first` on if that is given. */
@@ -50,12 +51,13 @@ const money = (account, sought) => [
 
 const orders = (account, sought) => [
   section(['Open orders', button(offer('Cancel orders', 'mass-cancel', { ACCOUNT: account }))], now(account, (state) => [
-    table('Open orders', ['Order', 'Placed', 'Market', 'Side', 'Type', '#Price', '#Quantity', '#Still open'], state.orders.map((row) => [
-      marked(row.id, sought), timeOf(row.since), row.symbol, side(row.side), row.type, amount(row.price), amount(row.quantity), amount(row.open)])),
+    table('Open orders', ['Order', 'Placed', 'Market', 'Side', 'Type', '#Price', '#Trigger', '#Quantity', '#Still open', ''], state.orders.map((row) => [
+      marked(row.id, sought), timeOf(row.since), row.symbol, side(row.side), row.type, priceOf(row), amount(row.stop_price), amount(row.quantity), amount(row.open),
+      menu(`order ${row.id}`, offer('Cancel order', 'cancel-order', { ORDER: row.id }))])),
     state.open_orders > state.orders.length && hint(`${state.orders.length} of ${state.open_orders} are shown.`)])),
   section('All orders', paged(account, 'orders', (rows) => table('All orders', ['Order', 'Placed', 'Market', 'Side', 'Type', '#Price', '#Quantity', '#Filled', 'State'], rows.map((row) => [
     [marked(row.id, sought), row.client_order_id && hint(row.client_order_id)], timeOf(row.time), row.symbol, side(row.side), spaced(row.type),
-    [amount(row.price), row.stop_price && hint(`trigger ${amount(row.stop_price)}`)], amount(row.quantity), [amount(row.filled), row.average_price && hint(`at ${amount(row.average_price)}`)],
+    [priceOf(row), row.stop_price && hint(`trigger ${amount(row.stop_price)}`)], amount(row.quantity), [amount(row.filled), row.average_price && hint(`at ${amount(row.average_price)}`)],
     [label(row.status), row.cancel_reason && hint(spaced(row.cancel_reason))]])), sought)),
 ];
 

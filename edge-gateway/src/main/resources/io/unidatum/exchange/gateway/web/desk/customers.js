@@ -40,11 +40,11 @@ function results({ hits, accounts, names = [], emails = [], problem }, sought) {
     const place = what in TABS ? `/${TABS[what]}/${id}` : '';
     const match = [...new Set(matches.map((hit) => `${MATCHES[hit.what] ?? capital(hit.what)} ${hit.what in TABS ? hit.id : ''}`.trim()))].filter(Boolean).join(', ');
     return [account ? h('a', { id: `show-${account}`, href: `#customer/${account}${place}` }, account) : 'none yet',
-      ...(sought ? [[name && h('bdi', {}, `${name} `), address && h('span', { class: name && 'hint' }, address)], match] : []),
+      [name && h('bdi', {}, `${name} `), address && h('span', { class: name && 'hint' }, address)], ...(sought ? [match] : []),
       state.status && label(state.status), state.fee_tier, state.open_orders, state.status && menu(`account ${account}`, ...accountActions(state))];
   };
   return [problem && h('p', { class: 'problem' }, `Only numbers of accounts and open orders were searched. ${problem}`),
-    table('Customers', ['Account', ...(sought ? ['Customer', 'Found by'] : []), 'State', '#Fee tier', '#Open orders', ''], [...found.values()].slice(0, MOST).map(row),
+    table('Customers', ['Account', 'Customer', ...(sought ? ['Found by'] : []), 'State', '#Fee tier', '#Open orders', ''], [...found.values()].slice(0, MOST).map(row),
       `Nothing was found.${seesCustomers() ? '' : ' Your role cannot search by name or e-mail address.'}`),
     found.size > MOST && hint('There are more: narrow the search.')];
 }

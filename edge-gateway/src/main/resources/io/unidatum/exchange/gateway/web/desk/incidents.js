@@ -13,7 +13,7 @@ const incident = (row) => [moment(row.began), label(row.ended ? 'resolved' : 'on
   menu(`incident ${row.id}`, offer('Add a message', 'announce', { '--incident': row.id }), ...row.notes.map((note) => retract(note, `Take back message ${note.id}`)))];
 
 export const incidents = () => [live('status', ({ since, uptime_percent: uptime, incidents: rows, announcements }) => [
-  section('Uptime', uptime && facts('figures', Object.entries(SERVICES).map(([key, name]) => [name, `${figure(uptime[key], 3)} %`])),
+  section('Uptime', uptime && facts('figures', Object.entries(SERVICES).filter(([key]) => key in uptime).map(([key, name]) => [name, `${figure(uptime[key], 3)} %`])),
     hint(since ? `Since ${moment(since)}. ` : 'The gateways have not recorded a minute yet. ', 'Everybody sees this at /status of the exchange’s address.')),
   section(['Announcements', button(offer('Announce', 'announce'))], table('Announcements', ['Published', 'Message', ''],
     announcements.map((note) => [moment(note.time), note.text, menu(`message ${note.id}`, retract(note))]), 'None in the last 14 days.')),

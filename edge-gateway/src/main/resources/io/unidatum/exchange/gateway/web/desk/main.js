@@ -1,6 +1,7 @@
 // Who is logged in, and which view the address names: #view/argument/…
 
 import { h, notify } from '../dom.js';
+import { ignoreRepeatedInput } from '../repeated-input.js';
 import { recall, remember } from '../store.js';
 import { everything, loadActions } from './actions.js';
 import { ask, me } from './ask.js';
@@ -117,3 +118,4 @@ window.addEventListener('keydown', (event) => {
 window.addEventListener('logged-out', leave);
 window.addEventListener('hashchange', () => (me.name && !location.hash.startsWith('#invitation') ? navigate() : begin()));
 begin();
+ignoreRepeatedInput();

@@ -71,7 +71,8 @@ const ACTIONS = {
 
   'kill-switch': { topic: 'Customers', title: 'Block an account', stops: true, about: 'Blocks the account and cancels all its open orders, with those of its sub-accounts.' },
   'mass-cancel': { topic: 'Customers', title: 'Cancel orders', stops: true, about: 'Cancels open orders. Their owners can continue to trade.',
-    fields: { ACCOUNT: ['Account', 'Its number, or “all”.'], '--side': ['Side', ''] }, none: { '--instrument': 'All markets', '--side': 'Both' } },
+    fields: { ACCOUNT: ['Account', 'Its number, or “all”.'], '--side': ['Side', ''], '--firm': ['Include its sub-accounts', ''] }, none: { '--instrument': 'All markets', '--side': 'Both' } },
+  'cancel-order': { topic: 'Customers', title: 'Cancel an order', stops: true, fields: { ORDER: ['Order', ''] } },
   'set-account': {
     topic: 'Customers', title: 'Change an account’s terms', about: 'State, fee tier, and how many orders it may have.',
     fields: { '--status': ['State', 'A blocked account can only cancel.'], '--max-open-orders': ['Open orders, at most', '0: the exchange’s limit.'], '--max-orders-per-second': ['Orders per second, at most', '0: no limit.'] },
@@ -88,7 +89,7 @@ const ACTIONS = {
   'create-account': { topic: 'Customers', title: 'New account', about: 'For somebody who does not sign up, such as a market maker.', fields: { ACCOUNT: ['Number', 'The next free one. Numbers are never reused.'] },
     propose: (values, known) => ({ ACCOUNT: known.next_account }) },
   'sub-account': { topic: 'Customers', title: 'Create or rename a sub-account', about: 'A sub-account has its own balances, orders and keys, and pays its master’s fees.',
-    fields: { ACCOUNT: ['Master account', ''], NAME: ['Name', 'Up to 64 ASCII characters, unique within the firm.'], '--rename': ['Sub-account to rename', 'Its number. Empty: a new one.'] } },
+    fields: { ACCOUNT: ['Master account', ''], NAME: ['Name', 'Up to 64 bytes of UTF-8, unique within the firm.'], '--rename': ['Sub-account to rename', 'Its number. Empty: a new one.'] } },
   'api-key': { topic: 'Customers', title: 'Create or change an API key', about: 'The secret of a new key is shown once.',
     fields: { '--id': ['Key to change', 'Empty: a new key. Choose all its permissions again.'], '--generation': ['Generation of the secret'], '--read-only': ['It may only read', ''], '--withdraw': ['It may also withdraw', ''], '--disable': ['Disable the key', ''],
       '--spend': ['It may spend at most', 'It can then spend no other asset. Empty: no change.'], '--spend-freely': ['Lift its spending limits', ''] } },

@@ -28,7 +28,7 @@ final class ModelCancels {
         final ModelOrder order = state.findOpen(account, d.orderId(), d.clientOrderId());
         Rejected.when(order == null, RejectReason.UNKNOWN_ORDER);
         exchange.outcome.about(order);
-        exchange.matching.cancel(order, CancelReason.USER);
+        exchange.matching.cancel(order, command.role == Role.OPERATOR ? CancelReason.OPERATOR : CancelReason.USER);
     }
 
     void onMassCancel(final ModelCommand command) {

@@ -237,6 +237,9 @@ final class ModelCommands {
             final ModelAccount account = exchange.state.accounts.get(command.account);
             return account != null && account.master != account;
         }
+        if (role == Role.OPERATOR && command.templateId == CancelOrderDecoder.TEMPLATE_ID) {
+            return exchange.state.encodingVersion >= 9;
+        }
         return role != null && kinds.get(command.templateId).roles.contains(role);
     }
 
