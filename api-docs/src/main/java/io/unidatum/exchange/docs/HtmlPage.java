@@ -37,7 +37,7 @@ final class HtmlPage {
             <body>
               <a class="skip" href="#text">Skip to the text</a>
               <header>
-                <a class="home" href="./">The exchange's manual</a>
+                <a class="home brand" href="./"><img src="../page/docs/icon.svg" alt="">The exchange's manual</a>
                 <search hidden><label>Search <input id="search" type="search" autocomplete="off"></label>
                   <ul id="found" aria-label="Found" hidden></ul></search>
               </header>

@@ -20,18 +20,25 @@ window.addEventListener('hashchange', followMoved);
 
 const load = () => (sections ??= fetch('search.json').then((answer) => answer.json()));
 
-/** Sections that have every word, those first that have them in their titles. */
+/** People type "stop-loss" with or without its hyphen. */
+const folded = (text) => text.toLowerCase().replaceAll('-', ' ');
+const wordsOf = (query) => folded(query).split(/\s+/).filter(Boolean);
+
+/** Sections that have every word. The whole phrase ranks above scattered words, and a title above the text. */
 function search(all, query) {
-  const words = query.toLowerCase().split(/\s+/).filter(Boolean);
+  const words = wordsOf(query);
+  const phrase = words.join(' ');
   if (words.length === 0) {
     return [];
   }
   return all
     .map((section) => {
-      const title = section.title.toLowerCase();
-      const text = section.text.toLowerCase();
+      const title = folded(section.title);
+      const text = folded(section.text);
       const fits = words.every((word) => title.includes(word) || text.includes(word));
-      return { section, worth: fits ? 1 + words.filter((word) => title.includes(word)).length : 0 };
+      const inTitle = words.filter((word) => title.includes(word)).length / words.length;
+      const mentions = Math.min(text.split(phrase).length - 1, 5);
+      return { section, worth: fits ? 1 + (title.includes(phrase) ? 10 : 0) + (inTitle === 1 ? 6 : inTitle) + mentions : 0 };
     })
     .filter(({ worth }) => worth > 0)
     .sort((one, other) => other.worth - one.worth)
@@ -39,9 +46,10 @@ function search(all, query) {
     .map(({ section }) => section);
 }
 
-/** The text around the first word. */
+/** The text around the phrase, or else its first word. */
 function excerpt(section, query) {
-  const place = section.text.toLowerCase().indexOf(query.toLowerCase().trim().split(/\s+/)[0]);
+  const [text, words] = [folded(section.text), wordsOf(query)];
+  const place = text.indexOf(text.includes(words.join(' ')) ? words.join(' ') : words[0]);
   return section.text.slice(Math.max(0, place - 30), Math.max(0, place - 30) + 120);
 }
 

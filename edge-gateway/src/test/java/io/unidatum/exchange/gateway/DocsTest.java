@@ -66,6 +66,13 @@ class DocsTest {
         try (Browser browser = Browser.launch()) {
             browser.size(1280, 900).open("http://127.0.0.1:" + gateway.restPort() + "/docs");
             browser.awaitText("h1", "The exchange's manual");
+            assertThat(browser.run("return document.querySelector('.home img').naturalWidth > 0"))
+                    .isEqualTo(true);
+            browser.type("#search", "stop loss");
+            browser.awaitText("#found", "loss");
+            assertThat(browser.text("#found a"))
+                    .containsIgnoringCase("stop-loss")
+                    .doesNotContain("Power loss");
             browser.type("#search", "Idempotency and retries");
             browser.awaitText("#found", "Idempotency and retries");
             browser.click("#found a");
