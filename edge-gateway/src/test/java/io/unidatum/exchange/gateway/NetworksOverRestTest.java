@@ -165,7 +165,15 @@ class NetworksOverRestTest {
             browser.awaitText(".state", "Live");
             browser.click("#tab-funds");
             browser.awaitText("#panel-funds", "pending until the network calls it final");
-            browser.awaitText("#panel-funds", "pending, 0 of 2 confirmations");
+            browser.awaitText("#pending-funds:first-child", "pending, 0 of 2 confirmations");
+            browser.run("navigator.clipboard.writeText = async (text) => { window.copied = text; }");
+            browser.click("#pending-funds .copy");
+            assertThat(browser.run("return window.copied")).asString().matches("(0x)?[0-9a-f]{64}");
+
+            browser.click("#header-deposit");
+            browser.click(".assets [value=USD]");
+            browser.awaitText("dialog", "Use the network ethereum");
+            browser.run("document.querySelector('dialog[open]').close()");
 
             browser.click("[aria-label='Deposit USD']");
             browser.awaitText("dialog", "Use the network ethereum");

@@ -22,6 +22,7 @@ abstract class PageAccessibilityCases extends PageCases {
                 Map.of("chart", "chart,trades", "book", "book", "trade", "book,ticket", "orders", "orders");
         for (final String view : new String[] {"chart", "book", "trade", "orders"}) {
             browser.click("#views [data-view=" + view + "]");
+            assertThat(browser.text("#play-money")).isEqualTo("Test exchange: play money");
             assertThat(browser.run("return [...document.querySelectorAll('main > section')]"
                             + ".filter(part => part.offsetWidth > 0).map(part => part.id).join()"))
                     .isEqualTo(partsOfViews.get(view));

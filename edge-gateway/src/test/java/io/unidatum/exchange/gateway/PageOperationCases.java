@@ -60,13 +60,14 @@ abstract class PageOperationCases extends PageCases {
         try (EdgeGateway production = exchange.gateway(ctx -> ctx.testAccounts = false)) {
             final long key = exchange.createApiKey(1007, true, true);
             browser.open(url(production.restPort(), "?account=1007&market=DEC-USD"));
-            browser.awaitText("sign-in", "API key");
+            browser.awaitText("sign-in", "Log in to trade");
             browser.awaitText(".state", "Live");
             assertThat(browser.text("account-menu")).doesNotContain("Second trader", "Test account");
+            browser.click("#header-log-in");
             browser.type("#key-id", Long.toString(key));
             browser.type(
                     "#key-secret", HexFormat.of().formatHex(new ApiSecrets(Exchange.MASTER_SECRET).secretOf(key, 1)));
-            browser.click("sign-in .submit");
+            browser.click("#log-in .submit");
             browser.click("#tab-open");
             browser.type("#ticket-price", "90");
             browser.type("#ticket-quantity", "1");

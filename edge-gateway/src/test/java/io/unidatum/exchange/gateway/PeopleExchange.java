@@ -3,9 +3,13 @@ package io.unidatum.exchange.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.accounts.AccountsContext;
 import io.unidatum.exchange.accounts.AccountsService;
+import io.unidatum.exchange.accounts.OneTimeCodes;
 import io.unidatum.exchange.accounts.SupportRequests;
+import io.unidatum.exchange.gateway.web.Brand;
+import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.runtime.Ed25519Key;
@@ -19,11 +23,13 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.agrona.CloseHelper;
+import org.apache.commons.codec.binary.Base32;
 import org.junit.jupiter.api.AfterEach;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -31,6 +37,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 abstract class PeopleExchange {
     static final int PORT = FreePorts.basePort(1);
     static final String PASSWORD = "correct horse battery";
+    static final String ADDRESS = "DEC" + "4d".repeat(20);
     static final long UNIT = 100_000_000;
 
     static Exchange exchange;
@@ -49,6 +56,7 @@ abstract class PeopleExchange {
         database = dataSource(books.postgresUrl());
         accountsKey = Ed25519Key.generate();
         exchange.operate(TestCommands.setPrincipal(accountsKey.publicKey(), Role.ACCOUNTS, true));
+        exchange.operate(TestCommands.withdrawalRules(ExchangeTestCluster.DEC, 0, UNIT));
         startAccounts(AccountsContext.SHOW, database);
         gateway = gateway(ctx -> ctx.restPort = PORT);
         other = gateway(ctx -> {});
@@ -100,6 +108,7 @@ abstract class PeopleExchange {
         return exchange.gateway(ctx -> {
             books.configure(ctx);
             ctx.testAccounts = false;
+            ctx.brand.links = Brand.Links.of("Terms=https://example.com/terms,Help=mailto:help@example.com");
             ctx.neighbours.accounts = List.of("127.0.0.1:" + accounts.port());
             settings.accept(ctx);
         });
@@ -108,6 +117,16 @@ abstract class PeopleExchange {
     static void restart(final String mailServer, final DataSource source) throws IOException {
         accounts.close();
         startAccounts(mailServer, source);
+    }
+
+    /** Sends e-mail to a server from now on, without any that earlier tests have caused. */
+    static void restartWithMail(final MailServer server, final DataSource source) throws IOException, SQLException {
+        accounts.close();
+        books.awaitWritten(exchange.commit(TestCommands.recordStateHash()));
+        execute("UPDATE people.withdrawal_mail SET last_id ="
+                + " (SELECT coalesce(max(withdrawal_id), 0) FROM withdrawals)");
+        execute("DELETE FROM people.message WHERE isfinite(next_try)");
+        startAccounts(server.url(), source);
     }
 
     /** Lets two hours pass for the support requests that are in their waiting period. */
@@ -147,23 +166,43 @@ abstract class PeopleExchange {
             exchange.operate(TestCommands.deposit(Long.parseLong(account), asset, amount));
         }
 
+        /** Turns the authenticator app on. */
+        App enrol() {
+            final String path = "/api/v1/people/second-factor";
+            final byte[] secret = new Base32().decode(here().post(path, "").text("secret"));
+            final String code = OneTimeCodes.codeAt(secret, Instant.now());
+            final JsonNode codes =
+                    here().put(path, "{\"code\":\"" + code + "\"}").json().get("recovery_codes");
+            return new App(secret, codes.valueStream().map(JsonNode::asText).toList());
+        }
+
         Program program(final String wish) {
             final RestClient.Answer key = here().post("/api/v1/people/keys", wish);
             return new Program(key.text("api_key"), HexFormat.of().parseHex(key.text("secret")));
         }
     }
 
+    record App(byte[] secret, List<String> recoveryCodes) {
+        /** The current code was used to turn the app on. */
+        String nextCode() {
+            return OneTimeCodes.codeAt(secret, Instant.now().plusSeconds(30));
+        }
+    }
+
     /** What signs with a key of somebody's own. */
     record Program(String key, byte[] secret) {
         RestClient.Answer ask() {
-            final String path = "/api/v1/account/info";
+            return send("GET", "/api/v1/account/info", "");
+        }
+
+        RestClient.Answer send(final String method, final String path, final String body) {
             final String timestamp = Long.toString(System.currentTimeMillis());
-            final byte[] text = (timestamp + "\nGET\n" + path + "\n").getBytes(StandardCharsets.US_ASCII);
+            final byte[] text = String.join("\n", timestamp, method, path, body).getBytes(StandardCharsets.US_ASCII);
             return new RestClient(PORT)
                     .with("X-API-Key", key)
                     .with("X-Timestamp", timestamp)
                     .with("X-Signature", HexFormat.of().formatHex(Hmac.of(secret, text)))
-                    .get(path);
+                    .send(method, path, body);
         }
     }
 

@@ -29,16 +29,16 @@ abstract class PeopleFirmPageCases extends PeopleExchange {
     void shouldFundLimitAndTradeASubAccount() {
         enter("fran@example.com", "DEC-USD");
         menu("#sub-accounts");
-        browser.type("#sub-name", "Büro" + Keys.ENTER);
-        browser.awaitText("#new-sub-account .error", "Latin letters without accents");
-        browser.type("#sub-name", "bots" + Keys.ENTER);
+        browser.type("#sub-name", "ü".repeat(33) + Keys.ENTER);
+        browser.awaitText("#new-sub-account .error", "too long");
+        browser.type("#sub-name", "Günlük" + Keys.ENTER);
         browser.awaitText("#firm", "No funds");
         browser.choose("#transfer-asset", "USD");
         browser.awaitText("#transfer-available", "5,000 USD");
         browser.type("#transfer-amount", "5001" + Keys.ENTER);
         browser.awaitText("#transfer .error", "Your available balance is too low");
         browser.type("#transfer-amount", "250,5" + Keys.ENTER);
-        browser.awaitText("#transfers", "250.5 USD from Master account to bots");
+        browser.awaitText("#transfers", "250.5 USD from Master account to Günlük");
         browser.awaitText("#firm", "4,749.50 USD");
         look("firm");
 

@@ -34,8 +34,8 @@ abstract class PeoplePageCases extends PeopleExchange {
             };
             """;
 
-    private static final String TYPED =
-            "return [...document.querySelectorAll('log-in input')].map((field) => field.value).join('')";
+    private static final String TYPED = "return [...document.querySelectorAll('[type=password], [type=email]')]"
+            + ".map((field) => field.value).join('')";
 
     @AfterEach
     void shouldHaveNothingToComplainOf() {
@@ -47,18 +47,19 @@ abstract class PeoplePageCases extends PeopleExchange {
     void shouldLetSomebodyTradeWhoJustSignedUp() throws SQLException {
         final Browser browser = browser();
         browser.size(1440, 900).open("http://localhost:" + PORT + "/");
-        browser.awaitText("log-in", "Password");
+        browser.awaitText("header", "Log in");
         // What is not live is grey, and hard to read on purpose.
         browser.awaitText(".state", "Live");
         assertThat(browser.findings()).isEmpty();
-        browser.click("#no-password");
+        browser.click("#header-sign-up");
+        browser.click("#accept-terms");
         browser.type("#link-email", "Ann.Example@example.com");
-        browser.click("log-in .submit");
-        browser.awaitText("log-in", "Choose a password and open your new account");
+        browser.click("dialog[open] .submit");
+        browser.awaitText("dialog", "Choose a password and open your new account");
         browser.click("#message-link");
         browser.type("#new-password", PASSWORD);
         assertThat(browser.findings()).isEmpty();
-        browser.click("log-in .submit");
+        browser.click("dialog[open] .submit");
 
         browser.awaitText("account-menu", "Ann.Example@example.com");
         assertThat(browser.run(TYPED)).isEqualTo("");
@@ -75,11 +76,12 @@ abstract class PeoplePageCases extends PeopleExchange {
         browser.awaitText("#panel-open", "90");
         browser.click("account-menu button");
         browser.click("dialog .buttons button:last-child");
-        browser.awaitText("log-in", "Password");
+        browser.awaitText("header", "Log in");
 
+        browser.click("#header-log-in");
         browser.type("#log-in-email", "ann.example@example.com");
         browser.type("#log-in-password", PASSWORD);
-        browser.click("log-in .submit");
+        browser.click("dialog[open] .submit");
         browser.awaitText("#panel-open", "90");
         browser.click("account-menu button");
         browser.click("#profile");
@@ -88,7 +90,7 @@ abstract class PeoplePageCases extends PeopleExchange {
         browser.click("#new-address .submit");
         browser.awaitText("#notices", "will be replaced by ann@elsewhere.example");
         browser.run(LOG_OUT_ELSEWHERE);
-        browser.awaitText("log-in", "Password");
+        browser.awaitText("header", "Log in");
         assertThat(browser.run("return document.querySelectorAll('dialog').length"))
                 .isEqualTo(0L);
         assertThat(browser.run(TYPED)).isEqualTo("");
@@ -96,13 +98,14 @@ abstract class PeoplePageCases extends PeopleExchange {
 
     @Test
     void shouldLogInWithAPasskeyAndNeedItBesideThePassword() {
-        signUp("ivy@example.com");
+        signUp("ivy@example.com").receive(ExchangeTestCluster.DEC, 10 * UNIT);
         final Browser browser = browser();
         browser.size(1440, 900).open("http://localhost:" + PORT + "/");
         browser.addAuthenticator();
+        browser.click("#header-log-in");
         browser.type("#log-in-email", "ivy@example.com");
         browser.type("#log-in-password", PASSWORD);
-        browser.click("log-in .submit");
+        browser.click("dialog[open] .submit");
         browser.awaitText("account-menu", "ivy@example.com");
         browser.click("account-menu button");
         browser.click("#profile");
@@ -111,15 +114,23 @@ abstract class PeoplePageCases extends PeopleExchange {
         assertThat(browser.findings()).isEmpty();
         browser.type("#passkey-label", "laptop");
         browser.run("document.querySelector('#passkey-label').form.requestSubmit()");
-        browser.awaitText("#recovery-codes", " ");
+        browser.awaitText("dialog:last-of-type", "I have saved it");
+        browser.click("dialog:last-of-type .submit");
         browser.awaitText(".profile", "laptop");
 
         assertThat(logIn("ivy@example.com", PASSWORD).code()).isEqualTo("CODE_NEEDED");
         browser.run("document.querySelectorAll('dialog').forEach((box) => box.close())");
         browser.click("account-menu button");
         browser.click("dialog .buttons button:last-child");
+        browser.click("#header-log-in");
         browser.click("#passkey");
         browser.awaitText("account-menu", "ivy@example.com");
+        browser.click("#tab-funds");
+        browser.click("[aria-label='Withdraw DEC']");
+        browser.type("#withdraw-amount", "2");
+        browser.type("#withdraw-address", ADDRESS + Keys.ENTER);
+        browser.click("dialog + dialog .submit");
+        browser.awaitText("#notices", "was requested");
 
         browser.click("account-menu button");
         browser.click("#profile");
@@ -142,8 +153,9 @@ abstract class PeoplePageCases extends PeopleExchange {
         signUp("sam@example.com").receive(ExchangeTestCluster.USD, 321 * UNIT);
         final Browser browser = browser();
         browser.size(1440, 900).open("http://localhost:" + PORT + "/");
-        browser.awaitText("log-in", "Password");
+        browser.awaitText("header", "Log in");
         browser.run(LATE_GATEWAYS);
+        browser.click("#header-log-in");
         browser.type("#log-in-email", "sam@example.com");
         browser.type("#log-in-password", PASSWORD);
         browser.press(Keys.ENTER);

@@ -99,8 +99,8 @@ abstract class PeopleSupportCases extends PeopleExchange {
                     + " VALUES ('pia@example.com', '', '', 'infinity', 'infinity')");
             try (Connection sender = database.getConnection()) {
                 sender.setAutoCommit(false);
-                sender.createStatement().execute("SELECT FROM people.message FOR UPDATE");
-                restart(server.url(), unsteady(database));
+                sender.createStatement().execute("SELECT FROM people.message WHERE NOT isfinite(next_try) FOR UPDATE");
+                restartWithMail(server, unsteady(database));
                 await().until(() -> support.find("pia@example.com").isEmpty());
             }
             // Its owner stopped it after the backup.
@@ -108,6 +108,8 @@ abstract class PeopleSupportCases extends PeopleExchange {
                     + " told_in) SELECT person_id, account, 'second-factor', 'owner', 'owner', now(), 'another' FROM"
                     + " people.person WHERE email = 'gil@example.com'");
             assertThat(server.receive()).contains("To: gil@example.com", "will be removed");
+            skipWaitingPeriod();
+            assertThat(server.receive()).contains("To: gil@example.com", "Second factors removed");
             assertThat(logIn("zoe@Bücher.example", PASSWORD).status()).isEqualTo(200);
             support.ask(account, Kind.EMAIL, "noa@elsewhere.example", "", "ann", "ben");
             assertThat(server.receive()).contains("To: noa@example.com", "replaced by noa@elsewhere.example");
@@ -126,6 +128,7 @@ abstract class PeopleSupportCases extends PeopleExchange {
             assertThat(new RestClient(PORT).put("/api/v1/people/password", body).text("account"))
                     .isEqualTo(Long.toString(account));
             assertThat(support.find("noa@")).extracting("email").containsExactly("noa@elsewhere.example");
+            assertThat(server.receive()).contains("To: noa@example.com", "now uses noa@elsewhere.example");
         } finally {
             restart(AccountsContext.SHOW, database);
         }

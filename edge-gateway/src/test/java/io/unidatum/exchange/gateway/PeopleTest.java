@@ -53,5 +53,14 @@ class PeopleTest {
     class FirmPage extends PeopleFirmPageCases {}
 
     @Nested
+    class Withdrawals extends PeopleWithdrawalCases {}
+
+    @Nested
+    class SecurityPages extends PeopleSecurityPageCases {}
+
+    @Nested
+    class PublicPages extends PeoplePublicPageCases {}
+
+    @Nested
     class Support extends PeopleSupportCases {}
 }

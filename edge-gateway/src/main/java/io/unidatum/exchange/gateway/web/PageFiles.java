@@ -12,8 +12,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The pages, and the files that they name or import. A browser may keep the files for ever, because their version is a
@@ -25,6 +27,7 @@ final class PageFiles {
     static final String DESK = "desk.html";
     static final String STATUS = "status.html";
     static final String PROOF = "proof.html";
+    static final List<String> TRANSLATED = List.of(TRADING, STATUS, PROOF);
     private static final List<String> PAGES = List.of(TRADING, OPERATOR, DESK, STATUS, PROOF);
 
     static final int VERSION_BYTES = 8;
@@ -40,8 +43,7 @@ final class PageFiles {
     private final Brand brand;
     private final Texts texts = Texts.of(resource(Texts.FILE));
     private final Map<String, PageFile> files = new TreeMap<>();
-    private final Map<String, PageFile> pages = new HashMap<>();
-    private final Map<String, PageFile> tradingByLanguage = new HashMap<>();
+    private final Map<String, Map<String, PageFile>> pages = new HashMap<>();
     private final String version;
 
     PageFiles(final Brand brand) {
@@ -61,8 +63,7 @@ final class PageFiles {
         }
         files.values().forEach(file -> hash.update(file.plain()));
         version = HexFormat.of().formatHex(hash.digest(), 0, VERSION_BYTES);
-        PAGES.forEach(page -> pages.put(page, filled(page, Texts.ENGLISH)));
-        texts.byLanguage().keySet().forEach(language -> tradingByLanguage.put(language, filled(TRADING, language)));
+        PAGES.forEach(page -> pages.put(page, translations(page)));
     }
 
     String version() {
@@ -78,11 +79,24 @@ final class PageFiles {
     }
 
     PageFile page(final String name) {
-        return pages.get(name);
+        return page(name, Texts.ENGLISH);
     }
 
-    PageFile trading(final String language) {
-        return tradingByLanguage.get(language);
+    PageFile page(final String name, final String language) {
+        return pages.get(name).get(language);
+    }
+
+    /** The English texts of a page and its scripts. A page carries only its own translations, to load quickly. */
+    Set<String> textsOf(final String page) {
+        final String html = resource(page);
+        final String scripts = REFERENCE
+                .matcher(html)
+                .results()
+                .map(reference -> reference.group(1))
+                .filter(name -> name.endsWith(BUNDLE + ".js"))
+                .map(name -> new String(files.get(name).plain(), UTF_8))
+                .collect(Collectors.joining("\n"));
+        return Texts.usedIn(html, scripts);
     }
 
     private void add(final String name) {
@@ -102,10 +116,17 @@ final class PageFiles {
         }
     }
 
-    private PageFile filled(final String name, final String language) {
+    private Map<String, PageFile> translations(final String name) {
         final String html = REFERENCE.matcher(resource(name)).replaceAll("\"page/" + version + "/$1\"");
-        return file(
-                name, Template.fill(html, brand, language, texts.byLanguage().get(language)));
+        final Set<String> used = textsOf(name);
+        final Map<String, PageFile> byLanguage = new HashMap<>();
+        for (final String language :
+                TRANSLATED.contains(name) ? texts.byLanguage().keySet() : Set.of(Texts.ENGLISH)) {
+            final Map<String, String> own = new TreeMap<>(texts.byLanguage().get(language));
+            own.keySet().retainAll(used);
+            byLanguage.put(language, file(name, Template.fill(html, brand, language, own)));
+        }
+        return byLanguage;
     }
 
     private String source(final String name) {

@@ -33,9 +33,9 @@ public final class Pages {
 
     /** Adds the trading page at {@code /} and the other public pages to the public router, behind its checks. */
     public void addTrading(final Router router) {
-        add(router, "/", this::trading);
-        add(router, "/status", page(PageFiles.STATUS));
-        add(router, "/proof", page(PageFiles.PROOF));
+        add(router, "/", ctx -> translated(ctx, PageFiles.TRADING));
+        add(router, "/status", ctx -> translated(ctx, PageFiles.STATUS));
+        add(router, "/proof", ctx -> translated(ctx, PageFiles.PROOF));
     }
 
     /** Adds the page that shows operators how the exchange is, at {@code /operator} of the internal router. */
@@ -62,12 +62,12 @@ public final class Pages {
         return ctx -> send(ctx, files.page(name), "\"" + files.version() + "\"");
     }
 
-    private void trading(final RoutingContext ctx) {
+    private void translated(final RoutingContext ctx, final String name) {
         final Cookie chosen = ctx.request().getCookie(LANGUAGE_COOKIE);
         final String language = files.texts()
                 .choose(chosen == null ? null : chosen.getValue(), ctx.request().getHeader("Accept-Language"));
         ctx.response().headers().add("Vary", "Accept-Language, Cookie");
-        send(ctx, files.trading(language), "\"" + files.version() + "-" + language + "\"");
+        send(ctx, files.page(name, language), "\"" + files.version() + "-" + language + "\"");
     }
 
     /** Sends a page under its policy, unless the browser has it. */

@@ -1,18 +1,25 @@
 package io.unidatum.exchange.gateway.web;
 
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 
 /**
- * The trading page's texts in each language, by their English wording. Immutable.
+ * The public pages' texts in each language, by their English wording. Immutable.
  *
  * @param byLanguage English comes first.
  */
 record Texts(Map<String, Map<String, String>> byLanguage) {
     static final String FILE = "texts.tsv";
     static final String ENGLISH = "en";
+    private static final Pattern IN_SCRIPT = Pattern.compile("t`(?<=[\\s(\\[{]t`)([^`]*)`");
+    private static final Pattern IN_PAGE = Pattern.compile("\\{\\{([A-Z][^}]*)}}");
+    private static final Pattern VALUE = Pattern.compile("\\$\\{[^}]*}");
 
     /** Reads a table with a column for each language, and a first row that names them. */
     static Texts of(final String table) {
@@ -31,6 +38,17 @@ record Texts(Map<String, Map<String, String>> byLanguage) {
             byLanguage.put(languages[column], column == 0 ? Map.of() : texts);
         }
         return new Texts(byLanguage);
+    }
+
+    /** Finds the texts that a page and its scripts use, in the form that the table's first column has. */
+    static Set<String> usedIn(final String html, final String scripts) {
+        final Set<String> used = new HashSet<>();
+        IN_PAGE.matcher(html).results().forEach(found -> used.add(found.group(1)));
+        IN_SCRIPT.matcher(scripts).results().forEach(found -> {
+            final AtomicInteger next = new AtomicInteger();
+            used.add(VALUE.matcher(found.group(1)).replaceAll(value -> "{" + next.getAndIncrement() + "}"));
+        });
+        return used;
     }
 
     /** The language that somebody chose, else the best for an Accept-Language header; either may be null. */

@@ -3,8 +3,9 @@
 import { time } from './decimal.js';
 import { copy, h, notify } from './dom.js';
 import { field, form } from './forms.js';
-import { confirmed, dialog } from './dialog.js';
+import { confirmed } from './dialog.js';
 import { codeField, proof } from './second-factor.js';
+import { showUntilSaved } from './secrets.js';
 import { limitFields, limitsLeft, limitsOf } from './spending-limits.js';
 import { t } from './texts.js';
 
@@ -46,21 +47,13 @@ export function newKey(profile, assets, ask, draw, account) {
 
 /** Nobody can show the secret again, so only one button ends this. */
 function showSecret(key, draw) {
-  let isSaved = false;
   const value = (label, id, text) => {
     const shown = h('p', { class: 'address', id }, text);
     return h('div', {}, h('div', { class: 'title' }, h('h3', {}, label),
       h('button', { type: 'button', class: 'small', 'aria-label': t`Copy ${label}`, onclick: () => copy(text, shown) }, t`Copy`)), shown);
   };
-  const end = () => {
-    isSaved = true;
-    box.close();
-  };
-  const box = dialog(t`Your new API key`, h('p', {}, t`The secret is shown only once. Keep it where only your program can read it.`),
-    value(t`API key`, 'new-key', key.api_key), value(t`Secret`, 'new-secret', key.secret),
-    h('button', { type: 'button', class: 'submit', onclick: end }, t`I have saved it`));
-  box.querySelector('.title > .plain').remove();
-  box.addEventListener('close', () => (isSaved ? draw().catch((error) => notify(error.message, 'error')) : showSecret(key, draw)));
+  showUntilSaved(t`Your new API key`, h('p', {}, t`The secret is shown only once. Keep it where only your program can read it.`),
+    value(t`API key`, 'new-key', key.api_key), value(t`Secret`, 'new-secret', key.secret)).then(draw).catch((error) => notify(error.message, 'error'));
 }
 
 function facts(key, account) {

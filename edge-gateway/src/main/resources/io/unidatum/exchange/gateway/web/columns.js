@@ -5,7 +5,7 @@ import { t } from './texts.js';
 import { reasonOf, typeName } from './ticket-words.js';
 
 export const SIDES = { buy: t`Buy`, sell: t`Sell` };
-export const KINDS = { deposit: t`Deposit`, withdrawal: t`Withdrawal`, transfer: t`Transfer`, adjustment: t`Adjustment`, trade: t`Fill`, fee: t`Fee` };
+export const KINDS = { deposit: t`noun|Deposit`, withdrawal: t`Withdrawal`, transfer: t`Transfer`, adjustment: t`Adjustment`, trade: t`Fill`, fee: t`Fee` };
 const ENDS = { filled: t`Filled`, expired: t`Expired` };
 const ROLES = { maker: t`Maker`, taker: t`Taker` };
 

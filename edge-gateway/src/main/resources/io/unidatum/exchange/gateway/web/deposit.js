@@ -5,6 +5,20 @@ import { copy, h, notify, picture } from './dom.js';
 import { dialog } from './dialog.js';
 import { t } from './texts.js';
 
+/** Asks which asset is to be deposited. */
+export async function chooseDeposit(api) {
+  try {
+    const { assets } = await api.get('/api/v1/market/assets');
+    const choice = ({ asset, networks = [] }) => h('button', { type: 'button', value: asset, onclick: () => {
+      box.close();
+      deposit(asset, api);
+    } }, asset, h('span', { class: 'hint' }, networks.filter(({ deposits }) => deposits !== false).map(({ network }) => network).join(', ')));
+    const box = dialog(t`Choose an asset to deposit`, h('div', { class: 'assets' }, ...assets.map(choice)));
+  } catch (error) {
+    notify(error.message, 'error');
+  }
+}
+
 export async function deposit(asset, api) {
   const place = h('div', { class: 'deposit' });
   const show = async (network) => {

@@ -36,7 +36,7 @@ export async function showFirm(page) {
   };
   const transfer = transferForm(api, market.assets, nameOf, draw);
   const shared = h('div', { class: 'profile' }, h('h3', {}, t`Transfer funds`), transfer.element, h('h3', {}, t`Latest transfers`), latest,
-    yearFiles(session, { statement: t`Statement of all accounts` }, { firm: true }));
+    yearFiles(session, { statement: t`Statement of all accounts`, fills: t`Fills` }, { firm: true }));
   const adding = h('details', { id: 'new-sub-account' }, h('summary', {}, t`Create a sub-account`), form(t`Create sub-account`, create, nameField('sub-name')));
   try {
     await draw();

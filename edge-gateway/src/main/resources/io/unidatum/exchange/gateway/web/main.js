@@ -3,10 +3,12 @@
 import { Account } from './account.js';
 import { Alerts } from './alerts.js';
 import { Api } from './api.js';
+import { useHeaderActions } from './header-actions.js';
 import { Holdings } from './holdings.js';
 import { icon } from './icons.js';
 import { useKeys } from './keyboard.js';
 import { useLayout } from './layout.js';
+import { followMailLink } from './log-in.js';
 import { Market } from './market.js';
 import { News } from './news.js';
 import { followStopLink } from './profile.js';
@@ -16,7 +18,6 @@ import { Stream } from './stream.js';
 import { AccountMenu } from './parts/account-menu.js';
 import { FundsPanel } from './parts/funds-panel.js';
 import { HistoryPanel } from './parts/history-panel.js';
-import { LogIn } from './parts/log-in.js';
 import { MarketList, MarketTable } from './parts/market-list.js';
 import { NewsBell } from './parts/news-bell.js';
 import { OrderBook } from './parts/order-book.js';
@@ -42,7 +43,7 @@ useLayout();
 ignoreRepeatedInput();
 
 const parts = {
-  'log-in': LogIn, 'sign-in': SignIn, 'order-ticket': OrderTicket, 'market-list': MarketList, 'market-table': MarketTable, 'status-line': StatusLine, 'order-book': OrderBook,
+  'sign-in': SignIn, 'order-ticket': OrderTicket, 'market-list': MarketList, 'market-table': MarketTable, 'status-line': StatusLine, 'order-book': OrderBook,
   'trade-list': TradeList, 'price-chart': PriceChart, 'history-panel': HistoryPanel, 'funds-panel': FundsPanel, 'portfolio-panel': PortfolioPanel,
   'news-bell': NewsBell, 'order-lists': OrderLists, 'account-menu': AccountMenu,
 };
@@ -60,7 +61,13 @@ document.querySelectorAll('#views button').forEach((button) => {
 });
 
 function look(view) {
-  document.body.dataset.view = view;
+  // Funds is a tab of the orders' section.
+  const isFunds = view === 'funds';
+  document.body.dataset.view = isFunds ? 'orders' : view;
+  document.body.classList.toggle('funds-view', isFunds);
+  if (isFunds || (view === 'orders' && !document.querySelector('#panel-funds').hidden)) {
+    document.querySelector(isFunds ? '#tab-funds' : '#tab-open').click();
+  }
   document.querySelectorAll('#views button').forEach((button) => button.setAttribute('aria-pressed', String(button.dataset.view === view)));
 }
 market.on('take invite protect', () => look('trade'));
@@ -76,8 +83,14 @@ session.on('change', () => {
 });
 
 useKeys({ market, account, api, news });
-addEventListener('hashchange', followStopLink);
-followStopLink();
+useHeaderActions({ session, account, api });
+
+function followLinks() {
+  followStopLink();
+  followMailLink({ session, api });
+}
+addEventListener('hashchange', followLinks);
+followLinks();
 
 stream.connect();
 market.load();

@@ -6,7 +6,8 @@ import { h, notify } from './dom.js';
 import { field, form } from './forms.js';
 import { confirmed, dialog } from './dialog.js';
 import { mailNote, people } from './people.js';
-import { authenticatorApp, codeField, passkeys, proof } from './second-factor.js';
+import { profileRequests } from './profile-requests.js';
+import { authenticatorApp, codeField, newRecoveryCodes, passkeys, proof } from './second-factor.js';
 import { t } from './texts.js';
 
 const STOP = '#stop=';
@@ -14,7 +15,7 @@ const STOP = '#stop=';
 /** Opens the dialog, and draws it anew after each change. */
 export async function showProfile(page) {
   const { session, market: { assets } } = page;
-  const ask = (method, path, body) => people(method, path, body, session.person);
+  const ask = profileRequests(session, () => draw());
   const content = h('div', { class: 'profile' });
   const draw = async () => {
     const profile = await ask('GET', '/profile');
@@ -26,7 +27,7 @@ export async function showProfile(page) {
       h('p', {}, t`${profile.email}, account ${profile.account}`),
       h('h3', {}, t`Where you are logged in`), keyList(profile.keys.filter((key) => key.session), ask, draw, page),
       h('h3', {}, t`Passkeys`), ...passkeys(profile, ask, draw),
-      h('h3', {}, t`Authenticator app`), authenticatorApp(profile, ask, draw),
+      h('h3', {}, t`Authenticator app`), authenticatorApp(profile, ask, draw), newRecoveryCodes(profile, ask, draw),
       h('h3', {}, t`Address book`), ...book,
       h('h3', {}, sub ? t`API keys of this sub-account` : t`API keys`), keyList(keys, ask, draw, page), newKey(profile, assets, ask, draw, sub),
       h('h3', {}, t`E-mail address and closing`), newEmail(profile, ask), closing(profile, ask),

@@ -1,9 +1,10 @@
 // The second factor: an authenticator app, passkeys, and the recovery codes for who has lost them.
 
-import { h, notify, picture } from './dom.js';
+import { copy, h, notify, picture } from './dom.js';
 import { field, form } from './forms.js';
 import { dialog } from './dialog.js';
 import { canUsePasskeys, made, signed } from './passkey.js';
+import { showUntilSaved } from './secrets.js';
 import { t } from './texts.js';
 
 /** Where whoever has a second factor gives a code of it. */
@@ -19,11 +20,26 @@ export async function proof(profile, code, name = 'code') {
   return code || profile.passkeys.length === 0 ? { [name]: code } : { passkey: await signed() };
 }
 
-function showRecoveryCodes(codes) {
-  if (codes?.length > 0) {
-    dialog(t`Recovery codes`, h('p', {}, t`If you lose your device, each code logs you in once. Print them or keep them in a safe place.`),
-      h('p', { class: 'address', id: 'recovery-codes' }, codes.join(' ')));
+function showRecoveryCodes(codes = []) {
+  if (codes.length === 0) {
+    return;
   }
+  const lines = `${codes.join('\n')}\n`;
+  const list = h('ul', { class: 'address', id: 'recovery-codes' }, ...codes.map((code) => h('li', {}, code)));
+  const file = URL.createObjectURL(new Blob([lines], { type: 'text/plain' }));
+  showUntilSaved(t`Recovery codes`, h('p', {}, t`If you lose your device, each code logs you in once. Print them or keep them in a safe place.`), list,
+    h('div', { class: 'buttons' }, h('button', { type: 'button', onclick: () => copy(lines, list) }, t`Copy`),
+      h('a', { class: 'button', href: file, download: 'recovery-codes.txt' }, t`Download`))).then(() => URL.revokeObjectURL(file));
+}
+
+export function newRecoveryCodes(profile, ask, draw) {
+  const send = async (values) => {
+    const { recovery_codes: codes } = await ask('POST', '/recovery-codes', await proof(profile, values['renew-code']));
+    showRecoveryCodes(codes);
+    await draw();
+  };
+  return profile.second_factor && h('details', { id: 'renew-codes' }, h('summary', {}, t`New recovery codes`),
+    form(t`Create codes`, send, h('p', {}, t`Your earlier recovery codes will stop working.`), codeField('renew-code', profile)));
 }
 
 export function passkeys(profile, ask, draw) {
@@ -31,8 +47,8 @@ export function passkeys(profile, ask, draw) {
     const credential = await made(ask);
     const { recovery_codes: codes } = await ask('POST', '/passkeys', {
       label: values['passkey-label'], credential, ...await proof(profile, values['passkey-code']) });
-    await draw();
     showRecoveryCodes(codes);
+    await draw();
   };
   const remove = ({ id, label }) => {
     const send = async (values) => {
@@ -56,7 +72,7 @@ export function authenticatorApp(profile, ask, draw) {
     return form(t`Turn off`, async (values) => {
       await ask('PUT', '/second-factor', await proof(profile, values['present-code'], 'present_code'));
       await draw();
-    }, h('p', {}, t`Logging in with your password also needs a code from your authenticator app.`), codeField('present-code', profile));
+    }, h('p', {}, t`Logging in with your password, and withdrawing, need a code from your authenticator app.`), codeField('present-code', profile));
   }
   const begin = async (button) => {
     try {
@@ -64,8 +80,8 @@ export function authenticatorApp(profile, ask, draw) {
       const send = async (values) => {
         const { recovery_codes: codes } = await ask('PUT', '/second-factor', {
           code: values['first-code'], ...await proof(profile, values['present-code'], 'present_code') });
-        await draw();
         showRecoveryCodes(codes);
+        await draw();
       };
       button.replaceWith(form(t`Turn on`, send,
         h('p', {}, t`Scan this code with your authenticator app.`, ' ', h('a', { href: uri }, t`Open the app on this device`)),

@@ -27,6 +27,12 @@ export class Session extends Source {
   /** Asked for at once: the answer is here when the first connection is. */
   present = people('GET', '/session').catch((error) => error);
 
+  /** Whether people can log in and sign up here. While the service is down both are offered, and fail with a reason. */
+  get offered() {
+    this.offer ??= people('GET', '').catch(() => ({ log_in: true, sign_up: true }));
+    return this.offer;
+  }
+
   /** Takes up what the address bar or the person's own storage knows. */
   async resume(developmentMode) {
     if (this.isResumed) {
@@ -77,6 +83,7 @@ export class Session extends Source {
 
   logIn(account) {
     this.person = account;
+    this.account = this.key = null;
     this.loggedInAt = Date.now();
     this.email = null;
     this.tell('change');

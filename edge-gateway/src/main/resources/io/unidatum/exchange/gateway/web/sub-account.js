@@ -5,7 +5,7 @@ import { editable, read, text } from './decimal.js';
 import { h, notify } from './dom.js';
 import { field, form, list } from './forms.js';
 import { dialog } from './dialog.js';
-import { people } from './people.js';
+import { profileRequests } from './profile-requests.js';
 import { t } from './texts.js';
 
 const LIMITS = { max_order_quantity: t`Largest order quantity`, max_order_notional: t`Largest order value`, max_position: t`Largest position` };
@@ -51,7 +51,7 @@ function limitsForm(sub, symbols, save) {
 /** Fills itself when the exchange has answered. */
 function keysOf(account, page) {
   const place = h('div', { class: 'profile' });
-  const ask = (method, path, body) => people(method, path, body, page.session.person);
+  const ask = profileRequests(page.session, () => draw());
   const draw = async () => {
     const profile = await ask('GET', '/profile');
     place.replaceChildren(keyList(profile.keys.filter((key) => key.account === account && !key.session), ask, draw, page),

@@ -5,16 +5,35 @@ import { DECIMALS, editable, read, show, text, units } from './decimal.js';
 import { h, notify, write } from './dom.js';
 import { confirmed, dialog } from './dialog.js';
 import { people } from './people.js';
+import { codeField, proof } from './second-factor.js';
 import { t } from './texts.js';
+import { watchWithdrawal } from './withdrawal-lookup.js';
 
 /** Whoever has an address book chooses from it. Without an answer one types: what may be paid is decided elsewhere. */
 const allowedFor = (person, asset) => (person
   ? allowedAddresses((method, path) => people(method, path, undefined, person), asset).catch(() => null) : null);
 
+/** Replaces the form after a lost response: sending it again could pay twice. */
+async function showOutcome(search, { amount, asset }) {
+  const outcome = h('p', { id: 'withdrawal-outcome', role: 'status' }, t`The response was lost. Looking for your withdrawal: do not send it again.`);
+  const box = dialog(t`Withdraw ${asset}`, outcome);
+  const found = await Promise.race([search(), new Promise((resolve) => box.addEventListener('close', () => resolve()))]);
+  const what = found && t`Withdrawal of ${show(amount)} ${asset} to ${found.address}`;
+  if (!found) {
+    write(outcome, t`The withdrawal has not appeared, but may still be made. Check Funds before you send it again.`);
+  } else if (found.status === 'failed') {
+    write(outcome, t`${what} failed. The money is back in your balance.`);
+  } else {
+    write(outcome, t`${what} was accepted as number ${found.withdrawal_id}. Do not send it again.`);
+  }
+}
+
 export async function withdraw(asset, { api, account, session, news }) {
   let facts;
+  let profile;
   try {
     facts = (await api.get('/api/v1/market/assets')).assets.find((known) => known.asset === asset);
+    profile = session.person ? await people('GET', '/profile', undefined, session.person) : { second_factor: false };
   } catch (error) {
     notify(error.message, 'error');
     return;
@@ -66,6 +85,25 @@ export async function withdraw(asset, { api, account, session, news }) {
     write(submit, t`Withdraw ${words}`);
   };
 
+  const request = async (terms) => {
+    const watching = new AbortController();
+    const search = watchWithdrawal(account, terms, Date.now() + session.clockOffset, watching.signal);
+    try {
+      const withdrawal = await api.post('/api/v1/account/withdrawals', terms);
+      box.close();
+      news.takeMoney({ withdrawal });
+      account.askFunds();
+    } catch (error) {
+      if (error.code !== 'IN_DOUBT') {
+        throw error;
+      }
+      box.close();
+      await showOutcome(search, terms);
+    } finally {
+      watching.abort();
+    }
+  };
+
   const send = async (event) => {
     event.preventDefault();
     submit.disabled = true;
@@ -79,12 +117,14 @@ export async function withdraw(asset, { api, account, session, news }) {
       if (networks.length > 0 && !network) {
         throw new Error(t`Choose the network that the recipient expects.`);
       }
+      const code = form.elements['withdraw-code'];
+      if (code?.required && !code.value.trim()) {
+        code.focus();
+        throw new Error(t`Enter the code from your authenticator app.`);
+      }
       if (await confirmed(t`Send ${show(amount)} ${asset}?`, t`Send ${show(amount)} ${asset}`, network ? t`To ${address} on ${network}` : t`To ${address}`,
         t`With the fee of ${show(rules.fee)} ${asset}, ${show(text(units(amount) + units(rules.fee)))} ${asset} leave your balance. Nobody can bring them back.`)) {
-        const withdrawal = await api.post('/api/v1/account/withdrawals', { asset, amount, address, network, max_fee: rules.fee });
-        box.close();
-        news.takeMoney({ withdrawal });
-        account.askFunds();
+        await request({ asset, amount, address, network, max_fee: rules.fee, ...await proof(profile, code?.value.trim()) });
       }
     } catch (error) {
       write(problem, error.message);
@@ -111,7 +151,7 @@ export async function withdraw(asset, { api, account, session, news }) {
       : h('input', { spellcheck: 'false' })),
     h('p', { class: 'hint' }, networks.length === 1 && t`It is sent on the network ${networks[0].network}.`, ' ',
       t`The fee of ${show(rules.fee)} ${asset} is added. The minimum is ${show(rules.minimum)}. Funds sent to a wrong address are lost.`),
-    problem, submit);
+    codeField('withdraw-code', profile), problem, submit);
   say();
   const box = dialog(t`Withdraw ${asset}`, form);
 }

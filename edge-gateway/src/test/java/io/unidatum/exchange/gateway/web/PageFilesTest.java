@@ -49,7 +49,7 @@ class PageFilesTest {
     @Test
     void shouldStayLightAndComeInFewRequests() {
         for (final String language : PAGE.texts().byLanguage().keySet()) {
-            final PageFile page = PAGE.trading(language);
+            final PageFile page = PAGE.page(PageFiles.TRADING, language);
             final List<String> named = NAMED.matcher(text(page))
                     .results()
                     .map(found -> found.group(1))
@@ -65,7 +65,7 @@ class PageFilesTest {
                                 .filter(file -> !file.getKey().contains(".bundle."))
                                 .mapToInt(file -> file.getValue().compressed().length)
                                 .sum()
-                        + PAGE.trading("en").compressed().length)
+                        + PAGE.page(PageFiles.TRADING, "en").compressed().length)
                 .isLessThan(MAX_BYTES);
         assertThat(text(PAGE.files().get("main.bundle.js"))).doesNotContainPattern(IMPORT);
         assertThat(text(PAGE.files().get("trading.bundle.css"))).doesNotContain("@import");
@@ -103,7 +103,7 @@ class PageFilesTest {
 
         final PageFiles branded = new PageFiles(brand);
 
-        assertThat(text(branded.trading("es")))
+        assertThat(text(branded.page(PageFiles.TRADING, "es")))
                 .contains("<title>&lt;Kauri> &amp; &quot;Co&quot; $1</title>", ">Terms</a>", ">Help</a>")
                 .contains("href=\"https://example.com/?a=1&amp;b=2\"");
         assertThat(text(branded.files().get("logo"))).isEqualTo("<svg/>");

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -16,9 +15,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The table of texts against the code that says them. */
 class TextsTest {
-    private static final Pattern IN_SCRIPT = Pattern.compile("(?<=[\\s(\\[{])t`([^`]*)`");
-    private static final Pattern IN_PAGE = Pattern.compile("\\{\\{([A-Z][^}]*)}}");
-    private static final Pattern VALUE = Pattern.compile("\\$\\{[^}]*}");
     private static final Pattern GAP = Pattern.compile("\\{\\d}");
 
     /** What the layout leaves room for: half as much again, and a word more for short labels. */
@@ -40,11 +36,11 @@ class TextsTest {
 
     @Test
     void shouldPutOneLanguageIntoAPage() {
-        assertThat(text(PAGE.trading("ar")))
+        assertThat(text(PAGE.page(PageFiles.TRADING, "ar")))
                 .contains(
                         "lang=\"ar\" dir=\"rtl\"", texts.byLanguage().get("ar").get("Open orders"))
                 .doesNotContain("{{", texts.byLanguage().get("es").get("Open orders"));
-        assertThat(text(PAGE.trading("en"))).contains("id=\"texts\">{}<");
+        assertThat(text(PAGE.page(PageFiles.TRADING, "en"))).contains("id=\"texts\">{}<");
     }
 
     @Test
@@ -55,13 +51,23 @@ class TextsTest {
         assertThat(texts.choose(null, null)).isEqualTo("en");
     }
 
+    @Test
+    void shouldGiveEachPageOnlyItsOwnTexts() {
+        final String status = texts.byLanguage().get("tr").get("Everything is working");
+        final String proof = texts.byLanguage().get("tr").get("Your balances are counted in full");
+
+        assertThat(text(PAGE.page(PageFiles.STATUS, "tr")))
+                .contains("lang=\"tr\"", status)
+                .doesNotContain(proof);
+        assertThat(text(PAGE.page(PageFiles.PROOF, "tr")))
+                .contains("lang=\"tr\"", proof)
+                .doesNotContain(status);
+        assertThat(text(PAGE.page(PageFiles.TRADING, "tr"))).doesNotContain(status, proof);
+    }
+
     private static Set<String> said() {
         final Set<String> said = new TreeSet<>();
-        IN_PAGE.matcher(PageFiles.resource(PageFiles.TRADING)).results().forEach(found -> said.add(found.group(1)));
-        IN_SCRIPT.matcher(text(PAGE.files().get("main.bundle.js"))).results().forEach(found -> {
-            final AtomicInteger next = new AtomicInteger();
-            said.add(VALUE.matcher(found.group(1)).replaceAll(value -> "{" + next.getAndIncrement() + "}"));
-        });
+        PageFiles.TRANSLATED.forEach(page -> said.addAll(PAGE.textsOf(page)));
         return said;
     }
 

@@ -4,7 +4,7 @@ import { roughly, text } from '../decimal.js';
 import { locale } from '../texts.js';
 import { gridPrices } from './ticks.js';
 
-export const FONT = '11px Inter, system-ui, sans-serif';
+export const FONT = '11px system-ui, sans-serif';
 /** The share of the height that an indicator below the prices takes. */
 export const PANE = 0.2;
 const AXIS_PX = 84;

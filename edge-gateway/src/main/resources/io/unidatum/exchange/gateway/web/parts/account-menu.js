@@ -68,6 +68,7 @@ export class AccountMenu extends Part {
       h('div', { class: 'buttons' }, session.person && button(t`Security and API keys`, () => showProfile(this), 'profile'),
         session.isOpen && !subAccount && button(t`Sub-accounts`, () => showFirm(this), 'sub-accounts'),
         session.person && subAccount && button(t`Back to the master account`, () => switchAccount(session), 'to-master'),
+        session.account && h('a', { class: 'button', href: this.second.href, target: '_blank', rel: 'opener' }, t`Second trader`),
         button(t`Fees`, () => showFees(this), 'fees'),
         h('a', { class: 'button', id: 'proof', href: `proof${location.search}`, target: '_blank' }, t`Proof of reserves`), button(t`Shortcuts`, showKeys),
         session.isOpen && button(session.account ? t`Stop trading` : t`Log out`, () => session.signOut().catch((error) => notify(error.message, 'error')))));

@@ -33,7 +33,7 @@ function readable(name, count, textAt, readout, ...shapes) {
       move(at + step);
     }
   };
-  const box = h('div', { class: 'plot', id: `chart-${name.toLowerCase().replace(/\W+/g, '-')}`, role: 'slider', tabindex: 0, 'aria-label': name,
+  const box = h('div', { class: 'plot', id: `chart-${name.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, '-')}`, role: 'slider', tabindex: 0, 'aria-label': name,
     'aria-valuemin': 0, 'aria-valuemax': at, 'aria-valuenow': at, 'aria-valuetext': textAt(at),
     onpointermove: point, onpointerdown: point, onpointerleave: (event) => event.pointerType === 'mouse' && rest(), onfocus: () => move(at), onblur: rest, onkeydown },
   svg('svg', { viewBox: `0 0 ${WIDTH} ${HEIGHT}`, preserveAspectRatio: 'none', 'aria-hidden': true }, ...shapes, cursor));

@@ -1,6 +1,8 @@
 // The public status page, from /api/v1/status alone.
 
 import { h, write } from '../dom.js';
+import { request } from '../request.js';
+import { locale, t } from '../texts.js';
 import { bars, lines } from './chart.js';
 import { SERVICES, downtimeOf, duration, figure, moment, titleOf } from './words.js';
 
@@ -13,7 +15,7 @@ const NOTICEABLE_S = 10;
 const SERIOUS_S = 1_800;
 
 const find = (id) => document.getElementById(id);
-const dateOf = ({ day }) => new Date(day).toLocaleDateString(undefined, { month: 'short', day: 'numeric', timeZone: 'UTC' });
+const dateOf = ({ day }) => new Date(day).toLocaleDateString(locale, { month: 'short', day: 'numeric', timeZone: 'UTC' });
 const note = ({ time, text }) => h('p', { class: 'note' }, h('span', { dir: 'auto' }, text), h('time', { datetime: time }, moment(time)));
 
 function lastDays(time, history) {
@@ -25,28 +27,28 @@ function lastDays(time, history) {
 function service(key, state, days, uptime) {
   const downOf = (day) => day.down_seconds?.[key] ?? 0;
   const stateOf = (day) => (!day.measured_seconds ? 'none' : downOf(day) < NOTICEABLE_S ? 'good' : downOf(day) < SERIOUS_S ? 'warn' : 'stop');
-  const textOf = (day) => (!day.measured_seconds ? 'not measured' : downOf(day) ? `down for ${duration(downOf(day) * 1000)}` : 'no downtime');
-  return bars({ name: `${SERVICES[key]} by day`, states: days.map(stateOf), textAt: (at) => `${dateOf(days[at])}: ${textOf(days[at])}`,
-    head: h('div', { class: 'head' }, h('h3', {}, SERVICES[key]), h('span', { class: `label ${state === 'up' ? 'good' : 'stop'}` }, state === 'up' ? 'Working' : 'Down')),
-    summary: uptime === undefined ? '' : `${figure(uptime, 3)} % uptime`, from: `${DAYS} days ago`, to: 'Today' });
+  const textOf = (day) => (!day.measured_seconds ? t`not measured` : downOf(day) ? t`down for ${duration(downOf(day) * 1000)}` : t`no downtime`);
+  return bars({ name: t`${SERVICES[key]} by day`, states: days.map(stateOf), textAt: (at) => `${dateOf(days[at])}: ${textOf(days[at])}`,
+    head: h('div', { class: 'head' }, h('h3', {}, SERVICES[key]), h('span', { class: `label ${state === 'up' ? 'good' : 'stop'}` }, state === 'up' ? t`Working` : t`Down`)),
+    summary: uptime === undefined ? '' : t`${figure(uptime, 3)} % uptime`, from: t`${DAYS} days ago`, to: t`Today` });
 }
 
 function latency(days) {
-  const textOf = (day) => (day.median_ms ? `half within ${duration(day.median_ms)}, 99 % within ${duration(day.p99_ms)}` : 'no orders');
+  const textOf = (day) => (day.median_ms ? t`half within ${duration(day.median_ms)}, 99 % within ${duration(day.p99_ms)}` : t`no orders`);
   const last = days.findLast((day) => day.median_ms);
   if (!last) {
-    return h('p', { class: 'hint' }, 'No orders have been measured yet.');
+    return h('p', { class: 'hint' }, t`No orders have been measured yet.`);
   }
   const key = (index, name, ms) => h('div', {}, h('dt', { class: `key-${index}` }, name), h('dd', {}, duration(ms)));
-  const when = last === days.at(-1) ? 'today' : `on ${dateOf(last)}`;
-  return lines({ name: 'Latency of orders by day', series: ['median_ms', 'p99_ms'].map((name) => days.map((day) => day[name] ?? null)),
-    head: h('dl', { class: 'figures' }, key(0, `Half of all orders ${when}, within`, last.median_ms), key(1, '99 %, within', last.p99_ms)),
-    textAt: (at) => `${dateOf(days[at])}: ${textOf(days[at])}`, summary: `Highest: ${duration(Math.max(...days.map((day) => day.p99_ms ?? 0)))}`, from: `${DAYS} days ago`, to: 'Today' });
+  const median = last === days.at(-1) ? t`Half of all orders today, within` : t`Half of all orders on ${dateOf(last)}, within`;
+  return lines({ name: t`Latency of orders by day`, series: ['median_ms', 'p99_ms'].map((name) => days.map((day) => day[name] ?? null)),
+    head: h('dl', { class: 'figures' }, key(0, median, last.median_ms), key(1, t`99 %, within`, last.p99_ms)),
+    textAt: (at) => `${dateOf(days[at])}: ${textOf(days[at])}`, summary: t`Highest: ${duration(Math.max(...days.map((day) => day.p99_ms ?? 0)))}`, from: t`${DAYS} days ago`, to: t`Today` });
 }
 
 const incident = (each) => h('li', {},
-  h('div', { class: 'head' }, h('h3', {}, titleOf(each)), h('span', { class: `label ${each.ended ? '' : 'stop'}` }, each.ended ? 'Resolved' : 'Ongoing')),
-  h('p', { class: 'hint' }, each.ended ? `${moment(each.began)} to ${moment(each.ended)}` : `Since ${moment(each.began)}`, ` · ${downtimeOf(each)}`), ...each.notes.map(note));
+  h('div', { class: 'head' }, h('h3', {}, titleOf(each)), h('span', { class: `label ${each.ended ? '' : 'stop'}` }, each.ended ? t`Resolved` : t`Ongoing`)),
+  h('p', { class: 'hint' }, each.ended ? t`${moment(each.began)} to ${moment(each.ended)}` : t`Since ${moment(each.began)}`, ` · ${downtimeOf(each)}`), ...each.notes.map(note));
 
 /** What has not changed stays, with its focus. */
 function fill(id, ...children) {
@@ -65,29 +67,28 @@ function headline(tone, text) {
 }
 
 function draw({ time, services, history }) {
-  const down = Object.keys(SERVICES).filter((key) => services[key] !== 'up');
+  const offered = Object.keys(SERVICES).filter((key) => key in services);
+  const down = offered.filter((key) => services[key] !== 'up');
   headline(down.length === 0 ? 'good' : down.includes('trading') ? 'stop' : 'warn',
-    down.length === 0 ? 'Everything is working' : titleOf({ down_seconds: Object.fromEntries(down.map((key) => [key, 0])) }));
+    down.length === 0 ? t`Everything is working` : titleOf({ down_seconds: Object.fromEntries(down.map((key) => [key, 0])) }));
   const days = lastDays(time, history);
   const incidents = history?.incidents ?? [];
   fill('announcements', ...(history?.announcements ?? []).map(note));
-  fill('services', ...Object.keys(SERVICES).map((key) => service(key, services[key], days, history?.uptime_percent?.[key])));
-  fill('latency', history ? latency(days) : h('p', { class: 'hint' }, 'The history is not available right now.'));
+  // Log-in may have a shorter history than the other services.
+  const logInDays = days.map((each) => (each.day >= history?.log_in_since?.slice(0, 10) ? each : { day: each.day }));
+  fill('services', ...offered.map((key) => service(key, services[key], key === 'log_in' ? logInDays : days, history?.uptime_percent?.[key])));
+  fill('latency', history ? latency(days) : h('p', { class: 'hint' }, t`The history is not available right now.`));
   fill('incidents', incidents.length > 0 ? h('ol', {}, ...incidents.map(incident))
-    : h('p', { class: 'hint' }, !history ? 'The history is not available right now.' : history.since ? `None since ${moment(history.since)}.` : 'Measuring has just begun.'));
-  write(find('measured'), history?.until ? `Measured until ${moment(history.until)}.` : '');
+    : h('p', { class: 'hint' }, !history ? t`The history is not available right now.` : history.since ? t`None since ${moment(history.since)}.` : t`Measuring has just begun.`));
+  write(find('measured'), history?.until ? t`Measured until ${moment(history.until)}.` : '');
 }
 
 async function update() {
   try {
-    const response = await fetch('/api/v1/status', { signal: AbortSignal.timeout(TIMEOUT_MS) });
-    if (!response.ok) {
-      throw new Error(`HTTP ${response.status}`);
-    }
-    draw(await response.json());
+    draw(await request('/api/v1/status', { timeoutMs: TIMEOUT_MS }));
     document.body.classList.remove('old');
   } catch {
-    headline('stop', 'The exchange cannot be reached from here. Trying again…');
+    headline('stop', t`The exchange cannot be reached from here. Trying again…`);
     document.body.classList.add('old');
   }
   setTimeout(update, PERIOD_MS);

@@ -1,0 +1,71 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { readFileSync } from 'node:fs';
+import { Api } from '../../main/resources/io/unidatum/exchange/gateway/web/api.js';
+import { explain } from '../../main/resources/io/unidatum/exchange/gateway/web/errors.js';
+
+const LOST = 0;
+
+/**
+ * Posts an order to an exchange that responds with these statuses, repeating the last. Each attempt takes 3 s.
+ *
+ * @param {import('node:test').TestContext} context
+ * @param {number[]} statuses
+ */
+async function outcomeOf({ mock }, statuses) {
+  /** @type {string[]} */
+  const keys = [];
+  mock.method(Date, 'now', () => 3_000 * keys.length);
+  mock.method(globalThis, 'setTimeout', queueMicrotask);
+  /** @type {(path: string, request: { headers: Record<string, string> }) => Promise<Response>} */
+  const respond = async (_path, { headers }) => {
+    const status = statuses[keys.length] ?? statuses.at(-1);
+    keys.push(headers['Idempotency-Key']);
+    if (status === LOST) {
+      throw new TypeError('Failed to fetch');
+    }
+    return Response.json({ error: { code: `HTTP_${status}` } }, { status });
+  };
+  mock.method(globalThis, 'fetch', respond);
+  const api = new Api({ name: 'trader', headers: () => ({}) });
+  const outcome = await api.post('/api/v1/orders', {}).then(
+    () => 'placed',
+    (error) => error.code,
+  );
+  assert.equal(new Set(keys).size, 1);
+  return outcome;
+}
+
+/** @type {[number[], string][]} */
+const OUTCOMES = [
+  [[429], 'HTTP_429'],
+  [[503], 'HTTP_503'],
+  [[LOST, 429, 201], 'placed'],
+  [[LOST, 429], 'IN_DOUBT'],
+  [[LOST, 408], 'IN_DOUBT'],
+  [[504, 503], 'IN_DOUBT'],
+  [[LOST, 401], 'IN_DOUBT'],
+  [[500], 'IN_DOUBT'],
+  [[LOST, 422], 'HTTP_422'],
+];
+for (const [statuses, expected] of OUTCOMES) {
+  test(`the statuses ${statuses} end as ${expected}`, async (context) => {
+    assert.equal(await outcomeOf(context, statuses), expected);
+  });
+}
+
+test('every reject that the page can cause is explained by its code', () => {
+  const onlyForPrograms =
+    /MALFORMED|ENUM|CONNECTION|REQUEST_ID|INVALID_(QUOTE|ID|ON|ASSET|ACCOUNT|TRADE|WITHDRAW|RESET)$|NOT_WAITING|RESTRICTED/;
+  const catalogue = readFileSync(new URL('../../../../docs/errors.md', import.meta.url), 'utf8');
+  const sections = catalogue.split('\n## ').filter((section) => /^(Rejects|User accounts)/.test(section));
+  const failures = [...sections.join('\n').matchAll(/^\| `(.*?)` \| (\d{3}) /gm)].flatMap(([, codes, status]) =>
+    codes.split('` `').map((code) => ({ code, status: Number(status) })),
+  );
+
+  assert.ok(failures.length > 80);
+  assert.deepEqual(
+    failures.filter((failure) => !onlyForPrograms.test(failure.code) && explain(failure).includes(failure.code)),
+    [],
+  );
+});
