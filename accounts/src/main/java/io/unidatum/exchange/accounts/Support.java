@@ -78,9 +78,10 @@ final class Support implements AutoCloseable {
         this.mails = mails;
     }
 
-    /** Starts its own work, and the e-mail about withdrawals, which shares the thread. */
+    /** Starts its own work, and the e-mail about withdrawals and webhooks, which shares the thread. */
     Support start(final WithdrawalMail withdrawals) {
         repeat(withdrawals::queueNext);
+        repeat(new DisabledWebhooks(context, database, mails)::queueNext);
         repeat(() -> database.run(this::announce));
         repeat(this::carryOut);
         repeat(this::eraseAgain);

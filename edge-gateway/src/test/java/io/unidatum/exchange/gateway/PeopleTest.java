@@ -63,4 +63,7 @@ class PeopleTest {
 
     @Nested
     class Support extends PeopleSupportCases {}
+
+    @Nested
+    class Webhooks extends PeopleWebhookCases {}
 }

@@ -62,6 +62,14 @@ class ShellSyntaxTest {
         assertThat(bash(args)).isEqualTo("data#2\n");
     }
 
+    @Test
+    void shouldExportAHostsSettingsWithoutExecutingThem() throws Exception {
+        Files.writeString(folder.resolve("own.env"), "BRAND_NAME=A & `echo B` # a note\n");
+        final String script = ". \"$0\"; export_settings own.env; printenv BRAND_NAME; printenv EXCHANGE_HOST_FILES";
+
+        assertThat(bash(List.of("-c", script, DEPLOY + "/settings.sh"))).isEqualTo("A & `echo B`\nown.env\n");
+    }
+
     private static String randomFile(final Random random) {
         final StringBuilder text = new StringBuilder(random.nextBoolean() ? "\uFEFF" : "");
         for (final String name : List.of("B", "A")) {
