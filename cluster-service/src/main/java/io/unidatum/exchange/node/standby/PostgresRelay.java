@@ -18,6 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.slf4j.Logger;
@@ -97,8 +98,9 @@ final class PostgresRelay implements AutoCloseable {
     public void close() {
         hadReplica = hasReplica();
         CloseHelper.quietClose(listener);
-        links.forEach(Link::close);
+        // In this order, a link that is being accepted is either closed here, or is refused a thread.
         threads.shutdownNow();
+        links.forEach(Link::close);
     }
 
     private void accept() {
@@ -155,15 +157,21 @@ final class PostgresRelay implements AutoCloseable {
 
         /** The link ends with the flow. */
         private void start(final Flow flow) {
-            flows.add(threads.submit(() -> {
-                try {
-                    flow.run();
-                } catch (final IOException | InterruptedException ex) {
-                    LOGGER.debug("event=replica_disconnected reason={}", ex.toString());
-                } finally {
-                    close();
-                }
-            }));
+            try {
+                flows.add(threads.submit(() -> run(flow)));
+            } catch (final RejectedExecutionException ex) {
+                close();
+            }
+        }
+
+        private void run(final Flow flow) {
+            try {
+                flow.run();
+            } catch (final IOException | InterruptedException ex) {
+                LOGGER.debug("event=replica_disconnected reason={}", ex.toString());
+            } finally {
+                close();
+            }
         }
 
         private Void hold() throws InterruptedException {
