@@ -68,7 +68,8 @@ export function read(words: string[], operation?: Operation): { allowed: Permiss
 
 function converted(option: string, text: string, schema: Schema): unknown {
   if (schema.type === "integer") {
-    if (!/^-?\d{1,15}$/.test(text)) throw new Error(`--${option} takes a whole number`);
+    const isExact = /^-?\d+$/.test(text) && Number.isSafeInteger(Number(text));
+    if (!isExact) throw new Error(`--${option} takes a whole number`);
     return Number(text);
   }
   try {
