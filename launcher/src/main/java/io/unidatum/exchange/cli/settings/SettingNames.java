@@ -20,9 +20,10 @@ final class SettingNames {
 
     /** Variables of Compose, Java, restic and its stores, and PostgreSQL's programs. */
     private static final Pattern FOREIGN = Pattern.compile(
-            "(COMPOSE|DOCKER|JAVA|MALLOC|RESTIC|RCLONE|AWS|AZURE|B2|GOOGLE|OS|LC)_\\w+|PG[A-Z]+|TZ|LANG|TMPDIR|PATH");
+            "(COMPOSE|DOCKER|JAVA|MALLOC|RESTIC|RCLONE|AWS|AZURE|B2|GOOGLE|OS|LC|SSL)_\\w+|PG[A-Z]+|TZ|LANG|TMPDIR|PATH");
 
-    private static final int SHORT_NAME = 12;
+    /** Two edits turn a shorter name into another program's variable too easily. */
+    private static final int SHORT_NAME = 16;
 
     private SettingNames() {}
 

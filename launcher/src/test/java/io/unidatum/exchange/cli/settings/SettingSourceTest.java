@@ -119,7 +119,7 @@ class SettingSourceTest {
 
     @Test
     void shouldWarnOfUnknownNamesWithoutPrintingAPastedSecret() throws IOException {
-        environment.putAll(Map.of("CHEK_URL", "x", "SSH_CLIENT", "x"));
+        environment.putAll(Map.of("CHEK_URL", "x", "SSL_CERT_FILE", "x"));
         final Path file = folder.resolve("settings");
 
         assertThat(load("file_sync_level=1\naHVzaA==\nDISK=/srv\nBRAND_NAME=$DISK\nBRAND_NAME=x")
