@@ -19,8 +19,9 @@ final class SettingNames {
     private static final Pattern PATH = Pattern.compile(".*_(FILE|DIR|FOLDER)|ANVIL|PROCESS_WRAPPER");
 
     /** Variables of Compose, Java, restic and its stores, and PostgreSQL's programs. */
-    private static final Pattern FOREIGN = Pattern.compile(
-            "(COMPOSE|DOCKER|JAVA|MALLOC|RESTIC|RCLONE|AWS|AZURE|B2|GOOGLE|OS|LC|SSL)_\\w+|PG[A-Z]+|TZ|LANG|TMPDIR|PATH");
+    private static final Pattern FOREIGN =
+            Pattern.compile("(COMPOSE|DOCKER|JAVA|MALLOC|RESTIC|RCLONE|AWS|AZURE|B2|GOOGLE|OS|LC|SSL)_\\w+"
+                    + "|PG[A-Z]+|TZ|LANG|TMPDIR|PATH");
 
     /** Two edits turn a shorter name into another program's variable too easily. */
     private static final int SHORT_NAME = 16;
