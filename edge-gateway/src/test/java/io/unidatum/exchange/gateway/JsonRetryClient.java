@@ -1,6 +1,5 @@
 package io.unidatum.exchange.gateway;
 
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.gateway.RetryClient.Attempt;
 import io.unidatum.exchange.gateway.RetryClient.Response;
