@@ -975,6 +975,7 @@
                 <exclude>.ci/*.js</exclude>
                 <exclude>.ci/*.mk</exclude>
                 <exclude>.ci/quick-tests</exclude>
+                <exclude>.ci/untyped-modules</exclude>
                 <exclude>deploy/*.yml</exclude>
                 <exclude>deploy/*.pem</exclude>
               </excludes>

@@ -44,7 +44,7 @@ class ResponseRulesTest {
     void shouldNotLetEveryPageTradeForTestAccounts() {
         assertThatThrownBy(() -> SANDBOX.gateway(ctx -> ctx.corsOrigins = "*"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("development mode");
+                .hasMessageContaining("CORS_ORIGINS=* with ENABLE_TEST_ACCOUNTS=true");
         assertThatThrownBy(() -> SANDBOX.gateway(ctx -> ctx.corsOrigins = PAGE + "/"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("CORS_ORIGINS");
