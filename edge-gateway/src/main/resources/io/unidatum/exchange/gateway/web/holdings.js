@@ -58,7 +58,7 @@ export class Holdings extends Source {
     return withinBalances(this.bought.filter(({ symbol }) => market.symbols.has(symbol)), balanceOf).map((position) => {
       const { symbol, quantity, cost, realised } = position;
       const { quote, priceDecimals } = market.symbols.get(symbol);
-      const last = market.tickers.get(symbol)?.last_price ?? null;
+      const last = (symbol === market.symbol ? market.lastPrice : market.tickers.get(symbol)?.last_price) ?? null;
       const entry = entryPrice(position);
       return { symbol, quote_asset: quote, quantity: text(quantity), last_price: last, realised_pnl: text(realised),
         entry: entry ? text(round(entry, priceDecimals)) : null, unrealised_pnl: last && text(times(quantity, units(last)) - cost) };

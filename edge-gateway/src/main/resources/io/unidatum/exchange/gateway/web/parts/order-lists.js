@@ -36,7 +36,7 @@ export class OrderLists extends Part {
     this.watch(this.holdings, 'change');
     this.watch(this.market, 'symbol');
     this.market.on('symbols', () => this.orders.refresh());
-    this.market.on('ticker', () => this.chosen === 'positions' && this.later());
+    this.market.on('ticker trades', () => this.chosen === 'positions' && this.later());
   }
 
   choose(chosen) {

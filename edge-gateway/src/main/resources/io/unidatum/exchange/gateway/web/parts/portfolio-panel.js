@@ -32,7 +32,7 @@ export class PortfolioPanel extends Part {
     });
     this.append(h('div', {}, this.facts, this.note),
       h('div', { class: 'curve' }, h('div', { class: 'filters' }, lines, periods), h('div', { class: 'stage', dir: 'ltr' }, this.canvas, this.legend)));
-    this.watch(this.market, 'ticker');
+    this.watch(this.market, 'ticker trades');
     this.watch(this.account, 'change');
     this.watch(this.holdings, 'change');
     this.account.on('open money', () => this.ask());
