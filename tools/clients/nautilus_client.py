@@ -1,9 +1,11 @@
 """nautilus_trader: a live node starts, places an order, cancels it, and buys what another account offers."""
 
-import os
-import pathlib
-import sys
+import hmac
+import json
+import time
 from decimal import Decimal
+from urllib.parse import urlencode
+from urllib.request import Request, urlopen
 
 from nautilus_trader.adapters.binance import BINANCE, BinanceLiveDataClientFactory, BinanceLiveExecClientFactory
 from nautilus_trader.config import LoggingConfig, TradingNodeConfig
@@ -12,11 +14,6 @@ from nautilus_trader.model.enums import OrderSide
 from nautilus_trader.model.identifiers import InstrumentId, TraderId
 from nautilus_trader.trading.strategy import Strategy
 from settings import OTHER_KEY, OTHER_SECRET, REST, shown
-
-os.environ |= {"EXCHANGE_URL": REST, "EXCHANGE_KEY": OTHER_KEY, "EXCHANGE_SECRET": OTHER_SECRET}
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "clients" / "bots" / "python"))
-
-from exchange import Exchange  # noqa: E402
 
 INSTRUMENT = InstrumentId.from_str(f"ETHUSD.{BINANCE}")
 SECONDS = 90
@@ -61,6 +58,20 @@ class Trader(Strategy):
         self.shutdown_system("done")
 
 
+def as_other(method, operation, **parameters):
+    """Sends a signed request for the other account."""
+    query = urlencode({"symbol": "ETHUSD", **parameters, "timestamp": time.time_ns() // 10**6})
+    signature = hmac.new(OTHER_SECRET.encode(), query.encode(), "sha256").hexdigest()
+    url = f"{REST}/api/v3/{operation}?{query}&signature={signature}"
+    with urlopen(Request(url, headers={"X-MBX-APIKEY": OTHER_KEY}, method=method), timeout=20) as response:
+        return json.load(response)
+
+
+def cancel_offers():
+    if as_other("GET", "openOrders"):
+        as_other("DELETE", "openOrders")
+
+
 def main():
     names = {}
     exec(shown("nautilus_trader"), names)
@@ -79,15 +90,13 @@ def main():
     node.add_exec_client_factory(BINANCE, BinanceLiveExecClientFactory)
     node.build()
 
-    other = Exchange()
-    other.call("DELETE", "/api/v1/orders?symbol=ETH-USD")
-    offer = {"symbol": "ETH/USD", "side": "sell", "type": "limit", "quantity": "0.1", "price": "2000"}
-    other.call("POST", "/api/v1/orders", offer)
+    cancel_offers()
+    as_other("POST", "order", side="SELL", type="LIMIT", timeInForce="GTC", quantity="0.1", price="2000")
     try:
         node.run(raise_exception=True)
     finally:
         node.dispose()
-        other.call("DELETE", "/api/v1/orders?symbol=ETH-USD")
+        cancel_offers()
     assert trader.seen == ["accepted", "canceled", "accepted", "filled"], trader.seen
     print("ok nautilus_trader")
 
