@@ -1,10 +1,12 @@
 // Turns the arguments of an operation into requests.
 import { ExchangeError } from "./errors.ts";
+import { applying } from "./operation-options.ts";
 import type { CallOptions } from "./request.ts";
 import { Session } from "./session.ts";
 import { toText } from "./values.ts";
 
 const ORDER_IDS = ["order_id", "client_order_id"];
+const PLAIN_REQUEST = Session.prototype.request;
 
 export type Permission = "read" | "trade" | "withdraw";
 export type Schema = { type?: string; description?: string; enum?: unknown[]; oneOf?: Schema[]; [keyword: string]: unknown };
@@ -46,12 +48,16 @@ export class Caller extends Session {
     });
     const query = String(new URLSearchParams(texts("query")));
     const body = at("body").length > 0 ? Object.fromEntries(present("body").map(({ key }) => [key, values[key]])) : undefined;
-    return this.request(operation.method, query ? `${path}?${query}` : path, body, texts("header"), operation.repeatable, {
+    const target = query ? `${path}?${query}` : path;
+    const all = {
       ...options,
       readOnly: operation.needs === "read",
       placesOrders: operation.placesOrders,
       readsOwnWrites: "min_sequence" in operation.input.properties && values.min_sequence == null,
-    });
+    };
+    const send = () => this.request<T>(operation.method, target, body, texts("header"), operation.repeatable, all);
+    // An asynchronous context slows every promise of the process, so only an override gets one.
+    return this.request === PLAIN_REQUEST ? send() : applying(operation.method, path, all, send);
   }
 
   protected async *rows<T>(operation: Operation, passed: Arguments | string, options?: CallOptions): AsyncGenerator<T, void> {

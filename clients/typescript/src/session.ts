@@ -3,6 +3,7 @@ import { createHmac } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { ExchangeError } from "./errors.ts";
 import { transmit } from "./http.ts";
+import { optionsFor } from "./operation-options.ts";
 import { Request, type RequestOptions, type Response } from "./request.ts";
 import { following, sleep } from "./signals.ts";
 
@@ -82,7 +83,7 @@ export class Session {
     body?: object,
     headers: Record<string, string> = {},
     repeatable = true,
-    options: RequestOptions = {},
+    options: RequestOptions = optionsFor(method, path),
   ): Promise<T> {
     const request = new Request(method, path, body, headers, repeatable, options);
     const call = following(options.signal, this.closing);

@@ -1,5 +1,6 @@
 // One process, one test after the other: they share their accounts.
 import "./sdk.ts";
+import "./overrides.ts";
 import "./requests.ts";
 import "./streams.ts";
 import "./commands.ts";

@@ -4,13 +4,16 @@ import asyncio
 import ssl
 import weakref
 from collections.abc import Mapping
-from typing import Any, Protocol, Self
-
-import httpx
+from typing import TYPE_CHECKING, Any, Protocol, Self
 
 from .base_session import MAX_IDLE_SECONDS, BaseSession, Response
 from .errors import ExchangeError
+from .operation_options import options_for
 from .request import Request
+
+# It is imported on first use, so that Client works where httpx is not installed.
+if TYPE_CHECKING:
+    import httpx
 
 MAX_CONNECTIONS = 100
 
@@ -22,7 +25,7 @@ class Closeable(Protocol):
 class AsyncSession(BaseSession):
     """The tasks of one event loop may share one. Cancelling a task ends the retries of its request."""
 
-    _http: httpx.AsyncHTTPTransport | None
+    _http: "httpx.AsyncHTTPTransport | None"
     _loop: asyncio.AbstractEventLoop | None
     _resources: weakref.WeakSet[Closeable]
     _starting_streams: set[asyncio.Task[None]]
@@ -36,14 +39,17 @@ class AsyncSession(BaseSession):
         repeatable: bool = True,
     ) -> Any:
         """Returns the response's JSON or text. Unless `repeatable`, it is not sent again once it may have arrived."""
-        return await self.perform(Request(method, path, body, headers, repeatable))
+        return await self._perform(Request(method, path, body, headers, repeatable, **options_for(method, path)))
 
-    async def perform(self, request: Request) -> Any:
+    async def call_request(self, *arguments: Any) -> Any:
+        return await self.request(*arguments)
+
+    async def _perform(self, request: Request) -> Any:
         if request.can_fill and self._starting_streams:
             # A stream that was opened before this order must not take the order's fill for its starting point.
             await asyncio.wait(self._starting_streams)
         try:
-            return await super().perform(request)
+            return await super()._perform(request)
         except asyncio.CancelledError as cancellation:
             if request.changes:
                 cancellation.add_note(request.advice)
@@ -75,6 +81,8 @@ class AsyncSession(BaseSession):
         await asyncio.sleep(seconds)
 
     async def _transmit(self, method: str, path: str, body: bytes | None, headers: dict[str, str]) -> Response:
+        import httpx
+
         timeouts = {"timeout": httpx.Timeout(self.timeout).as_dict()}
         request = httpx.Request(method, self.url + path, content=body, headers=headers, extensions=timeouts)
         try:
@@ -88,7 +96,9 @@ class AsyncSession(BaseSession):
         except (httpx.RequestError, OSError) as cause:
             raise ExchangeError("UNREACHABLE", f"no response from {self.url}: {cause!r}", 504) from cause
 
-    def _transport(self) -> httpx.AsyncHTTPTransport:
+    def _transport(self) -> "httpx.AsyncHTTPTransport":
+        import httpx
+
         # Connections belong to their event loop, and each asyncio.run() has a new one.
         if self._http is None or self._loop is not asyncio.get_running_loop():
             limits = httpx.Limits(max_connections=MAX_CONNECTIONS, keepalive_expiry=MAX_IDLE_SECONDS)

@@ -70,8 +70,11 @@ class BaseSession(ABC):
     def sign(self, text: str) -> str:
         return hmac.new(self._secret, text.encode(), hashlib.sha256).hexdigest()
 
-    async def perform(self, request: Request) -> Any:
-        """For the SDK's own modules; programs call request() or an operation's method."""
+    @abstractmethod
+    async def call_request(self, *arguments: Any) -> Any:
+        """For the SDK's own modules: calls request(), which a program may have overridden, whether or not it blocks."""
+
+    async def _perform(self, request: Request) -> Any:
         # The wall clock, since the monotonic one stands still while a laptop sleeps.
         deadline = time.time() + self._retry_for
         times_closed = self._times_closed

@@ -8,7 +8,7 @@ from urllib.parse import quote, urlencode
 
 from .base_session import BaseSession
 from .errors import ExchangeError
-from .request import Request
+from .operation_options import Options, applying
 from .values import as_text
 
 OMITTED: Any = ...
@@ -39,18 +39,18 @@ class Call:
             for name in self.not_null:
                 if self.query[name] is None:
                     raise ExchangeError("INVALID_PARAMETER", f"{name} is None, so nothing was sent")
-        request = Request(
-            self.method,
-            f"{path}?{urlencode(query, quote_via=quote)}" if query else path,
-            _given(self.body) if self.body else None,
-            _given(self.headers),
-            self.repeatable,
+        if query:
+            path += f"?{urlencode(query, quote_via=quote)}"
+        body = _given(self.body) if self.body else None
+        headers = {name: as_text(value, name) for name, value in _given(self.headers).items()}
+        options = Options(
             read_only=self.read_only,
             places_orders=self.places_orders,
             reads_own_writes="min_sequence" in self.query and "min_sequence" not in query,
             is_wanted=self.is_wanted,
         )
-        return await session.perform(request)
+        with applying(self.method, path, options):
+            return await session.call_request(self.method, path, body, headers, self.repeatable)
 
     async def page(self, session: BaseSession) -> Any:
         page = await self.send(session)

@@ -11,8 +11,12 @@ from urllib.parse import unquote, urlsplit
 
 from . import blocking
 from .base_session import MAX_IDLE_SECONDS, BaseSession, Response
-from .errors import ExchangeError as ExchangeError
-from .request import Request
+from .errors import ExchangeError
+from .operation_options import options_for
+from .request import MAX_ATTEMPTS, MAX_RETRY_SECONDS, Request, back_off
+
+# Programs import all of these from this module.
+__all__ = ["MAX_ATTEMPTS", "MAX_IDLE_SECONDS", "MAX_RETRY_SECONDS", "ExchangeError", "Session", "back_off"]
 
 
 class Closeable(Protocol):
@@ -31,7 +35,11 @@ class Session(BaseSession):
         repeatable: bool = True,
     ) -> Any:
         """Returns the response's JSON or text. Unless `repeatable`, it is not sent again once it may have arrived."""
-        return blocking.run(self.perform(Request(method, path, body, headers, repeatable)))
+        request = Request(method, path, body, headers, repeatable, **options_for(method, path))
+        return blocking.run(self._perform(request))
+
+    async def call_request(self, *arguments: Any) -> Any:
+        return self.request(*arguments)
 
     def close(self) -> None:
         """Ends streams, logical connections and retries. A later call connects again."""
