@@ -1,7 +1,9 @@
 package io.unidatum.exchange.gateway.fix.order;
 
 import io.unidatum.exchange.gateway.account.Execution;
+import io.unidatum.exchange.gateway.orders.AmendRequest;
 import io.unidatum.exchange.gateway.orders.OrderName;
+import io.unidatum.exchange.gateway.view.OrderRecord;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -13,13 +15,26 @@ import java.util.Map;
 final class Changes {
     private final Map<Integer, Change> underWay = new LinkedHashMap<>();
 
-    /** A request to change an order, and the effect that it has if it is carried out. */
-    record Change(int number, OrderName order, Execution.Kind effect, String name) {
+    /** A request to change an order, and the effect that it has if it is carried out. A cancel's terms are null. */
+    record Change(int number, OrderName order, Execution.Kind effect, String name, AmendRequest terms) {
         private boolean isCauseOf(final Execution execution) {
             return effect == execution.kind()
                     && (order.orderId() == 0
                             ? order.clientOrderId().equals(execution.order().clientOrderId())
-                            : order.orderId() == execution.order().orderId());
+                            : order.orderId() == execution.order().orderId())
+                    && !isResizeByExchange(execution.order());
+        }
+
+        /** The exchange amends exits and persistent stops too, which must not acknowledge a pending replacement. */
+        private boolean isResizeByExchange(final OrderRecord amended) {
+            return terms != null && (amended.list().id() != 0 || amended.isPersistentStop()) && !hasNewTerms(amended);
+        }
+
+        private boolean hasNewTerms(final OrderRecord amended) {
+            return (terms.price() == 0 || terms.price() == amended.price())
+                    && (terms.quantity() == 0 || terms.quantity() == amended.quantity())
+                    && (terms.stopPrice() == 0
+                            || terms.stopPrice() == amended.terms().stopPrice());
         }
     }
 

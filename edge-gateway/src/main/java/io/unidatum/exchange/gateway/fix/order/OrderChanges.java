@@ -41,7 +41,8 @@ record OrderChanges(Core core) {
             throws FieldNotFound, IncorrectTagValue {
         final String name = message.getString(ClOrdID.FIELD);
         final OrderName target = target(session, message);
-        change(session, number, message, MsgType.ORDER_CANCEL_REQUEST, target, Execution.Kind.CANCELLED, () -> {
+        final Changes.Change change = new Changes.Change(number, target, Execution.Kind.CANCELLED, name, null);
+        change(session, message, MsgType.ORDER_CANCEL_REQUEST, change, () -> {
             final Instrument instrument = instrument(message);
             final var origin = session.origin("change", name);
             final boolean isSure = !message.isSetField(Tags.CANCEL_RESTRICTIONS)
@@ -60,7 +61,8 @@ record OrderChanges(Core core) {
                 }
                 // A persistent stop outlasts the other orders of its list, but takes them along.
                 final OrderName stop = OrderName.of(known.orderId());
-                final Changes.Change redirected = new Changes.Change(number, stop, Execution.Kind.CANCELLED, name);
+                final Changes.Change redirected =
+                        new Changes.Change(number, stop, Execution.Kind.CANCELLED, name, null);
                 session.client().execute(() -> session.changes().add(redirected));
                 return cancel.apply(stop);
             });
@@ -146,7 +148,7 @@ record OrderChanges(Core core) {
             reportStatus(session, number, message, type, renamed);
             return;
         }
-        change(session, number, message, type, target, Execution.Kind.REPLACED, () -> {
+        change(session, message, type, new Changes.Change(number, target, Execution.Kind.REPLACED, name, terms), () -> {
             OrderParser.checkClientOrderId(name);
             return session.lookUp(requireMeant(session, message, target), known -> {
                 requireSame(message, known);
@@ -184,14 +186,11 @@ record OrderChanges(Core core) {
 
     private void change(
             final OrderSession session,
-            final int number,
             final Message message,
             final String type,
-            final OrderName target,
-            final Execution.Kind effect,
-            final Supplier<CompletableFuture<PlacedOrder>> request)
-            throws FieldNotFound {
-        final Changes.Change change = new Changes.Change(number, target, effect, message.getString(ClOrdID.FIELD));
+            final Changes.Change change,
+            final Supplier<CompletableFuture<PlacedOrder>> request) {
+        final int number = change.number();
         // Before it is sent: the journal may be faster than the answer.
         session.changes().add(change);
         session.carryOut(number, request, (placed, error) -> {
