@@ -1,6 +1,7 @@
 package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.protocol.CommandProof;
+import io.unidatum.exchange.protocol.ValidUntil;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.GenesisDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -51,9 +52,15 @@ final class AccessPolicy {
                 && CommandProof.isNeeded(command.templateId(), command.account());
     }
 
-    private static RejectReason checkValidity(final Command command) {
+    private boolean asksForRememberedOutcome(final Command command) {
+        return command.validUntil() == ValidUntil.REPLAY_ONLY
+                && state.knowsVersion9()
+                && state.requests.find(command.requestIdHigh(), command.requestIdLow()) != RequestTable.NONE;
+    }
+
+    private RejectReason checkValidity(final Command command) {
         if (command.validUntil() < command.now()) {
-            return RejectReason.EXPIRED_COMMAND;
+            return asksForRememberedOutcome(command) ? RejectReason.NONE : RejectReason.EXPIRED_COMMAND;
         }
         return command.validUntil() - command.now() > EngineLimits.MAX_VALID_UNTIL_AHEAD_NS
                 ? RejectReason.VALID_UNTIL_TOO_FAR

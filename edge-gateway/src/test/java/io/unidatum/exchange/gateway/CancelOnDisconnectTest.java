@@ -12,6 +12,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Logical connections over WebSocket, and what becomes of their orders. */
 class CancelOnDisconnectTest {
@@ -148,6 +150,57 @@ class CancelOnDisconnectTest {
             assertThat(place("x").code()).isEqualTo("INVALID_CONNECTION_ID");
             socket.send("{\"type\":\"auth\",\"account\":\"" + ACCOUNT + "\",\"connection_id\":\"5\"}");
             assertThat(socket.next("error").get("code").asText()).isEqualTo("INVALID_FIELD");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"order", "bracket", "oco", "batch"})
+    void shouldGiveARetryItsFirstOutcomeAfterTheConnectionHasClosed(final String kind) {
+        final String path = "/api/v1/orders" + (kind.equals("oco") || kind.equals("batch") ? "/" + kind : "");
+        final String body =
+                switch (kind) {
+                    case "bracket" -> ORDER.replace("}", ",\"stop_loss\":{\"stop_price\":5}}");
+                    case "oco" -> ORDER.replace("\"type\":\"limit\"", "\"stop_price\":9");
+                    case "batch" -> "{\"orders\":[" + ORDER.replace("{", "{\"op\":\"new\",") + "]}";
+                    default -> ORDER;
+                };
+        try (WsClient socket = connect(gateway)) {
+            final String id =
+                    open(socket, "\"grace_ms\":0").get("connection_id").asText();
+            final RestClient tied = trader.with("X-Connection-Id", id);
+            final RestClient once = tied.with("Idempotency-Key", "closed-" + kind);
+            final Answer first = once.post(path, body);
+            socket.send("{\"type\":\"logout\"}").next("logged_out");
+            SANDBOX.awaitSeen();
+
+            assertThat(once.post(path, body).json().findValuesAsText("order_id"))
+                    .isNotEmpty()
+                    .isEqualTo(first.json().findValuesAsText("order_id"));
+            assertThat(tied.with("Idempotency-Key", "new-" + kind)
+                            .post(path, body)
+                            .code())
+                    .isEqualTo("UNKNOWN_CONNECTION");
+            assertThat(trader.get("/api/v1/orders?status=open").json().get("orders"))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void shouldKeepAStopThatWasPlacedOverTheSocketToOutlastIt() {
+        try (WsClient socket = connect(gateway)) {
+            open(socket, "\"grace_ms\":0");
+            socket.send("""
+                    {"type":"place","id":"stop","order":{"symbol":"BTC13/USD","side":"buy","type":"stop_limit",
+                    "quantity":1,"price":9,"stop_price":9,"persistent":true,"keep_on_disconnect":true}}""");
+            final JsonNode placed =
+                    socket.next(message -> message.path("id").asText().equals("stop"));
+            socket.send("{\"type\":\"logout\"}").next("logged_out");
+            SANDBOX.awaitSeen();
+
+            final Answer stop =
+                    trader.get("/api/v1/orders/" + placed.at("/result/order_id").asText());
+            assertThat(stop.text("status")).as(placed.toString()).isEqualTo("new");
+            assertThat(stop.text("persistent")).isEqualTo("true");
         }
     }
 

@@ -168,7 +168,41 @@ class SpotApiRetryTest {
 
         final Answer again = trader.sendAt(timestampAfter(System.currentTimeMillis()), "POST", "orderList/oto", list);
 
-        assertThat(again.text("msg")).isEqualTo("Duplicate order sent.");
+        assertThat(again.text("orderListId")).isEqualTo(second.text("orderListId"));
+    }
+
+    @Test
+    void shouldNotDoubleAnOrderUnderAReusedIdThatWasRepricedAndFilled() {
+        final String order = limit("BUY", "1", "51", "&newClientOrderId=repriced");
+        trader.send("POST", "order", order);
+        trader.send("DELETE", "openOrders", "symbol=DEC22USD");
+        other.send("POST", "order", limit("SELL", "1", "52", ""));
+        final Answer second = trader.sendAt(timestampAfter(System.currentTimeMillis()), "POST", "order", order);
+        assertThat(SANDBOX.rest()
+                        .as(22007)
+                        .put("/api/v1/orders/" + id(second), "{\"price\":52}")
+                        .text("status"))
+                .isEqualTo("filled");
+
+        final Answer again = trader.sendAt(timestampAfter(System.currentTimeMillis()), "POST", "order", order);
+
+        assertThat(id(again)).isEqualTo(id(second));
+        assertThat(again.text("status")).isEqualTo("FILLED");
+    }
+
+    @Test
+    void shouldPlaceAgainAfterADifferentOrderHasTradedUnderTheSameId() {
+        final String order = limit("BUY", "1", "51", "&newClientOrderId=shared");
+        trader.send("POST", "order", order);
+        trader.send("DELETE", "openOrders", "symbol=DEC22USD");
+        other.send("POST", "order", limit("SELL", "1", "52", ""));
+        final Answer different = trader.send("POST", "order", limit("BUY", "1", "52", "&newClientOrderId=shared"));
+        assertThat(different.text("status")).isEqualTo("FILLED");
+
+        final Answer placed = trader.sendAt(timestampAfter(System.currentTimeMillis()), "POST", "order", order);
+
+        assertThat(id(placed)).isGreaterThan(id(different));
+        assertThat(trader.send("GET", "openOrders", "symbol=DEC22USD").json()).hasSize(1);
     }
 
     private static long id(final Answer answer) {

@@ -12,6 +12,7 @@ import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.auth.Access;
 import io.unidatum.exchange.gateway.auth.Caller;
 import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.protocol.ValidUntil;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.time.Duration;
@@ -74,7 +75,11 @@ public final class CommandSender {
     /** The same for a batch, whose fingerprint covers the request ids of its orders. */
     Command.Header header(final CommandOrigin origin, final Access access, final int orders, final long fingerprint) {
         admission.admit(origin, access, orders, fingerprint);
-        return new Command.Header(origin, client.clusterTimeNs() + OrderEntry.REMEMBERED.toNanos());
+        return new Command.Header(
+                origin,
+                origin.isReplayOnly()
+                        ? ValidUntil.REPLAY_ONLY
+                        : client.clusterTimeNs() + OrderEntry.REMEMBERED.toNanos());
     }
 
     /**

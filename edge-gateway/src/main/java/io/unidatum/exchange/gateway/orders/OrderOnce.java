@@ -126,7 +126,12 @@ public final class OrderOnce {
                 : attempt(new Retry(request, key, placement, true), key, 0);
     }
 
-    private record Retry(Request request, String firstKey, Placement placement, boolean replaces) {}
+    private record Retry(Request request, String firstKey, Placement placement, boolean replaces) {
+        /** The key under which the request takes over the client id of a closed order. */
+        String keyAfter(final OrderRecord previous) {
+            return firstKey + '#' + previous.orderId();
+        }
+    }
 
     private CompletableFuture<Outcome> attempt(final Retry retry, final String key, final int rejects) {
         return send(
@@ -167,20 +172,52 @@ public final class OrderOnce {
     private CompletableFuture<Outcome> afterEnd(final Retry retry) {
         final Placement placement = retry.placement();
         return accepted(retry.request().caller().account(), placement, OrderName.of(placement.clientOrderId()))
-                .thenCompose(newest -> {
-                    final OrderRecord first = newest.get(0);
-                    if (placement.mayHavePlaced(newest) && hasEffect(newest)) {
-                        return CompletableFuture.completedFuture(Outcome.repeated(newest));
-                    }
-                    // An open namesake may be the very order that is to be replaced: the engine decides.
-                    // A list whose entry has filled and whose exits were amended no longer looks like its request.
-                    final boolean isOpen = newest.stream().anyMatch(OrderRecord::isOpen);
-                    if (isOpen && !retry.replaces() || !retry.request().isNewerThan(first.createdNs())) {
-                        throw RejectTable.of(RejectReason.DUPLICATE_CLIENT_ORDER_ID)
-                                .exception();
-                    }
-                    return attempt(retry, retry.firstKey() + '#' + first.orderId(), 0);
-                });
+                .thenCompose(newest -> isEffectOf(retry, newest)
+                        .thenCompose(isRepeated -> isRepeated
+                                ? CompletableFuture.completedFuture(Outcome.repeated(newest))
+                                : reuseId(retry, newest)));
+    }
+
+    /** Whether these orders are open or have traded, and an earlier attempt of the request placed them. */
+    private CompletableFuture<Boolean> isEffectOf(final Retry retry, final List<OrderRecord> orders) {
+        final Placement placement = retry.placement();
+        if (!hasEffect(orders)) {
+            return CompletableFuture.completedFuture(false);
+        }
+        final boolean looksAlike = placement.mayHavePlaced(orders);
+        if (looksAlike || placement.isSaleByAmount()) {
+            return CompletableFuture.completedFuture(looksAlike);
+        }
+        // Amended orders no longer look like their request, but the cluster remembers the key that placed them.
+        final OrderRecord first = orders.get(0);
+        return earlier.replacedBy(first, OrderName.of(placement.clientOrderId()))
+                .thenCompose(previous -> wasPlacedUnder(retry, retry.keyAfter(previous), 0, first.orderId()));
+    }
+
+    /** Asks the cluster whether a key, or one derived from its rejects, placed an order. Executes nothing. */
+    private static CompletableFuture<Boolean> wasPlacedUnder(
+            final Retry retry, final String key, final int rejects, final long orderId) {
+        final CommandOrigin origin = retry.request().origin(key).replayOnly();
+        return retry.placement().command().apply(origin).thenCompose(sent -> {
+            final Receipt receipt = sent.receipt();
+            return receipt.replayed() && !receipt.accepted() && rejects < MAX_REJECTS
+                    ? wasPlacedUnder(retry, keyAfterReject(key, receipt), rejects + 1, orderId)
+                    : CompletableFuture.completedFuture(receipt.accepted() && receipt.id() == orderId);
+        });
+    }
+
+    private CompletableFuture<Outcome> reuseId(final Retry retry, final List<OrderRecord> newest) {
+        final OrderRecord first = newest.get(0);
+        // An open namesake may be the very order that is to be replaced: the engine decides.
+        final boolean isOpen = newest.stream().anyMatch(OrderRecord::isOpen);
+        if (isOpen && !retry.replaces() || !retry.request().isNewerThan(first.createdNs())) {
+            throw RejectTable.of(RejectReason.DUPLICATE_CLIENT_ORDER_ID).exception();
+        }
+        return attempt(retry, retry.keyAfter(first), 0);
+    }
+
+    private static String keyAfterReject(final String key, final Receipt reject) {
+        return key + '!' + reject.timeNs();
     }
 
     private CompletableFuture<Outcome> afterReject(
@@ -195,7 +232,7 @@ public final class OrderOnce {
                     + " s";
             throw new ApiError(429, RejectReason.RATE_LIMITED.name(), message, WAIT_SECONDS, null).exception();
         }
-        return attempt(retry, key + '!' + reject.timeNs(), rejects + 1);
+        return attempt(retry, keyAfterReject(key, reject), rejects + 1);
     }
 
     /** Finds orders that the cluster is known to have accepted. */

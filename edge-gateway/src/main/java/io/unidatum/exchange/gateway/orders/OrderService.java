@@ -19,6 +19,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -55,7 +56,11 @@ public final class OrderService {
         admission.permit(origin.caller(), Access.TRADE);
         final NewOrderRequest request = parser.parseOrder(order);
         final List<NewOrderRequest> exits = ExitParser.parse(order, request);
-        requireConnection(origin);
+        return withConnection(origin, checked -> place(checked, request, exits));
+    }
+
+    private CompletableFuture<Answer> place(
+            final CommandOrigin origin, final NewOrderRequest request, final List<NewOrderRequest> exits) {
         if (exits.isEmpty()) {
             return entry.place(origin, request).thenApply(placed -> answer(201, placed));
         }
@@ -79,8 +84,7 @@ public final class OrderService {
     public CompletableFuture<Answer> placeOco(final CommandOrigin origin, final ObjectNode pair) {
         admission.permit(origin.caller(), Access.TRADE);
         final OcoRequest request = parser.parseOco(pair);
-        requireConnection(origin);
-        return entry.place(origin, request)
+        return withConnection(origin, checked -> entry.place(checked, request))
                 .thenApply(legs -> new Answer(201, pair(legs), legs.get(0).replayed()));
     }
 
@@ -88,10 +92,28 @@ public final class OrderService {
     public CompletableFuture<Answer> batch(final CommandOrigin origin, final ObjectNode batch) {
         admission.permit(origin.caller(), Access.CANCEL);
         final List<BatchEntry> entries = batchParser.parse(batch);
-        requireConnection(origin);
+        return withConnection(origin, checked -> batch(checked, entries));
+    }
+
+    private CompletableFuture<Answer> batch(final CommandOrigin origin, final List<BatchEntry> entries) {
         final List<CompletableFuture<List<PlacedOrder>>> answers = entry.batch(origin, entries);
         return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
-                .handle((done, failure) -> results(entries, answers));
+                .handle((done, failure) -> {
+                    if (origin.isReplayOnly() && answers.stream().anyMatch(OrderService::hasExpired)) {
+                        throw RejectTable.of(RejectReason.EXPIRED_COMMAND).exception();
+                    }
+                    return results(entries, answers);
+                });
+    }
+
+    private static boolean hasExpired(final CompletableFuture<?> completed) {
+        return completed
+                .handle((result, failure) -> failure != null && isExpiry(failure))
+                .join();
+    }
+
+    private static boolean isExpiry(final Throwable failure) {
+        return Failures.hasCode(failure, RejectReason.EXPIRED_COMMAND.name());
     }
 
     public CompletableFuture<Answer> amend(final CommandOrigin origin, final OrderName target, final ObjectNode terms) {
@@ -140,15 +162,26 @@ public final class OrderService {
                         receipt.replayed()));
     }
 
-    /** An order that names a connection relies on being cancelled with it: one that is not open is an error. */
-    private void requireConnection(final CommandOrigin origin) {
-        if (origin.connectionId() != 0 && !connections.isKnown(origin.account(), origin.connectionId())) {
-            throw connections.isComplete()
-                    ? RejectTable.of(RejectReason.UNKNOWN_CONNECTION).exception()
-                    : ApiError.unavailable(
-                            "STARTING",
-                            "the gateway is still starting and does not know all connections yet: send it again");
+    /**
+     * An order that names a connection relies on being cancelled with it, so nothing is placed once that has closed. A
+     * retry still gets its first outcome, because the order may have traded in the meantime.
+     */
+    private <T> CompletableFuture<T> withConnection(
+            final CommandOrigin origin, final Function<CommandOrigin, CompletableFuture<T>> request) {
+        if (origin.connectionId() == 0 || connections.isKnown(origin.account(), origin.connectionId())) {
+            return request.apply(origin);
         }
+        final ApiException refusal = unknownConnection();
+        return request.apply(origin.replayOnly())
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(isExpiry(failure) ? refusal : failure));
+    }
+
+    private ApiException unknownConnection() {
+        return connections.isComplete()
+                ? RejectTable.of(RejectReason.UNKNOWN_CONNECTION).exception()
+                : ApiError.unavailable(
+                        "STARTING",
+                        "the gateway is still starting and does not know all connections yet: send it again");
     }
 
     private static Answer results(

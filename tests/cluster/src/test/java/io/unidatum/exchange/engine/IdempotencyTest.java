@@ -7,6 +7,7 @@ import static io.unidatum.exchange.engine.Exchange.accept;
 import static io.unidatum.exchange.engine.Exchange.d;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.protocol.ValidUntil;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.OrderType;
@@ -96,6 +97,21 @@ class IdempotencyTest {
         exchange.now += SECOND + 1;
         assertThat(exchange.send(GATEWAY, message).reason()).isEqualTo(RejectReason.EXPIRED_COMMAND);
         assertThat(exchange.journal.take()).isEmpty();
+    }
+
+    @Test
+    void shouldReplayButNeverExecuteAReplayOnlyCommand() {
+        exchange.operate(c -> c.setEncodingVersion(9));
+        exchange.journal.take();
+        assertThat(exchange.send(GATEWAY, buy(1, "10", ValidUntil.REPLAY_ONLY)).reason())
+                .isEqualTo(RejectReason.EXPIRED_COMMAND);
+        assertThat(exchange.journal.take()).isEmpty();
+        final Answer first = exchange.send(GATEWAY, buy(1, "10", exchange.now + SECOND));
+
+        final Answer again = exchange.send(GATEWAY, buy(1, "10", ValidUntil.REPLAY_ONLY));
+
+        assertThat(again.replayed()).isTrue();
+        assertThat(again.orderId()).isPositive().isEqualTo(first.orderId());
     }
 
     @Test

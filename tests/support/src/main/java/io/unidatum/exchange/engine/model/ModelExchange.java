@@ -1,6 +1,7 @@
 package io.unidatum.exchange.engine.model;
 
 import io.unidatum.exchange.engine.PrincipalKey;
+import io.unidatum.exchange.protocol.ValidUntil;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.BalancesQueryDecoder;
@@ -272,6 +273,11 @@ public final class ModelExchange {
             return RejectReason.NOT_INITIALISED;
         } else if (!commands.mayBeSentBy(command, command.role)) {
             return RejectReason.NOT_AUTHORISED;
+        }
+        if (command.validUntil == ValidUntil.REPLAY_ONLY
+                && state.encodingVersion >= 9
+                && requests.find(command) != null) {
+            return RejectReason.NONE;
         }
         if (command.validUntil < state.time) {
             return RejectReason.EXPIRED_COMMAND;
