@@ -43,13 +43,23 @@ test('a click in the book sets the trigger of a stop', () => {
   assert.equal(button(state), 'Sell 3 ETH, trigger 2,464');
 });
 
-test('a click in the book fills the price field that had the cursor, but replaces no exit', () => {
+test('a click in the book fills the price field that had the cursor, but no exit that was just typed', () => {
   const stopLimit = enter({ side: 'sell', type: 'stop_limit', quantity: '3', stop_price: '2400', price: '2390' });
   const moved = after(stopLimit, { kind: 'focus', field: 'stop_price' }, click('bid', '2410'));
   assert.equal(button(moved), 'Sell 3 ETH at 2,390, trigger 2,410');
 
-  const { values } = after(BRACKET, { kind: 'focus', field: 'stop_loss' }, click('bid', '2480'));
-  assert.deepEqual([values.price, values.stop_loss], ['2480', '2400']);
+  const typing = enter({ stop_loss: '2410' });
+  const { values } = after(BRACKET, { kind: 'focus', field: 'stop_loss' }, typing, click('bid', '2480'));
+  assert.deepEqual([values.price, values.stop_loss], ['2480', '2410']);
+});
+
+test('correcting an exit from the book leaves the entry price alone', () => {
+  const entry = enter({ price: '2450', quantity: '2', exits: true });
+  const twice = after(entry, { kind: 'focus', field: 'take_profit' }, click('ask', '2541'), click('ask', '2521'));
+  assert.deepEqual([twice.values.price, twice.values.take_profit], ['2450', '2521']);
+
+  const revisited = after(BRACKET, { kind: 'focus', field: 'stop_loss' }, click('bid', '2480'));
+  assert.deepEqual([revisited.values.price, revisited.values.stop_loss], ['2490', '2480']);
 });
 
 test('a number does not outlive its unit', () => {

@@ -101,8 +101,12 @@ export function shownControls(values) {
  */
 function apply(state, action, context) {
   switch (action.kind) {
-    case 'set':
-      return set(state, action.field, action.value);
+    case 'set': {
+      const { field, value } = action;
+      const next = set(state, field, value);
+      // The cursor merely stays in an exit after typing, so a click in the book must not replace what was typed.
+      return field === 'take_profit' || field === 'stop_loss' ? { ...next, focused: value ? null : field } : next;
+    }
     case 'focus':
       return { ...state, isBegun: true, focused: action.field };
     case 'blur':
@@ -203,8 +207,7 @@ function leave(state, field) {
 }
 
 /**
- * Chooses the field for a price from the book: the one that had the cursor, or else the order's main price. An exit
- * that is filled in is never replaced, because the cursor merely stays there after typing.
+ * Chooses the field for a price from the book: the one that had the cursor, or else the order's main price.
  *
  * @param {State} state
  * @returns {import('./types.js').PriceField}
@@ -212,7 +215,7 @@ function leave(state, field) {
 function fieldForLevel({ values, focused }) {
   const shown = shownControls(values);
   const aimedAt = PRICE_FIELDS.find((field) => field === focused && shown[field]);
-  if (aimedAt && (rulesOf(values).fields.includes(aimedAt) || !values[aimedAt])) {
+  if (aimedAt) {
     return aimedAt;
   }
   return shown.stop_price && !(shown.price && values.stop_price) ? 'stop_price' : 'price';

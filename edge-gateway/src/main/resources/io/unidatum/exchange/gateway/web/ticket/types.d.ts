@@ -37,7 +37,7 @@ export interface State {
   sizedBy: 'quantity' | 'total';
   /** The slider's percentage of the available balance. */
   share: number;
-  /** The number field that had the focus last. */
+  /** The number field that had the focus last; null once an exit has been typed. */
   focused: NumberField | null;
   /** The fields whose errors are shown. */
   checked: string[];
