@@ -1,6 +1,7 @@
 package io.unidatum.exchange.node.archive;
 
 import io.aeron.Aeron;
+import io.aeron.RethrowingErrorHandler;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ReplicationParams;
 import io.aeron.archive.codecs.RecordingSignal;
@@ -42,6 +43,8 @@ public final class RecordingCopy implements AutoCloseable {
         aeron = Aeron.connect(new Aeron.Context()
                 .epochClock(ProcessClock.INSTANCE)
                 .aeronDirectoryName(aeronDirectoryName)
+                // By default, Aeron only prints what a fragment handler throws, and a failed check would pass.
+                .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE)
                 .clientName("copy"));
         try {
             archive = AeronArchive.connect(new AeronArchive.Context()

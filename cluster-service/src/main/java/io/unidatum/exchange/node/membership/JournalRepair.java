@@ -102,7 +102,7 @@ final class JournalRepair {
             return true;
         } catch (final CancellationException ex) {
             throw ex;
-        } catch (final AeronException | IllegalStateException ex) {
+        } catch (final AeronException | IllegalStateException | JournalException ex) {
             LOGGER.warn("the journal could not be copied from member {}: {}", member.memberId(), ex.getMessage());
             return false;
         }

@@ -9,6 +9,7 @@ import io.unidatum.exchange.node.archive.RecordingExtent;
 import io.unidatum.exchange.node.archive.SnapshotHeaderReader;
 import io.unidatum.exchange.node.archive.SnapshotList;
 import io.unidatum.exchange.node.journal.JournalCheck;
+import io.unidatum.exchange.node.journal.JournalException;
 import io.unidatum.exchange.protocol.JournalLayout;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import java.io.IOException;
@@ -67,7 +68,12 @@ public final class MemberCopy {
         }
         if (journalId != RecordingCopy.NEW) {
             final RecordingExtent copied = find(RecordingCopy.list(recordings.local()), journalId);
-            journal = JournalCheck.run(recordings.local(), copied, point);
+            try {
+                journal = JournalCheck.run(recordings.local(), copied, point);
+            } catch (final JournalException ex) {
+                // A bad copy is not fatal: the caller can try another source.
+                throw new IllegalStateException(ex.getMessage(), ex);
+            }
             journalStart = copied.startPosition();
         }
     }
