@@ -1,19 +1,19 @@
 package io.unidatum.exchange.book;
 
 /**
- * Finds the {@link AuctionPrice} among all limit prices of resting orders. What icebergs hide counts. Guarded orders
- * count with all they have.
+ * Finds the {@link AuctionPrice} among the limit prices of resting orders. Icebergs and guarded orders count with their
+ * full open quantity.
  *
- * <p>Takes as many steps as there are levels that cross. Allocates nothing. Not thread safe.
+ * <p>Runs in time linear in the number of crossed levels. Does not allocate. Not thread safe.
  */
 public final class Auction {
     private final AuctionPrice best = new AuctionPrice();
 
     /**
-     * Works it out for a book as it is now. Changes nothing in it.
+     * Computes the auction price, volume and surplus without modifying the book.
      *
-     * @param book whose orders may cross.
-     * @param reference the price that ties go towards, usually the last; 0 if there is none.
+     * @param book the book, which may be crossed.
+     * @param reference the tie-breaking price, usually the last trade price; 0 if there is none.
      */
     public void find(final MatchingBook<?> book, final long reference) {
         final PriceLadder<?> bids = book.ladder(BookSide.BUY);
@@ -23,7 +23,7 @@ public final class Auction {
             return;
         }
 
-        // Upwards from the best ask: bids at the price or above it grow fewer, asks at it or below it more.
+        // Scan upwards from the best ask: demand falls and supply rises with the price.
         boolean anyAsk = asks.toBest();
         long demand = demand(bids, asks.levelPrice());
         long supply = 0;
@@ -43,7 +43,7 @@ public final class Auction {
         }
     }
 
-    /** Of the bids at a price or above it; the walk ends at the lowest of them. At least one is there. */
+    /** Sums the bids at or above a price, and leaves the cursor on the lowest of them. At least one must exist. */
     private static long demand(final PriceLadder<?> bids, final long lowest) {
         bids.toBest();
         long demand = bids.levelTotal();
@@ -67,7 +67,7 @@ public final class Auction {
         return best.volume();
     }
 
-    /** What finds no match at the price; above 0 if it is bids, below 0 if it is asks. */
+    /** Unmatched quantity at the auction price: positive for excess bids, negative for excess asks. */
     public long surplus() {
         return best.surplus();
     }

@@ -1,20 +1,20 @@
 package io.unidatum.exchange.book;
 
 /**
- * Hears of the matches of an auction. The book must not be called from here.
+ * Receives the matches of an auction. Implementations must not call back into the book.
  *
- * @param <T> the caller's kind of order.
+ * @param <T> the caller's order type.
  */
 @FunctionalInterface
 public interface AuctionListener<T extends BookOrder> {
     /**
-     * Two resting orders have traded. Both already have the open quantity that is left to them; one without any has
-     * left the book, and may be used again once this call has returned.
+     * Called when two resting orders have traded. Their open quantities are already updated. A filled order has left
+     * the book and may be reused after this call returns.
      *
-     * @param bid the buyer.
-     * @param ask the seller.
-     * @param price of the auction.
-     * @param quantity of the trade, above 0.
+     * @param bid the buy order.
+     * @param ask the sell order.
+     * @param price the auction price.
+     * @param quantity the traded quantity, above 0.
      */
     void onAuctionMatch(T bid, T ask, long price, long quantity);
 }

@@ -1,15 +1,15 @@
 package io.unidatum.exchange.book;
 
 /**
- * The price of a call auction: the one at which the most is traded. Ties go to the smallest absolute surplus, then to
- * the price nearest a reference, then to the lowest. Not thread safe.
+ * The price of a call auction: the price that maximises the traded volume. Ties go to the smallest absolute surplus,
+ * then to the price nearest a reference, then to the lowest. Not thread safe.
  */
 public final class AuctionPrice {
     private long price;
     private long volume;
     private long surplus;
 
-    /** Forgets all candidates. */
+    /** Resets the search. */
     public void clear() {
         price = 0;
         volume = 0;
@@ -17,12 +17,12 @@ public final class AuctionPrice {
     }
 
     /**
-     * Takes a price if it is better than those before. Candidates come lowest first.
+     * Keeps a candidate price if it is the best so far. Candidates must be offered in ascending order.
      *
-     * @param candidate price.
-     * @param demand of buyers at it.
-     * @param supply of sellers at it.
-     * @param reference that ties go towards, usually the last price; 0 if there is none.
+     * @param candidate the price to evaluate.
+     * @param demand the total bid quantity at or above that price.
+     * @param supply the total ask quantity at or below that price.
+     * @param reference the tie-breaking price, usually the last trade price; 0 if there is none.
      */
     public void consider(final long candidate, final long demand, final long supply, final long reference) {
         final long candidateVolume = Math.min(demand, supply);
@@ -44,7 +44,7 @@ public final class AuctionPrice {
         return volume;
     }
 
-    /** What finds no match at the price; above 0 if it is bids, below 0 if it is asks. */
+    /** Unmatched quantity at the auction price: positive for excess bids, negative for excess asks. */
     public long surplus() {
         return surplus;
     }

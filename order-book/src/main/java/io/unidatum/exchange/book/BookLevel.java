@@ -1,6 +1,6 @@
 package io.unidatum.exchange.book;
 
-/** All orders of one side at one price, as anybody may see them. Shows the book as it is when it is asked. */
+/** A live, read-only view of the orders on one side at one price. */
 public interface BookLevel {
     /** Price of the level. */
     long price();
@@ -8,9 +8,9 @@ public interface BookLevel {
     /** Visible open quantity of all its orders. */
     long quantity();
 
-    /** Open quantity of its icebergs that is not visible. */
+    /** Hidden open quantity of the level's iceberg orders. */
     long hidden();
 
-    /** Number of its orders. */
+    /** Number of orders at this level. */
     int orderCount();
 }

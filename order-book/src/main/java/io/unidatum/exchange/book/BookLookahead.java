@@ -1,9 +1,12 @@
 package io.unidatum.exchange.book;
 
 /**
- * Reads what placing orders in books will need before they are placed, so that the processor fetches it from memory for
- * many of them at the same time: for an order that will rest the way to its level and the level's last order, for one
- * that will trade the first orders that it meets. It changes nothing.
+ * Prefetches the book data that a group of orders will need, without modifying any book. For an order that will rest,
+ * it loads the path to the price level and the level's last order. For an order that will trade, it loads the first
+ * makers.
+ *
+ * <p>Java has no prefetch instruction, so ordinary reads are used. Each pass follows one pointer for every order in the
+ * group. The loads within a pass are independent, which lets the processor overlap their cache misses.
  */
 public final class BookLookahead {
     private final PriceLadder<?>[] ladders;
@@ -22,8 +25,8 @@ public final class BookLookahead {
     /**
      * Creates an empty group.
      *
-     * @param size most orders in a group.
-     * @param makersPerTaker how many orders are read that a trading order may meet, at most.
+     * @param size the maximum number of orders in a group.
+     * @param makersPerTaker the maximum number of makers to prefetch for each taker.
      */
     @SuppressWarnings({"unchecked", "rawtypes"})
     public BookLookahead(final int size, final int makersPerTaker) {
@@ -38,7 +41,7 @@ public final class BookLookahead {
         makers = new BookOrder[size * makersPerTaker];
     }
 
-    /** Forgets the group. */
+    /** Empties the group. */
     public void clear() {
         count = 0;
         takers = 0;
@@ -48,9 +51,9 @@ public final class BookLookahead {
     /**
      * Adds an order that will rest.
      *
-     * @param book in which.
-     * @param side of the book.
-     * @param price in the book's unit, above 0.
+     * @param book the order's book.
+     * @param side the order's side.
+     * @param price the limit price in the book's unit, above 0.
      */
     public void add(final MatchingBook<?> book, final BookSide side, final long price) {
         ladders[count] = book.ladder(side);
@@ -62,7 +65,7 @@ public final class BookLookahead {
     /**
      * Adds an order that will trade.
      *
-     * @param book in which.
+     * @param book that the order will be placed in.
      * @param side of the order.
      */
     public void addTaker(final MatchingBook<?> book, final BookSide side) {
@@ -70,9 +73,9 @@ public final class BookLookahead {
     }
 
     /**
-     * Reads for all orders that were added.
+     * Prefetches the data for all orders in the group.
      *
-     * @return something that depends on all that was read.
+     * @return a value derived from the loads, so that the JIT compiler cannot eliminate them.
      */
     public long read() {
         long read = 0;
@@ -105,16 +108,16 @@ public final class BookLookahead {
         return read;
     }
 
-    /** How many orders were found that takers will meet. */
+    /** Number of makers that {@link #read} found. */
     public int makerCount() {
         return makerCount;
     }
 
     /**
-     * One of them.
+     * Returns a prefetched maker.
      *
-     * @param index from 0.
-     * @return an order that rested when it was read.
+     * @param index from 0 to {@link #makerCount} - 1.
+     * @return an order that was resting when it was prefetched.
      */
     public BookOrder maker(final int index) {
         return makers[index];

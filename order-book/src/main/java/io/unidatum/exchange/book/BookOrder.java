@@ -1,9 +1,8 @@
 package io.unidatum.exchange.book;
 
 /**
- * An order as the book sees it: side, price, open quantity and the opaque tag of its owner, with the links that put it
- * into its level's queue. Callers of {@link MatchingBook} extend it with what they know of an order, and may use it
- * again once it has left the book.
+ * An order in the book: side, price, open quantity, an opaque owner tag, and the links of its level's queue. Callers of
+ * {@link MatchingBook} extend this class with their own fields, and may reuse an instance once it has left the book.
  */
 public class BookOrder extends QueueNode {
     PriceLevel level;
@@ -12,40 +11,40 @@ public class BookOrder extends QueueNode {
     long price;
     long leaves;
     long owner;
-    /** Kept only for icebergs: all of another order is visible. */
+    /** Maintained only for icebergs; other orders are fully visible. */
     long visible;
-    /** 0: not an iceberg. */
+    /** The quantity that an iceberg displays after a refill; 0 if the order is not an iceberg. */
     long display;
 
     boolean guarded;
 
     /**
-     * Reads what taking the order out of its book changes: its level and its neighbours. Who knows early which order it
-     * will be lets the processor fetch them while it does other things.
+     * Prefetches the order's level and neighbours, which removing the order will modify. Call this early so that the
+     * loads overlap with other work.
      *
-     * @return something that depends on all of it.
+     * @return a value derived from the loads, so that the JIT compiler cannot eliminate them.
      */
     public final long touch() {
         return level == null ? leaves : level.total + (previous.next == next.previous ? leaves : 0);
     }
 
     /**
-     * Reads what taking the order out of its book changes beyond that, once {@link #touch} has been called for it.
+     * Prefetches the ladder and trie leaf, which removing the order may modify. Call {@link #touch} first.
      *
-     * @return something that depends on all of it.
+     * @return a value derived from the loads, so that the JIT compiler cannot eliminate them.
      */
     public final long touchBook() {
         return level == null ? leaves : level.ladder.quantity() + level.leaf.bitmap;
     }
 
     /**
-     * Sets what the book needs to know, before the order is placed. The order is a plain one: all of it is visible, it
-     * cancels the newest instead of trading with itself, and it is not guarded.
+     * Initialises the order before it is placed. By default it is fully visible, is not guarded, and uses
+     * {@link Prevention#CANCEL_NEWEST}.
      *
      * @param side of the book.
      * @param price limit price, above 0.
      * @param leaves open quantity, above 0.
-     * @param owner orders with the same tag do not trade with each other; 0 is nobody's tag.
+     * @param owner orders with the same tag do not trade with each other; 0 disables self-trade prevention.
      */
     public final void open(final BookSide side, final long price, final long leaves, final long owner) {
         this.side = side;
@@ -58,9 +57,9 @@ public class BookOrder extends QueueNode {
     }
 
     /**
-     * Makes it an iceberg, before it rests. As a taker it shows nothing and trades with all it has.
+     * Makes the order an iceberg. Call this before it rests. As a taker, an iceberg can trade its full quantity.
      *
-     * @param displayQuantity what it shows when it comes to rest and after each refill; 0 makes it a plain order.
+     * @param displayQuantity the quantity displayed initially and after each refill; 0 for a plain order.
      */
     public final void iceberg(final long displayQuantity) {
         display = displayQuantity;
@@ -68,10 +67,10 @@ public class BookOrder extends QueueNode {
     }
 
     /**
-     * Makes it an iceberg whose visible part is partly used up: for restoring a book.
+     * Restores an iceberg whose visible quantity is partly filled.
      *
      * @param displayQuantity above 0.
-     * @param visibleQuantity above 0, and neither above the display quantity nor above the open one.
+     * @param visibleQuantity above 0, and at most the smaller of the display quantity and the open quantity.
      */
     public final void iceberg(final long displayQuantity, final long visibleQuantity) {
         display = displayQuantity;
@@ -79,7 +78,7 @@ public class BookOrder extends QueueNode {
     }
 
     /**
-     * Sets what happens when, as the taker, it meets an order of its own owner.
+     * Sets the self-trade prevention mode that applies when this order is the taker.
      *
      * @param selfTradePrevention for this order.
      */
@@ -88,9 +87,10 @@ public class BookOrder extends QueueNode {
     }
 
     /**
-     * Sets whether the book asks {@link MatchListener#allowed} before it trades as the maker. Not while it rests.
+     * Sets whether the book calls {@link MatchListener#allowed} before this order trades as the maker. Must not be
+     * changed while the order rests.
      *
-     * @param isGuarded true to ask.
+     * @param isGuarded true to enable the check.
      */
     public final void guarded(final boolean isGuarded) {
         guarded = isGuarded;
@@ -106,7 +106,7 @@ public class BookOrder extends QueueNode {
         return price;
     }
 
-    /** Open quantity, hidden or not; in the caller's unit, 0 once filled. */
+    /** Open quantity in the caller's unit, including any hidden part; 0 once filled. */
     public final long leaves() {
         return leaves;
     }
@@ -116,22 +116,22 @@ public class BookOrder extends QueueNode {
         return display == 0 ? leaves : visible;
     }
 
-    /** What an iceberg shows after a refill; 0 if it is no iceberg. */
+    /** The quantity that an iceberg displays after a refill; 0 if the order is not an iceberg. */
     public final long display() {
         return display;
     }
 
-    /** Tag of its owner; 0 for nobody. */
+    /** The owner tag; 0 if there is none. */
     public final long owner() {
         return owner;
     }
 
-    /** What it does about self-trades as the taker. */
+    /** The self-trade prevention mode that applies when this order is the taker. */
     public final Prevention prevention() {
         return prevention;
     }
 
-    /** Whether the book asks before it trades as the maker. */
+    /** Whether the book calls {@link MatchListener#allowed} before this order trades as the maker. */
     public final boolean isGuarded() {
         return guarded;
     }
@@ -141,12 +141,12 @@ public class BookOrder extends QueueNode {
         return level != null;
     }
 
-    /** The order behind it in its level's queue; null if it is the last, or does not rest. */
+    /** Returns the next order in the level's queue, or null if this order is last or is not resting. */
     public final BookOrder behind() {
         return level == null || next == level ? null : (BookOrder) next;
     }
 
-    /** Takes what was traded off what is visible. */
+    /** Deducts a fill from the open and visible quantities. */
     final void fill(final long by) {
         leaves -= by;
         if (display != 0) {
@@ -154,13 +154,13 @@ public class BookOrder extends QueueNode {
         }
     }
 
-    /** Takes what was traded in an auction off what is visible, as far as that goes, and off what is hidden. */
+    /** Deducts an auction fill from the visible quantity first, then from the hidden quantity. */
     final void fillAll(final long by) {
         leaves -= by;
         visible = Math.max(0, visible - by);
     }
 
-    /** Takes a quantity off what is open, and off what is visible as far as it must. */
+    /** Reduces the open quantity, taking from the hidden part first. */
     final void shrink(final long by) {
         leaves -= by;
         visible = Math.min(visible, leaves);

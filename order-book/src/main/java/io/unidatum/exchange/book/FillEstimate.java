@@ -2,15 +2,15 @@ package io.unidatum.exchange.book;
 
 import org.agrona.collections.Long2LongHashMap;
 
-/** Works out what an order would trade, in the order in which it would, without changing anything. */
+/** Computes how much of an order would fill by simulating the match, without modifying the book. */
 final class FillEstimate<T extends BookOrder> {
     private static final int INITIAL_CAPACITY = 64;
 
     private final MatchListener<T> listener;
-    /** What each owner's orders on the way would trade. Used only if some are guarded. */
+    /** Simulated fill quantity by owner. Used only if the side has guarded orders. */
     private final Long2LongHashMap plannedByOwner = new Long2LongHashMap(0);
 
-    /** Orders of the level in hand that have more than they have traded of it, and how much that is. */
+    /** Orders at the current level that would be refilled; {@code planned} holds their simulated fills so far. */
     private BookOrder[] refilled = new BookOrder[INITIAL_CAPACITY];
 
     private long[] planned = new long[INITIAL_CAPACITY];
@@ -37,7 +37,7 @@ final class FillEstimate<T extends BookOrder> {
                     } else if (taker.prevention == Prevention.CANCEL_OLDEST) {
                         own += maker.leaves;
                     } else {
-                        // Whatever hides behind what is ahead of it comes after it.
+                        // Icebergs refill behind the taker's own order, so their hidden quantity is unreachable.
                         return wanted - left + beforeOwn;
                     }
                 }
@@ -52,9 +52,9 @@ final class FillEstimate<T extends BookOrder> {
     }
 
     /**
-     * Level by level, and in each round by round: first what every order shows, then what icebergs show after each
-     * refill. A guarded order's allowance depends on what its owner's other orders traded before. Takes as many steps
-     * as there are orders and refills.
+     * Simulates each level in rounds: first the visible quantity of every order, then successive iceberg refills. The
+     * sequence matters because a guarded order's allowance depends on its owner's earlier fills. Runs in time linear in
+     * the number of orders and refills.
      */
     private long withGuards(final T taker, final PriceLadder<T> makers, final long worstPrice, final long wanted) {
         plannedByOwner.clear();
@@ -101,18 +101,18 @@ final class FillEstimate<T extends BookOrder> {
         return wanted - left;
     }
 
-    /** What an order has left, and may trade, after what is planned. */
+    /** Returns the quantity that an order may still trade after the fills simulated so far. */
     @SuppressWarnings("unchecked")
-    private long open(final BookOrder order, final long plannedOfIt) {
-        final long open = order.leaves - plannedOfIt;
+    private long open(final BookOrder order, final long alreadyPlanned) {
+        final long open = order.leaves - alreadyPlanned;
         if (!order.guarded || open == 0) {
             return open;
         }
-        final long ahead = order.owner == 0 ? plannedOfIt : plannedByOwner.get(order.owner);
+        final long ahead = order.owner == 0 ? alreadyPlanned : plannedByOwner.get(order.owner);
         return Math.max(0, Math.min(open, listener.allowed((T) order) - ahead));
     }
 
-    /** Plans a trade; returns its quantity. */
+    /** Records a simulated fill and returns its quantity. */
     private long plan(final BookOrder order, final long quantity) {
         if (order.owner != 0 && quantity != 0) {
             plannedByOwner.put(order.owner, plannedByOwner.get(order.owner) + quantity);

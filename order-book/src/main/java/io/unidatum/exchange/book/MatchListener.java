@@ -1,16 +1,17 @@
 package io.unidatum.exchange.book;
 
 /**
- * Hears of the matches of a {@link MatchingBook}. An order that the book has taken out ({@link BookOrder#isResting} is
- * false) may be used again once the call that says so has returned. The book must not be called from here.
+ * Receives the matches of a {@link MatchingBook}. An order that the book has removed ({@link BookOrder#isResting} is
+ * false) may be reused after the callback that reports the removal returns. Implementations must not call back into the
+ * book.
  *
- * @param <T> the caller's kind of order.
+ * @param <T> the caller's order type.
  */
 @FunctionalInterface
 public interface MatchListener<T extends BookOrder> {
     /**
-     * Two orders have traded. Both already have the open quantity that is left to them; a maker without any has left
-     * the book. An iceberg maker of which nothing is visible any more is refilled after this.
+     * Called when two orders have traded. Their open quantities are already updated, and a filled maker has left the
+     * book. An iceberg maker with no visible quantity left is refilled after this call.
      *
      * @param maker the order that rested.
      * @param taker the order being placed.
@@ -20,40 +21,41 @@ public interface MatchListener<T extends BookOrder> {
     void onMatch(T maker, T taker, long price, long quantity);
 
     /**
-     * An iceberg maker shows its next part, and stands at the back of its level now.
+     * Called when an iceberg maker has been refilled and moved to the back of its level's queue.
      *
      * @param maker that was refilled.
      */
     default void onRefill(final T maker) {}
 
     /**
-     * Two orders of one owner met and did not trade. A maker that was cancelled has left the book with the open
-     * quantity that it had; one that was decremented has what is left, and has left the book if that is nothing.
+     * Called when a self-trade was prevented, unless only the taker is cancelled. A cancelled maker has left the book
+     * with its open quantity unchanged. A decremented maker has its reduced quantity, and has left the book if that is
+     * 0.
      *
-     * @param maker the order that rests, or rested.
-     * @param taker the order being placed. Not called if only the taker is to be cancelled.
-     * @param makerQuantity of the maker that is cancelled by this, above 0.
-     * @param takerQuantity that was taken off the taker; 0 unless it was decremented.
+     * @param maker the order that was resting.
+     * @param taker the order being placed.
+     * @param makerQuantity the quantity cancelled from the maker, above 0.
+     * @param takerQuantity the quantity deducted from the taker; 0 unless it was decremented.
      */
     default void onSelfTrade(final T maker, final T taker, final long makerQuantity, final long takerQuantity) {}
 
     /**
-     * How much a guarded order's owner may trade by it at this moment. Asked before each match of such an order, and by
-     * {@link MatchingBook#fillable}, which takes off by itself what other orders of the owner would trade before.
+     * Returns the maximum quantity that a guarded order may trade now. Called before each match of such an order, and
+     * by {@link MatchingBook#fillable}, which itself subtracts the owner's earlier simulated fills.
      *
-     * @param order that is guarded.
-     * @return 0 or more; it may exceed what the order has.
+     * @param order the guarded order.
+     * @return 0 or more; may exceed the order's open quantity.
      */
     default long allowed(final T order) {
         return Long.MAX_VALUE;
     }
 
     /**
-     * A guarded order was cut to what is allowed. If that is nothing it has left the book with the open quantity that
-     * it had; otherwise it has what is allowed, and its place.
+     * Called when a guarded order was reduced to its allowed quantity. If that is 0, the order has left the book with
+     * its open quantity unchanged; otherwise it keeps its queue position.
      *
-     * @param order that was cut.
-     * @param quantity that is cancelled by this, above 0.
+     * @param order the guarded order.
+     * @param quantity the cancelled quantity, above 0.
      */
     default void onGuarded(final T order, final long quantity) {}
 }

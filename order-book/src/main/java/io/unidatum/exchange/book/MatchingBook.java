@@ -1,34 +1,33 @@
 package io.unidatum.exchange.book;
 
 /**
- * The core of the order book. It works on the caller's own order objects, which extend {@link BookOrder}: there is no
- * index of ids here and no pool of orders. Best price first, then first come first served; an order never trades with
- * one of the same owner. Nothing is validated: prices and quantities are above 0 and an order is placed only while it
- * does not rest, or the book is undefined.
+ * The matching core, with price-time priority and self-trade prevention. It operates on the caller's order objects,
+ * which extend {@link BookOrder}, and has no id index or order pool. Arguments are not validated: behaviour is
+ * undefined if a price or quantity is not positive, or if an order is placed while already resting.
  *
- * <p>The exchange's engine calls it directly: it settles each match on its own order objects, and its reduce-only
- * orders are {@linkplain BookOrder#guarded(boolean) guarded}. Callers that know orders by ids use {@link
- * PooledOrderBook}.
+ * <p>The exchange's engine uses this class directly: it settles each match on its own order objects, and its
+ * reduce-only orders are {@linkplain BookOrder#guarded(boolean) guarded}. Callers that identify orders by id use
+ * {@link PooledOrderBook}.
  *
- * <p>Not thread safe. Allocates nothing once its levels have been as many as they will be.
+ * <p>Not thread safe. Does not allocate once the book has reached its peak number of levels.
  *
- * @param <T> the caller's kind of order. The book must hold no other.
+ * @param <T> the type of every order in the book.
  */
 public final class MatchingBook<T extends BookOrder> {
     private final PriceLadder<T> bids = new PriceLadder<>(BookSide.BUY);
     private final PriceLadder<T> asks = new PriceLadder<>(BookSide.SELL);
-    /** By the side's ordinal: sides come at random, and a branch would be mispredicted every other time. */
+    /** Indexed by side ordinal. Sides arrive in random order, so a branch would be mispredicted half the time. */
     private final PriceLadder<T>[] ladders;
 
     private final MatchListener<T> listener;
     private final FillEstimate<T> estimate;
-    /** For the price of what is left of an auction. */
+    /** Reprices an auction if the book is still crossed after a round. */
     private final Auction auction = new Auction();
 
     /**
      * Creates an empty book.
      *
-     * @param listener hears of every match.
+     * @param listener receives every match.
      */
     @SuppressWarnings({"unchecked", "rawtypes"})
     public MatchingBook(final MatchListener<T> listener) {
@@ -38,15 +37,15 @@ public final class MatchingBook<T extends BookOrder> {
     }
 
     /**
-     * Matches an order against the other side as far as a price allows. What is left of it does not rest.
+     * Matches an order against the opposite side up to a price limit. Any remainder is not added to the book.
      *
-     * <p>An order of its own owner that it meets is dealt with as {@link BookOrder#prevention} of the taker says. A
-     * guarded maker is first cut to what the listener allows. An iceberg maker trades what it shows, then shows its
-     * next part at the back of its level.
+     * <p>Self-trades are handled according to the taker's {@link BookOrder#prevention}. A guarded maker is first
+     * reduced to the quantity that the listener allows. An iceberg maker trades its visible quantity and is then
+     * refilled at the back of its level.
      *
-     * @param taker to match; it does not rest.
-     * @param worstPrice it may trade at.
-     * @return why it stopped.
+     * @param taker the order to match, which must not be resting.
+     * @param worstPrice the price limit.
+     * @return the reason that matching stopped.
      */
     public Placement match(final T taker, final long worstPrice) {
         final PriceLadder<T> makers = opposite(taker.side);
@@ -67,31 +66,31 @@ public final class MatchingBook<T extends BookOrder> {
     }
 
     /**
-     * How much of an order {@link #match} would trade now. Changes nothing. Exact: icebergs count with what they hide,
-     * guarded orders with what they are allowed, and a self-trade that would stop or decrement the order ends it.
+     * Returns the quantity that {@link #match} would fill now, without modifying the book. The result is exact: it
+     * includes hidden quantity, limits guarded orders to their allowance, and stops at a self-trade that would cancel
+     * or decrement the taker.
      *
-     * @param taker that does not rest.
-     * @param worstPrice it may trade at.
-     * @param wanted where to stop counting, above 0.
-     * @return from 0 to what is wanted.
+     * @param taker the order to simulate, which must not be resting.
+     * @param worstPrice the price limit.
+     * @param wanted the quantity at which to stop counting, above 0.
+     * @return a quantity from 0 to {@code wanted}.
      */
     public long fillable(final T taker, final long worstPrice, final long wanted) {
         return estimate.fillable(taker, ladder(taker.side.opposite()), worstPrice, wanted);
     }
 
     /**
-     * Ends an auction: trades the bids at a price or above it with the asks at it or below it, all at this price, until
-     * one side has none left. Best price first, then in the order of the queue, each order with all it has. An iceberg
-     * of which the match has taken all that was visible, or more, shows its next part at the back of its level, as
-     * {@link #match} has it. Orders of one owner do trade with each other. Guarded orders are first cut to what the
-     * {@link MatchListener} allows.
+     * Ends an auction by matching bids at or above a price with asks at or below it, all at that price, until one side
+     * is exhausted. Orders trade in price-time priority with their full open quantity. An iceberg whose visible
+     * quantity is used up is refilled at the back of its level, as in {@link #match}. Self-trade prevention does not
+     * apply. Guarded orders are first reduced to the quantity that the {@link MatchListener} allows.
      *
-     * <p>The book is not crossed afterwards. At the price that {@link Auction} finds that is so at once, unless guarded
-     * orders were cut: then the price is worked out anew, with this one as the reference, and the rest trades at that,
-     * until nothing crosses.
+     * <p>The book is not crossed on return. One round suffices at the price that {@link Auction} finds, unless guarded
+     * orders were reduced. In that case the price is recomputed, with the original price as the reference, and matching
+     * repeats until nothing crosses.
      *
-     * @param price of the auction.
-     * @param matches hears of them.
+     * @param price the auction price.
+     * @param matches receives the matches.
      */
     public void uncross(final long price, final AuctionListener<T> matches) {
         uncrossOnce(price, matches);
@@ -102,11 +101,11 @@ public final class MatchingBook<T extends BookOrder> {
     }
 
     /**
-     * The first step of {@link #uncross}: trades at this price alone. The book may be crossed afterwards if guarded
-     * orders were cut, or if the price is not an auction's.
+     * Runs one round of {@link #uncross} at the given price. The book may remain crossed if guarded orders were reduced
+     * or if the price is not the auction price.
      *
-     * @param price of the auction.
-     * @param matches hears of them.
+     * @param price the auction price.
+     * @param matches receives the matches.
      */
     public void uncrossOnce(final long price, final AuctionListener<T> matches) {
         while (bids.reaches(price) && asks.reaches(price)) {
@@ -126,7 +125,7 @@ public final class MatchingBook<T extends BookOrder> {
         }
     }
 
-    /** Whether the best bid is not below the best ask: orders rest that would trade. */
+    /** Whether the best bid is at or above the best ask. */
     public boolean isCrossed() {
         return !bids.isEmpty() && !asks.isEmpty() && bids.bestPrice() >= asks.bestPrice();
     }
@@ -141,7 +140,7 @@ public final class MatchingBook<T extends BookOrder> {
     }
 
     /**
-     * Takes a resting order out.
+     * Removes a resting order.
      *
      * @param order that rests in this book.
      */
@@ -150,17 +149,17 @@ public final class MatchingBook<T extends BookOrder> {
     }
 
     /**
-     * Makes a resting order smaller; it keeps its place in the queue, and shows what it did or all it has left.
+     * Reduces a resting order without changing its queue position. An iceberg loses hidden quantity first.
      *
-     * @param order that rests in this book.
-     * @param newLeaves above 0 and below what it has.
+     * @param order an order that rests in this book.
+     * @param newLeaves the new open quantity, above 0 and below the current one.
      */
     public void reduce(final T order, final long newLeaves) {
         ladderOf(order).shrink(order, order.leaves - newLeaves);
     }
 
     /**
-     * The level that trades first.
+     * Returns the best price level of a side.
      *
      * @param side of the book.
      * @return null if the side is empty.
@@ -170,7 +169,7 @@ public final class MatchingBook<T extends BookOrder> {
     }
 
     /**
-     * The level that trades after another of the same side.
+     * Returns the next worse price level on the same side.
      *
      * @param side of the book.
      * @param level of that side.
@@ -192,40 +191,40 @@ public final class MatchingBook<T extends BookOrder> {
     }
 
     /**
-     * Whether the side can take this much more without its total exceeding 64 bits.
+     * Checks whether a quantity can be added to a side.
      *
      * @param side of the book.
-     * @param quantity that may come to rest.
-     * @return true if so.
+     * @param quantity the quantity to add.
+     * @return true if the side's total would still fit in a {@code long}.
      */
     public boolean hasRoomFor(final BookSide side, final long quantity) {
         return ladder(side).hasRoomFor(quantity);
     }
 
     /**
-     * Open quantity of a whole side, hidden or not.
+     * Returns the total open quantity of a side, including hidden quantity.
      *
      * @param side of the book.
-     * @return in the caller's unit.
+     * @return the quantity in the caller's unit.
      */
     public long openQuantity(final BookSide side) {
         return ladder(side).quantity();
     }
 
     /**
-     * What the order that was last made smaller in its place, for whatever reason, has lost of its visible part.
+     * Returns the visible quantity removed by the latest in-place reduction on a side, whatever its cause.
      *
      * @param side of the book.
-     * @return all that it lost, unless it is an iceberg.
+     * @return the full reduction, unless the order is an iceberg.
      */
     public long withdrawn(final BookSide side) {
         return ladder(side).withdrawn();
     }
 
     /**
-     * Reads where every call begins: see {@link BookLookahead}.
+     * Prefetches the array of ladders; see {@link BookLookahead}.
      *
-     * @return something that depends on it.
+     * @return a value derived from the loads, so that the JIT compiler cannot eliminate them.
      */
     public long touch() {
         return ladders.length;
@@ -239,7 +238,7 @@ public final class MatchingBook<T extends BookOrder> {
         return ladders[1 - side.ordinal()];
     }
 
-    /** The level knows, so that nothing is asked of the order's side. */
+    /** Finds the ladder through the order's level, which avoids reading the order's side. */
     @SuppressWarnings("unchecked")
     private PriceLadder<T> ladderOf(final T order) {
         return (PriceLadder<T>) order.level.ladder;
@@ -260,7 +259,7 @@ public final class MatchingBook<T extends BookOrder> {
         listener.onMatch(maker, taker, price, quantity);
     }
 
-    /** Returns whether the taker stops. */
+    /** Applies the taker's self-trade prevention mode. Returns true if the taker must stop matching. */
     private boolean preventSelfTrade(final PriceLadder<T> makers, final T maker, final T taker) {
         switch (taker.prevention) {
             case CANCEL_NEWEST -> {
@@ -285,7 +284,7 @@ public final class MatchingBook<T extends BookOrder> {
         }
     }
 
-    /** Cuts a guarded order to what is allowed. Returns whether anything is left of it. */
+    /** Reduces a guarded order to its allowed quantity. Returns false if that removed the order. */
     private boolean mayTrade(final PriceLadder<T> orders, final T order) {
         final long allowed = listener.allowed(order);
         if (allowed >= order.leaves) {
@@ -302,7 +301,7 @@ public final class MatchingBook<T extends BookOrder> {
         return true;
     }
 
-    /** Takes a quantity off an order in an auction. Returns whether it is an iceberg that needs to be refilled. */
+    /** Applies an auction fill. Returns true if the order is an iceberg that needs a refill. */
     private boolean take(final PriceLadder<T> orders, final T order, final long quantity) {
         orders.fillAll(order, quantity);
         if (order.leaves == 0) {

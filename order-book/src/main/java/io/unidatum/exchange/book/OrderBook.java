@@ -1,16 +1,16 @@
 package io.unidatum.exchange.book;
 
 /**
- * A limit order book by order ids, with price-time priority. Every call is answered by events to the book's {@link
- * OrderBookListener}, all of them before the call returns. Whatever cannot be done is a {@code rejected} event and
- * changes nothing; nothing throws.
+ * A limit order book with price-time priority, in which orders are identified by id. Each call delivers all of its
+ * events to the {@link OrderBookListener} before it returns. An invalid request does not throw: it produces a
+ * {@code rejected} event and leaves the book unchanged.
  *
  * <p>Implementations are not thread safe, and must not be called from a listener.
  */
 public interface OrderBook {
     /**
-     * Submits an order. Events: accepted; traded, refilled and what becomes of self-trades, best price first, then
-     * oldest first; then rested, or cancelled, or neither if nothing is left of it. Rejected if
+     * Submits an order. Emits {@code accepted}, then trade, refill and self-trade events in price-time order, then
+     * {@code rested} or {@code cancelled} for any remainder. The order is rejected if
      *
      * <ul>
      *   <li>its id is that of a resting order,
@@ -19,85 +19,85 @@ public interface OrderBook {
      *   <li>its side's total would exceed 64 bits,
      *   <li>it is post-only and would trade at once,
      *   <li>it is a market order, and the other side is empty,
-     *   <li>it may not rest, and the book is collecting for an auction.
+     *   <li>it is IOC or FOK, and the book is collecting for an auction.
      * </ul>
      *
-     * @param terms of the order; free for use again afterwards.
+     * @param terms of the order; the object may be reused after the call.
      */
     void submit(OrderTerms terms);
 
     /**
-     * Submits a limit order without anything special: short for {@link #submit} with {@link OrderTerms#limit}.
+     * Submits a plain limit order. Equivalent to {@link #submit} with {@link OrderTerms#limit}.
      *
      * @param orderId the caller's id.
      * @param side of the book.
      * @param price the worst price it may trade at.
      * @param quantity to trade.
      * @param timeInForce how long it stays open.
-     * @param owner an opaque tag. An order that would trade with one of the same tag is cancelled instead, with what is
-     *     left of it (cancel newest). 0: no self-trade prevention.
+     * @param owner an opaque tag. If the order would trade with one that has the same tag, its remainder is cancelled
+     *     instead (cancel newest). 0 disables self-trade prevention.
      */
     void submitLimit(long orderId, BookSide side, long price, long quantity, TimeInForce timeInForce, long owner);
 
     /**
-     * Cancels a resting order. Event: cancelled, or rejected if there is no such order.
+     * Cancels a resting order. Emits {@code cancelled}, or {@code rejected} if there is no such order.
      *
      * @param orderId to cancel.
      */
     void cancel(long orderId);
 
     /**
-     * Makes a resting order smaller; it keeps its place in the queue. An iceberg shows no more than it did. Event:
-     * reduced, or rejected if there is no such order or the new quantity is not between 0 and what it has.
+     * Reduces a resting order without changing its queue position. An iceberg loses hidden quantity first. Emits
+     * {@code reduced}, or {@code rejected} if the order is unknown or the quantity is out of range.
      *
-     * @param orderId to reduce.
-     * @param newLeaves its open quantity from now on.
+     * @param orderId of the order to reduce.
+     * @param newLeaves the new open quantity, above 0 and below the current one.
      */
     void reduce(long orderId, long newLeaves);
 
     /**
-     * Takes a resting order out and submits it again with another price and quantity, at the back of the queue. It
-     * stays what it is otherwise. Events: replaced, then as for a new order, without accepted; or rejected, and it
-     * stays where it is.
+     * Resubmits a resting order with a new price and quantity. It loses its queue position and keeps its other terms.
+     * Emits {@code replaced}, followed by the events of a new order except {@code accepted}. A rejected request leaves
+     * the order unchanged.
      *
-     * @param orderId to replace.
-     * @param newPrice the worst price it may trade at from now on.
-     * @param newLeaves its open quantity from now on.
+     * @param orderId of the order to replace.
+     * @param newPrice the new limit price.
+     * @param newLeaves the new open quantity.
      */
     void replace(long orderId, long newPrice, long newLeaves);
 
-    /** From now on orders rest without being matched, even where they cross, until {@link #uncross}. */
+    /** Starts an auction's call phase: orders rest without matching, even if they cross, until {@link #uncross}. */
     void collect();
 
     /**
-     * What an auction would come to now. Valid until the next call of the book.
+     * Computes the indicative auction result.
      *
-     * @param reference the price that ties go towards; 0 if there is none.
-     * @return the book's own, not to be kept.
+     * @param reference the tie-breaking price; 0 if there is none.
+     * @return an object owned by the book and valid until the next call to the book.
      */
     Auction indicative(long reference);
 
     /**
-     * Ends an auction: orders that cross trade at the price that {@link Auction} finds, and orders are matched as they
-     * come again. Events: uncrossed, then auctionTraded for each match, and refilled.
+     * Ends an auction: crossed orders trade at the price that {@link Auction} finds, and continuous matching resumes.
+     * Emits {@code uncrossed}, then {@code auctionTraded} for each match and {@code refilled} for each iceberg refill.
      *
-     * @param reference the price that ties go towards; 0 if there is none.
+     * @param reference the tie-breaking price; 0 if there is none.
      */
     void uncross(long reference);
 
     /**
-     * Shows the resting orders of one side, best price first, then in the order of the queue.
+     * Visits the resting orders of one side in price-time priority.
      *
-     * @param side to show.
-     * @param visitor sees every order.
+     * @param side to visit.
+     * @param visitor called for each order.
      */
     void forEachOrder(BookSide side, OrderVisitor visitor);
 
-    /** Sees resting orders. */
+    /** Callback for {@link OrderBook#forEachOrder}. */
     @FunctionalInterface
     interface OrderVisitor {
         /**
-         * One resting order.
+         * Visits one resting order.
          *
          * @param orderId its id.
          * @param price its price.

@@ -1,49 +1,49 @@
 package io.unidatum.exchange.book;
 
-/** Hears everything that happens in an {@link OrderBook}, in the order in which it happens. */
+/** Receives the events of an {@link OrderBook} in the order in which they occur. */
 public interface OrderBookListener {
-    /** Why an order ceased to be open without being filled. */
+    /** The reason that an order was cancelled. */
     enum CancelCause {
-        /** The caller asked for it. */
+        /** The caller requested the cancellation. */
         REQUESTED,
-        /** Immediate or cancel: nothing more matches its price. */
+        /** The remainder of an immediate-or-cancel order has no match within its limit price. */
         IMMEDIATE_OR_CANCEL,
-        /** Fill or kill: not all of it could have traded. */
+        /** A fill-or-kill order could not be filled completely. */
         FILL_OR_KILL,
         /** A market order has used up the other side. */
         NO_LIQUIDITY,
-        /** A market order: the next price is beyond its protection price. */
+        /** The next price is beyond a market order's protection price. */
         PROTECTION_PRICE,
         /** It would have traded with an order of the same owner. */
         SELF_TRADE
     }
 
-    /** Why a call did nothing. */
+    /** The reason that a request was rejected. */
     enum RejectCause {
         /** No resting order has this id. */
         UNKNOWN_ORDER,
         /** A resting order has this id. */
         DUPLICATE_ORDER,
-        /** Not above 0. */
+        /** The price is not positive. */
         INVALID_PRICE,
-        /** Not above 0, or not below what a reduced order has, or a display quantity that is not within it. */
+        /** The quantity is not positive, a reduction does not lower it, or the display quantity is out of range. */
         INVALID_QUANTITY,
-        /** Post-only or iceberg, and not good till cancelled; or a market order that is. */
+        /** A post-only or iceberg order is not GTC, or a market order is GTC. */
         INVALID_TERMS,
         /** The total quantity of the side would exceed 64 bits. */
         QUANTITY_OVERFLOW,
-        /** Post-only, and it would trade at once. */
+        /** A post-only order would trade immediately. */
         WOULD_TAKE,
-        /** A market order, and nothing is on the other side. */
+        /** A market order found the opposite side empty. */
         NO_LIQUIDITY,
-        /** It may not rest, and nothing is matched until the auction. */
+        /** IOC and FOK orders are not accepted during an auction's call phase. */
         COLLECTING
     }
 
-    /** A new order was accepted; what it does follows. */
+    /** A new order was accepted. This precedes all other events for the order. */
     default void accepted(final long orderId, final BookSide side, final long price, final long quantity) {}
 
-    /** Two orders traded at the maker's price; an order whose leaves are 0 is gone. */
+    /** Two orders traded at the maker's price. An order with 0 leaves is completely filled. */
     default void traded(
             final long makerId,
             final long takerId,
@@ -52,10 +52,10 @@ public interface OrderBookListener {
             final long makerLeaves,
             final long takerLeaves) {}
 
-    /** An iceberg shows its next part, and stands at the back of its level's queue now. */
+    /** An iceberg was refilled and moved to the back of its level's queue. */
     default void refilled(final long orderId, final long visible) {}
 
-    /** Two orders of one owner lost a quantity each instead of trading it; one whose leaves are 0 is gone. */
+    /** Self-trade prevention reduced both orders by the same quantity. An order with 0 leaves is closed. */
     default void decremented(
             final long makerId,
             final long takerId,
@@ -63,28 +63,28 @@ public interface OrderBookListener {
             final long makerLeaves,
             final long takerLeaves) {}
 
-    /** What is left of an order stands at the back of its level's queue. */
+    /** The remainder of an order was added to the back of its level's queue. */
     default void rested(final long orderId, final long price, final long leaves, final long visible) {}
 
-    /** An order is open no more. Ends in the shorter call below unless it is overridden. */
+    /** An order was cancelled. By default this delegates to {@link #cancelled(long, long, CancelCause)}. */
     default void cancelled(
             final long orderId, final BookSide side, final long price, final long leaves, final CancelCause cause) {
         cancelled(orderId, leaves, cause);
     }
 
-    /** An order is open no more. */
+    /** An order was cancelled. */
     default void cancelled(final long orderId, final long leaves, final CancelCause cause) {}
 
-    /** A resting order became smaller and kept its place. */
+    /** A resting order was reduced and kept its queue position. */
     default void reduced(final long orderId, final long newLeaves) {}
 
-    /** A resting order was taken out to be matched anew with these values; what it does follows. */
+    /** A resting order was resubmitted with a new price and quantity. The resulting events follow. */
     default void replaced(final long orderId, final long newPrice, final long newLeaves) {}
 
-    /** An auction is over: all of its volume trades at this price, as follows. All 0 if nothing crosses. */
+    /** An auction ended, and its trades follow at this price. All arguments are 0 if the book was not crossed. */
     default void uncrossed(final long price, final long volume, final long surplus) {}
 
-    /** Two resting orders traded in an auction; an order whose leaves are 0 is gone. */
+    /** Two resting orders traded in an auction. An order with 0 leaves is completely filled. */
     default void auctionTraded(
             final long bidId,
             final long askId,
@@ -93,6 +93,6 @@ public interface OrderBookListener {
             final long bidLeaves,
             final long askLeaves) {}
 
-    /** A call did nothing. */
+    /** A request was rejected, and the book is unchanged. */
     default void rejected(final long orderId, final RejectCause cause) {}
 }

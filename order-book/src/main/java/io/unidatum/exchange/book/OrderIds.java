@@ -1,13 +1,13 @@
 package io.unidatum.exchange.book;
 
 /**
- * The orders of a {@link PooledOrderBook} by their ids: a hash table whose buckets are linked through the orders, so
- * that a look-up reads the table and the order, nothing else. Ids that follow each other have buckets side by side:
- * orders that came together are found in the same lines of the cache.
+ * Indexes the orders of a {@link PooledOrderBook} by id. The hash table is intrusive: buckets are chained through the
+ * orders, so a lookup reads no separate entry objects. Consecutive ids map to nearby buckets, so the buckets of orders
+ * that arrive together share cache lines.
  */
 final class OrderIds {
     private static final int INITIAL_CAPACITY = 1024;
-    /** So many ids have buckets side by side. */
+    /** Log2 of the number of consecutive ids that share a contiguous block of buckets. */
     private static final int BLOCK_BITS = 8;
 
     private static final int BLOCK_MASK = (1 << BLOCK_BITS) - 1;
@@ -16,17 +16,16 @@ final class OrderIds {
 
     private PooledOrder[] buckets = new PooledOrder[INITIAL_CAPACITY];
     /**
-     * A filter for each bucket: every id in it has set one of eight bits. So a new id is nearly always known to be new
-     * without reading an order, and without a branch that the processor guesses wrong.
+     * An 8-bit Bloom filter per bucket, with one bit set for each id. It identifies almost every new id without reading
+     * an order or mispredicting a branch.
      */
     private byte[] marks = new byte[INITIAL_CAPACITY];
 
     private int shift = shiftFor(INITIAL_CAPACITY);
     private int size;
-    /** Of all ids that were ever used: one above it need not be looked for. */
+    /** The highest id ever added. Higher ids need no lookup. */
     private long highest = Long.MIN_VALUE;
 
-    /** Ids in use. */
     int size() {
         return size;
     }
@@ -40,7 +39,6 @@ final class OrderIds {
         return order;
     }
 
-    /** Whether an order has an id. */
     boolean contains(final long id) {
         return id <= highest && (marks[bucket(id)] & mark(id)) != 0 && find(id) != null;
     }
@@ -61,7 +59,7 @@ final class OrderIds {
         final PooledOrder first = buckets[bucket];
         if (first != null && first.id == id) {
             buckets[bucket] = first.nextInBucket;
-            marks[bucket] = first.marksBehind;
+            marks[bucket] = first.successorMarks;
             size--;
             return first;
         }
@@ -69,7 +67,7 @@ final class OrderIds {
             final PooledOrder order = before.nextInBucket;
             if (order != null && order.id == id) {
                 before.nextInBucket = order.nextInBucket;
-                before.marksBehind = order.marksBehind;
+                before.successorMarks = order.successorMarks;
                 size--;
                 return order;
             }
@@ -81,7 +79,7 @@ final class OrderIds {
         final int bucket = bucket(order.id);
         order.nextInBucket = buckets[bucket];
         buckets[bucket] = order;
-        order.marksBehind = marks[bucket];
+        order.successorMarks = marks[bucket];
         marks[bucket] |= mark(order.id);
     }
 
@@ -101,8 +99,8 @@ final class OrderIds {
     }
 
     /**
-     * Blocks are scattered by the golden ratio, which spreads consecutive numbers evenly. Its lower bits stir those of
-     * the id, so that ids whose last bits are all the same are scattered, too.
+     * Scatters blocks by Fibonacci hashing, which spreads consecutive numbers evenly. The block's hash is XORed with
+     * the id's low bits, so ids with equal low bits are scattered too.
      */
     private int bucket(final long id) {
         final int block = (int) ((id >>> BLOCK_BITS) * GOLDEN_RATIO >>> shift);

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.book;
 
 /**
- * All that can be asked of a new order, for {@link OrderBook#submit}. To be filled in and used again: {@link #limit}
- * and {@link #market} set everything anew. Validated by the book, not here.
+ * The parameters of a new order for {@link OrderBook#submit}. Instances are reusable: {@link #limit} and
+ * {@link #market} reset every field. The book validates the terms on submission.
  */
 public final class OrderTerms {
     long orderId;
@@ -17,7 +17,7 @@ public final class OrderTerms {
     long display;
 
     /**
-     * A plain limit order, good till cancelled, nobody's, cancelling the newest instead of a self-trade.
+     * Resets the terms to a plain GTC limit order with no owner and {@link Prevention#CANCEL_NEWEST}.
      *
      * @param newOrderId the caller's id.
      * @param bookSide of the book.
@@ -41,7 +41,7 @@ public final class OrderTerms {
     }
 
     /**
-     * A market order: trades at any price up to the protection price, and never rests.
+     * Resets the terms to a market order, which trades up to its protection price and never rests.
      *
      * @param newOrderId the caller's id.
      * @param bookSide of the book.
@@ -58,7 +58,7 @@ public final class OrderTerms {
     }
 
     /**
-     * How long it stays open. A market order is IOC or FOK.
+     * Sets the time in force. A market order must be IOC or FOK.
      *
      * @param newTimeInForce of the order.
      * @return this.
@@ -69,9 +69,9 @@ public final class OrderTerms {
     }
 
     /**
-     * Whose order it is: orders of one owner do not trade with each other.
+     * Sets the owner. Orders with the same owner do not trade with each other.
      *
-     * @param ownerTag an opaque tag; 0: nobody's.
+     * @param ownerTag an opaque tag; 0 for no owner.
      * @return this.
      */
     public OrderTerms owner(final long ownerTag) {
@@ -80,9 +80,9 @@ public final class OrderTerms {
     }
 
     /**
-     * What it does instead of a trade with its owner's own order.
+     * Sets the self-trade prevention mode.
      *
-     * @param newPrevention of the order, as the taker.
+     * @param newPrevention the mode that applies when this order is the taker.
      * @return this.
      */
     public OrderTerms prevention(final Prevention newPrevention) {
@@ -90,17 +90,17 @@ public final class OrderTerms {
         return this;
     }
 
-    /** Rejected if it would trade at once. Good till cancelled only. */
+    /** Makes the order post-only: it is rejected if it would trade immediately. Requires GTC. */
     public OrderTerms postOnly() {
         postOnly = true;
         return this;
     }
 
     /**
-     * An iceberg: shows a part of it only, and the next part, at the back of the queue, when that is used up. Good till
-     * cancelled only.
+     * Makes the order an iceberg, which displays one slice at a time. When a slice is filled, the next joins the back
+     * of the queue. Requires GTC.
      *
-     * @param displayQuantity to show; 0: all. Not above the quantity.
+     * @param displayQuantity the slice size, at most the order quantity; 0 displays the whole order.
      * @return this.
      */
     public OrderTerms display(final long displayQuantity) {

@@ -1,13 +1,13 @@
 package io.unidatum.exchange.book;
 
-/** Why an order stopped matching. It does not rest: that is for the caller to decide. */
+/** The reason that an order stopped matching. The caller decides whether any remainder rests. */
 public enum Placement {
-    /** Nothing is left of it. */
+    /** The order is completely filled. */
     FILLED,
-    /** It met an order of its own owner; nothing may be left of it (decrement and cancel). */
+    /** Self-trade prevention stopped the order. With decrement-and-cancel, its open quantity is 0. */
     SELF_TRADE,
     /** The other side of the book is empty. */
     NO_LIQUIDITY,
-    /** The other side's best price is beyond the worst one it may trade at. */
+    /** The opposite side's best price is beyond the order's price limit. */
     PRICE_BEYOND_LIMIT
 }

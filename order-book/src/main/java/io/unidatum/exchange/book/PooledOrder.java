@@ -1,11 +1,11 @@
 package io.unidatum.exchange.book;
 
-/** An order of {@link PooledOrderBook}. Used again for another once it has left the book. */
+/** An order in a {@link PooledOrderBook}. It returns to the pool when it leaves the book. */
 final class PooledOrder extends BookOrder {
     long id;
     boolean postOnly;
-    /** At least the marks of the orders behind it in its bucket. */
-    byte marksBehind;
-    /** In the same bucket of {@link OrderIds}; of an order that is not used, the next such one. */
+    /** A superset of the filter bits of the orders that follow this one in its bucket. */
+    byte successorMarks;
+    /** The next order in the {@link OrderIds} bucket, or in the free list while this order is pooled. */
     PooledOrder nextInBucket;
 }

@@ -4,8 +4,8 @@ import io.unidatum.exchange.book.OrderBookListener.CancelCause;
 import io.unidatum.exchange.book.OrderBookListener.RejectCause;
 
 /**
- * The order book by ids: a {@link MatchingBook} with a pool of orders and an index of their ids. Allocates nothing once
- * it has held as many orders and levels as it will.
+ * An {@link OrderBook} built from a {@link MatchingBook}, an order pool and an id index. Does not allocate once it has
+ * reached its peak number of orders and levels.
  */
 public final class PooledOrderBook implements OrderBook {
     private final OrderBookListener listener;
@@ -19,7 +19,7 @@ public final class PooledOrderBook implements OrderBook {
     /**
      * Creates an empty book.
      *
-     * @param listener hears everything.
+     * @param listener receives all events.
      */
     public PooledOrderBook(final OrderBookListener listener) {
         this.listener = listener;
@@ -57,7 +57,7 @@ public final class PooledOrderBook implements OrderBook {
         } else if (timeInForce == TimeInForce.GTC) {
             rest(accept(orderId, side, price, quantity, owner));
         } else {
-            // It neither trades nor rests, so it needs no order.
+            // The order neither trades nor rests, so no pooled object is needed.
             listener.accepted(orderId, side, price, quantity);
             listener.cancelled(orderId, side, price, quantity, CancelCause.IMMEDIATE_OR_CANCEL);
         }
@@ -146,20 +146,20 @@ public final class PooledOrderBook implements OrderBook {
     }
 
     /**
-     * The level that trades first.
+     * Returns the best price level of a side.
      *
      * @param side of the book.
-     * @return null if the side is empty. It shows the book as it is when it is asked; not to be kept over a call.
+     * @return a live view that is valid until the book is next modified, or null if the side is empty.
      */
     public BookLevel best(final BookSide side) {
         return book.best(side);
     }
 
     /**
-     * The level that trades after another of the same side.
+     * Returns the next worse price level on the same side.
      *
      * @param side of the book.
-     * @param level of that side, as this book gave it.
+     * @param level a level of that side, obtained from this book.
      * @return null if there is none.
      */
     public BookLevel worse(final BookSide side, final BookLevel level) {
@@ -171,7 +171,7 @@ public final class PooledOrderBook implements OrderBook {
      *
      * @param side of the book.
      * @param price to look up.
-     * @return null if nothing rests there; not to be kept over a call.
+     * @return a view that is valid until the book is next modified, or null if no order rests at that price.
      */
     public BookLevel level(final BookSide side, final long price) {
         return book.level(side, price);
@@ -287,7 +287,7 @@ public final class PooledOrderBook implements OrderBook {
         listener.rested(order.id, order.price, order.leaves, order.visible());
     }
 
-    /** Of an order that does not rest. */
+    /** Cancels an order that is not resting. */
     private void drop(final PooledOrder order, final CancelCause cause) {
         release(order);
         cancelled(order, cause);
@@ -298,34 +298,34 @@ public final class PooledOrderBook implements OrderBook {
     }
 
     private void onAuctionMatch(final PooledOrder bid, final PooledOrder ask, final long price, final long quantity) {
-        forgetIfFilled(bid);
-        forgetIfFilled(ask);
+        releaseIfFilled(bid);
+        releaseIfFilled(ask);
         listener.auctionTraded(bid.id, ask.id, price, quantity, bid.leaves, ask.leaves);
     }
 
-    private void forgetIfFilled(final PooledOrder order) {
+    private void releaseIfFilled(final PooledOrder order) {
         if (order.leaves == 0) {
-            forget(order);
+            unindexAndRelease(order);
         }
     }
 
-    /** It has left the book. */
-    private void forget(final PooledOrder order) {
+    /** Removes an order from the index and releases it after it has left the book. */
+    private void unindexAndRelease(final PooledOrder order) {
         ids.take(order.id);
         release(order);
     }
 
-    /** It can be read until there is a new one. */
+    /** Returns an order to the pool. Its fields remain readable until the next order is accepted. */
     private void release(final PooledOrder order) {
         order.nextInBucket = pool;
         pool = order;
     }
 
-    /** What the core tells. */
+    /** Translates the matching core's callbacks into {@link OrderBookListener} events. */
     private final class Matches implements MatchListener<PooledOrder> {
         @Override
         public void onMatch(final PooledOrder maker, final PooledOrder taker, final long price, final long quantity) {
-            forgetIfFilled(maker);
+            releaseIfFilled(maker);
             listener.traded(maker.id, taker.id, price, quantity, maker.leaves, taker.leaves);
         }
 
@@ -338,10 +338,10 @@ public final class PooledOrderBook implements OrderBook {
         public void onSelfTrade(
                 final PooledOrder maker, final PooledOrder taker, final long makerQuantity, final long takerQuantity) {
             if (takerQuantity == 0) {
-                forget(maker);
+                unindexAndRelease(maker);
                 cancelled(maker, CancelCause.SELF_TRADE);
             } else {
-                forgetIfFilled(maker);
+                releaseIfFilled(maker);
                 listener.decremented(maker.id, taker.id, takerQuantity, maker.leaves, taker.leaves);
             }
         }

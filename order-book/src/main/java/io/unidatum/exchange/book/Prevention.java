@@ -1,13 +1,13 @@
 package io.unidatum.exchange.book;
 
-/** What happens instead of a trade between two orders of one owner. The taker's setting decides. */
+/** Self-trade prevention modes. The taker's mode applies when two orders with the same owner would trade. */
 public enum Prevention {
-    /** The taker stops, and what is left of it does not rest. */
+    /** The taker's remainder is cancelled. */
     CANCEL_NEWEST,
-    /** The maker leaves the book, and the taker goes on. */
+    /** The maker is cancelled, and the taker continues matching. */
     CANCEL_OLDEST,
-    /** The maker leaves the book, and the taker stops. */
+    /** Both the maker and the taker's remainder are cancelled. */
     CANCEL_BOTH,
-    /** Both lose what the smaller one has; whichever has nothing left is gone, and the taker goes on with the rest. */
+    /** Both orders are reduced by the smaller open quantity and closed at 0. Any taker remainder continues matching. */
     DECREMENT_AND_CANCEL
 }

@@ -1,25 +1,24 @@
 package io.unidatum.exchange.book;
 
 /**
- * One side of a book: its levels by price, and each level's orders in the order of their arrival, linked to a ring with
- * their level.
+ * One side of a book: its levels ordered by price, each with a FIFO queue of orders in a circular list.
  *
- * @param <T> the kind of order.
+ * @param <T> the order type.
  */
 final class PriceLadder<T extends BookOrder> {
-    /** Rank of an empty side's best price. The highest price of all has it, too. */
+    /** The best rank of an empty side. An ask at {@code Long.MAX_VALUE} has the same rank. */
     private static final long NONE = Long.MAX_VALUE;
 
     private final PriceTrie trie;
-    /** Turns a price into its rank, of which the lowest is the best on either side, without a branch. */
-    private final long turn;
+    /** XOR mask that converts a price to its rank without a branch. The lowest rank is best on both sides. */
+    private final long rankMask;
 
     private PriceLevel levelPool;
     private PriceLevel best;
-    /** The level that the best one displaced, until any other comes or goes: a new best price is often short-lived. */
+    /** The previous best level, cached until a level is added or removed. A new best price is often short-lived. */
     private PriceLevel displaced;
 
-    private PriceLevel walk;
+    private PriceLevel cursor;
     private long bestRank = NONE;
     private long quantity;
     private long withdrawn;
@@ -27,7 +26,7 @@ final class PriceLadder<T extends BookOrder> {
 
     PriceLadder(final BookSide side) {
         trie = new PriceTrie(side == BookSide.BUY);
-        turn = side == BookSide.BUY ? -1 : 0;
+        rankMask = side == BookSide.BUY ? -1 : 0;
     }
 
     PriceLevel best() {
@@ -51,14 +50,14 @@ final class PriceLadder<T extends BookOrder> {
         return best == null;
     }
 
-    /** The order that trades first. The side is not empty. */
+    /** Returns the order with the highest priority. The side must not be empty. */
     T first() {
         return first(best);
     }
 
     /** Puts an order at the back of its level's queue. */
     void append(final T order) {
-        final long rank = order.price ^ turn;
+        final long rank = order.price ^ rankMask;
         PriceLevel level = best;
         if (rank != bestRank || level == null) {
             level = getOrAdd(order.price);
@@ -75,7 +74,7 @@ final class PriceLadder<T extends BookOrder> {
         }
     }
 
-    /** Takes an order out, and its level with it if it was the last. */
+    /** Removes an order, and its level if that becomes empty. */
     void remove(final T order) {
         final PriceLevel level = order.level;
         quantity -= order.leaves;
@@ -85,13 +84,13 @@ final class PriceLadder<T extends BookOrder> {
         if (level.unlink(order)) {
             if (level == best) {
                 best = displaced == null ? worse(level) : displaced;
-                bestRank = best == null ? NONE : best.price ^ turn;
+                bestRank = best == null ? NONE : best.price ^ rankMask;
             }
             release(level);
         }
     }
 
-    /** Takes a quantity off a resting order where it stands, and off its visible part as far as it must. */
+    /** Reduces a resting order in place, taking from the hidden part first. */
     void shrink(final T order, final long by) {
         final PriceLevel level = order.level;
         final long visible = order.visible();
@@ -103,14 +102,14 @@ final class PriceLadder<T extends BookOrder> {
         quantity -= by;
     }
 
-    /** Takes what was traded off the visible part of a resting order. */
+    /** Deducts a fill from the visible part of a resting order. */
     void fill(final T order, final long by) {
         order.fill(by);
         order.level.total -= by;
         quantity -= by;
     }
 
-    /** Takes what was traded in an auction off the visible part, as far as that goes, and off the hidden one. */
+    /** Deducts an auction fill from the visible quantity first, then from the hidden quantity. */
     void fillAll(final T order, final long by) {
         final PriceLevel level = order.level;
         level.hidden -= order.leaves - order.visible();
@@ -120,7 +119,7 @@ final class PriceLadder<T extends BookOrder> {
         quantity -= by;
     }
 
-    /** Shows an iceberg's next part, at the back of its level's queue. */
+    /** Refills an iceberg and moves it to the back of its level's queue. */
     void refill(final T order) {
         final PriceLevel level = order.level;
         level.unlink(order);
@@ -128,74 +127,74 @@ final class PriceLadder<T extends BookOrder> {
         level.append(order);
     }
 
-    /** Begins a walk at the best level; returns whether there is one. */
+    /** Moves the cursor to the best level. Returns false if the side is empty. */
     boolean toBest() {
-        walk = best;
-        return walk != null;
+        cursor = best;
+        return cursor != null;
     }
 
-    /** Walks to the next worse level; returns whether there is one; if not, the walk stays. */
+    /** Moves the cursor to the next worse level. Returns false, without moving, if there is none. */
     boolean toWorse() {
-        return walkTo(worse(walk));
+        return moveTo(worse(cursor));
     }
 
-    /** Walks to the next better level; returns whether there is one; if not, the walk stays. */
+    /** Moves the cursor to the next better level. Returns false, without moving, if there is none. */
     boolean toBetter() {
-        return walkTo(found(trie.before(walk.leaf, walk.price)));
+        return moveTo(found(trie.before(cursor.leaf, cursor.price)));
     }
 
-    /** Of the level the walk is at. */
+    /** Price of the level at the cursor. */
     long levelPrice() {
-        return walk.price;
+        return cursor.price;
     }
 
-    /** Open quantity, visible and hidden, of the level the walk is at. */
+    /** Open quantity, visible and hidden, of the level at the cursor. */
     long levelTotal() {
-        return walk.total;
+        return cursor.total;
     }
 
-    /** Number of orders of the level the walk is at. */
+    /** Number of orders of the level at the cursor. */
     int levelOrders() {
-        return walk.orderCount;
+        return cursor.orderCount;
     }
 
-    /** First order of the level the walk is at. */
+    /** First order of the level at the cursor. */
     T levelFirst() {
-        return first(walk);
+        return first(cursor);
     }
 
-    /** The order behind another of the same level; null if there is none. */
+    /** Returns the next order at the same level, or null if there is none. */
     @SuppressWarnings("unchecked")
     T behind(final T order) {
         return (T) order.behind();
     }
 
-    /** Whether there is an order that may trade with one that goes as far as a price. */
+    /** Whether the best level is within a taker's price limit. */
     boolean reaches(final long worstPrice) {
-        return bestRank <= (worstPrice ^ turn) && !isEmpty();
+        return bestRank <= (worstPrice ^ rankMask) && !isEmpty();
     }
 
-    /** Whether orders at a price may trade with one that goes as far as another. */
+    /** Whether a level's price is within a taker's price limit. */
     boolean reaches(final long levelPrice, final long worstPrice) {
-        return (levelPrice ^ turn) <= (worstPrice ^ turn);
+        return (levelPrice ^ rankMask) <= (worstPrice ^ rankMask);
     }
 
-    /** The side is not empty. */
+    /** Returns the best price. The side must not be empty. */
     long bestPrice() {
-        return bestRank ^ turn;
+        return bestRank ^ rankMask;
     }
 
-    /** Open quantity of the whole side. It never exceeds 64 bits: the book refuses an order that would make it so. */
+    /** Total open quantity of the side. Callers prevent overflow by checking {@link #hasRoomFor}. */
     long quantity() {
         return quantity;
     }
 
-    /** Whether so much more can rest without the side's total exceeding 64 bits. */
+    /** Whether a quantity can be added without overflowing the side's total. */
     boolean hasRoomFor(final long more) {
         return quantity + more >= 0;
     }
 
-    /** What the order that shrank last lost of its visible part. */
+    /** The visible quantity removed by the latest {@link #shrink}. */
     long withdrawn() {
         return withdrawn;
     }
@@ -204,9 +203,9 @@ final class PriceLadder<T extends BookOrder> {
         return guardedOrders != 0;
     }
 
-    private boolean walkTo(final PriceLevel level) {
+    private boolean moveTo(final PriceLevel level) {
         if (level != null) {
-            walk = level;
+            cursor = level;
         }
         return level != null;
     }

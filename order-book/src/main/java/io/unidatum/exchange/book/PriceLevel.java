@@ -1,12 +1,12 @@
 package io.unidatum.exchange.book;
 
-/** All orders of one side at one price, in the order of their arrival. Belongs to its book; read only for others. */
+/** The orders on one side at one price, in arrival order. Only the owning book modifies a level. */
 public final class PriceLevel extends QueueNode implements BookLevel {
     final PriceLadder<?> ladder;
     TrieLeaf leaf;
     PriceLevel nextInPool;
     long price;
-    /** Visible and hidden. */
+    /** Open quantity, including the hidden part. */
     long total;
 
     long hidden;
@@ -44,9 +44,9 @@ public final class PriceLevel extends QueueNode implements BookLevel {
     }
 
     /**
-     * Reads what putting an order at its back changes, as {@link BookOrder#touch} does for taking one out.
+     * Prefetches the last order in the queue, which an append will modify. See {@link BookOrder#touch}.
      *
-     * @return something that depends on all of it.
+     * @return a value derived from the loads, so that the JIT compiler cannot eliminate them.
      */
     public long touch() {
         return previous.next == this ? total : 0;
@@ -67,7 +67,7 @@ public final class PriceLevel extends QueueNode implements BookLevel {
         }
     }
 
-    /** Returns whether it was the last, which is known from the order alone: both its neighbours are the level. */
+    /** Unlinks an order. Returns true if the level is now empty, that is, if both neighbours were the sentinel. */
     boolean unlink(final BookOrder order) {
         final QueueNode before = order.previous;
         final QueueNode after = order.next;

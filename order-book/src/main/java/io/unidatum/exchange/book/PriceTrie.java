@@ -1,21 +1,21 @@
 package io.unidatum.exchange.book;
 
 /**
- * An ordered set of positive prices: a radix tree of 64 children a node, whose bitmaps find the next price in a few
- * instructions. It is only as high as the largest price it has seen needs it to be (six bits a step), so its cost does
- * not depend on how many prices there are. Nodes are pooled.
+ * An ordered set of positive prices, implemented as a 64-way radix tree. Each node has a bitmap of its children, so
+ * finding the next price takes a few instructions. The height depends only on the largest price seen (one tree level
+ * per six bits), not on the number of prices. Nodes are pooled.
  */
 final class PriceTrie {
     static final int FAN_OUT = 64;
     private static final int BITS = 6;
     private static final int MASK = FAN_OUT - 1;
 
-    /** Leaves found last, by the lowest bits of their prefixes: near the touch no search is needed. */
-    private static final int RECENT = 512;
+    /** Size of the direct-mapped leaf cache, which avoids a tree search for recently used price ranges. */
+    private static final int LEAF_CACHE_SIZE = 512;
 
-    private final TrieLeaf[] recent = new TrieLeaf[RECENT];
-    /** Mirrors each node's children on the side whose highest price is first, so that both sides share their code. */
-    private final int turn;
+    private final TrieLeaf[] recent = new TrieLeaf[LEAF_CACHE_SIZE];
+    /** XOR mask that reverses the child order for descending prices, so that bids and asks share the same code. */
+    private final int mirrorMask;
 
     private TrieBranch root = new TrieBranch();
     private int rootShift = BITS;
@@ -24,12 +24,12 @@ final class PriceTrie {
     private int found;
 
     PriceTrie(final boolean descending) {
-        turn = descending ? MASK : 0;
+        mirrorMask = descending ? MASK : 0;
     }
 
-    /** Where a leaf has a price. */
+    /** Returns a price's slot within its leaf. */
     int index(final long price) {
-        return (int) price & MASK ^ turn;
+        return (int) price & MASK ^ mirrorMask;
     }
 
     /** The leaf of a price that is in the set; null if it is not. */
@@ -47,29 +47,28 @@ final class PriceTrie {
         return (node.bitmap >>> index(price) & 1) == 0 ? null : (TrieLeaf) node;
     }
 
-    /** Where {@link #leaf} looks first; a leaf that need not be the price's, or null. */
+    /** Returns the cache entry that {@link #leaf} checks first. It may be null or cover a different price range. */
     TrieLeaf recent(final long price) {
-        return recent[(int) (price >>> BITS) & RECENT - 1];
+        return recent[(int) (price >>> BITS) & LEAF_CACHE_SIZE - 1];
     }
 
-    /** The leaf that a price belongs to, made if there is none: then the caller adds the price. */
+    /** Returns the leaf for a price, creating it if necessary. The caller must add the price to a new leaf. */
     TrieLeaf leaf(final long price) {
         final long prefix = price >>> BITS;
-        TrieLeaf leaf = recent[(int) prefix & RECENT - 1];
+        TrieLeaf leaf = recent[(int) prefix & LEAF_CACHE_SIZE - 1];
         if (leaf == null || leaf.prefix != prefix) {
             leaf = search(price);
             leaf.prefix = prefix;
-            recent[(int) prefix & RECENT - 1] = leaf;
+            recent[(int) prefix & LEAF_CACHE_SIZE - 1] = leaf;
         }
         return leaf;
     }
 
-    /** Adds a price. */
     void add(final TrieLeaf leaf, final long price) {
         leaf.bitmap |= 1L << index(price);
     }
 
-    /** Takes out a price that is there. Its leaf may be used for others at any time. */
+    /** Removes a price that is in the set. The leaf may be recycled, so the caller must not use it afterwards. */
     void remove(final TrieLeaf leaf, final long price) {
         leaf.bitmap &= ~(1L << index(price));
         if (leaf.bitmap == 0) {
@@ -77,7 +76,7 @@ final class PriceTrie {
         }
     }
 
-    /** The leaf of the next price, which is at {@link #found} there; null if there is none. */
+    /** Returns the leaf of the next price, or null if there is none. {@link #found} then gives the slot. */
     TrieLeaf after(final TrieLeaf leaf, final long price) {
         TrieNode node = leaf;
         long above = node.above(index(price));
@@ -98,7 +97,7 @@ final class PriceTrie {
         return (TrieLeaf) node;
     }
 
-    /** The leaf of the previous price, which is at {@link #found} there; null if there is none. */
+    /** Returns the leaf of the previous price, or null if there is none. {@link #found} then gives the slot. */
     TrieLeaf before(final TrieLeaf leaf, final long price) {
         TrieNode node = leaf;
         long below = node.below(index(price));
@@ -183,7 +182,7 @@ final class PriceTrie {
     private void release(final TrieLeaf leaf) {
         TrieBranch branch = leaf.parent;
         branch.remove(leaf.indexInParent);
-        leaf.prefix = TrieLeaf.NOWHERE;
+        leaf.prefix = TrieLeaf.NO_PREFIX;
         leaf.nextInPool = leafPool;
         leafPool = leaf;
         while (branch.bitmap == 0 && branch != root) {

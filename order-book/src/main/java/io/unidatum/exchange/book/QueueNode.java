@@ -1,8 +1,8 @@
 package io.unidatum.exchange.book;
 
 /**
- * A place in a level's queue, which is a ring: the level itself stands between the last order and the first. So orders
- * are linked and unlinked without a branch, which a processor would have to guess while it waits for memory.
+ * A node in a level's circular queue. The level itself is the sentinel between the last order and the first, so linking
+ * and unlinking need no branch that could be mispredicted during a cache miss.
  */
 abstract class QueueNode {
     QueueNode previous;

@@ -1,11 +1,11 @@
 package io.unidatum.exchange.book;
 
-/** How long an order of an {@link OrderBook} stays open. */
+/** Determines how long an order stays open in an {@link OrderBook}. */
 public enum TimeInForce {
-    /** Good till cancelled: what finds no match at once rests. */
+    /** Good till cancelled: any unfilled remainder rests in the book. */
     GTC,
-    /** Immediate or cancel: what finds no match at once is cancelled. */
+    /** Immediate or cancel: any unfilled remainder is cancelled. */
     IOC,
-    /** Fill or kill: trades at once with all it has, or not at all. */
+    /** Fill or kill: the order is filled immediately and completely, or not at all. */
     FOK
 }

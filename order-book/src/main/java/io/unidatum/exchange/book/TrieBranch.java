@@ -1,6 +1,6 @@
 package io.unidatum.exchange.book;
 
-/** An inner node of {@link PriceTrie}. A child is there exactly if its bit is set. */
+/** An inner node of {@link PriceTrie}. A child is present if and only if its bit is set. */
 final class TrieBranch extends TrieNode {
     final TrieNode[] children = new TrieNode[PriceTrie.FAN_OUT];
 

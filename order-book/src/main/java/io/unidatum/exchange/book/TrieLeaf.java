@@ -1,11 +1,11 @@
 package io.unidatum.exchange.book;
 
-/** A leaf of {@link PriceTrie}: 64 prices that follow each other. A price is there exactly if its bit is set. */
+/** A leaf of {@link PriceTrie}, covering 64 consecutive prices. A price is present if and only if its bit is set. */
 final class TrieLeaf extends TrieNode {
-    static final long NOWHERE = -1;
+    static final long NO_PREFIX = -1;
 
     final PriceLevel[] levels = new PriceLevel[PriceTrie.FAN_OUT];
     TrieLeaf nextInPool;
-    /** Its prices without their last six bits. */
-    long prefix = NOWHERE;
+    /** The high bits that this leaf's prices share: {@code price >>> 6}. */
+    long prefix = NO_PREFIX;
 }

@@ -6,13 +6,13 @@ abstract class TrieNode {
     TrieBranch parent;
     int indexInParent;
 
-    /** Children with orders behind the given one, as a bitmap. */
+    /** Returns the bitmap of occupied slots after the given index. */
     final long above(final int index) {
         // Two shifts: a shift by 64 would be a shift by 0.
         return bitmap & ((-1L << index) << 1);
     }
 
-    /** Children with orders before the given one, as a bitmap. */
+    /** Returns the bitmap of occupied slots before the given index. */
     final long below(final int index) {
         return bitmap & ((1L << index) - 1);
     }

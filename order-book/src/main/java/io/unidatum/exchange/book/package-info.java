@@ -1,20 +1,20 @@
 /**
- * A limit order book with price-time priority, as a library of its own: no accounts, no messages, no cluster. It may
- * use the JDK and Agrona, nothing else.
+ * A standalone limit order book with price-time priority. It is independent of accounts, messages and the cluster, and
+ * may depend only on the JDK and Agrona.
  *
- * <p>Two ways in:
+ * <p>There are two entry points:
  *
  * <ul>
- *   <li>{@link io.unidatum.exchange.book.OrderBook}: order ids, prices and quantities in, events out through an
- *       {@link io.unidatum.exchange.book.OrderBookListener}. To replay any flow through it in one thread, make a
- *       {@link io.unidatum.exchange.book.PooledOrderBook} and call it.
- *   <li>{@link io.unidatum.exchange.book.MatchingBook}: the core, for callers that keep their own order objects and
- *       their own index of ids. The exchange's state machine uses this one.
+ *   <li>{@link io.unidatum.exchange.book.OrderBook} takes order ids, prices and quantities, and emits events to an
+ *       {@link io.unidatum.exchange.book.OrderBookListener}. To replay an order flow on one thread, create a
+ *       {@link io.unidatum.exchange.book.PooledOrderBook}.
+ *   <li>{@link io.unidatum.exchange.book.MatchingBook} is the core, for callers that keep their own order objects and
+ *       id index. The exchange's state machine uses it.
  * </ul>
  *
- * <p>Prices are positive integers in any unit of the caller's; whole ticks are best, since the index of price levels (a
- * radix tree, {@link io.unidatum.exchange.book.PriceTrie}) is as deep as the largest price has groups of six bits.
- * Quantities are positive integers in any unit. Orders, levels and tree nodes are pooled: once the book has been as
- * deep as it will be, nothing is allocated. A book is not thread safe.
+ * <p>Prices and quantities are positive integers in units that the caller chooses. Prices in whole ticks work best,
+ * because the price index (a radix tree, {@link io.unidatum.exchange.book.PriceTrie}) needs one tree level per six bits
+ * of the largest price. Orders, levels and tree nodes are pooled, so a book stops allocating once it has reached its
+ * peak depth. Books are not thread safe.
  */
 package io.unidatum.exchange.book;
