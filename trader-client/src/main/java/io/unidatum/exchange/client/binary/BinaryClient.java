@@ -13,16 +13,16 @@ import org.agrona.DirectBuffer;
 /**
  * A session with the exchange over the binary port. Thread safe.
  *
- * <p>Commands may be submitted at any time. When the connection is lost the client logs on again, to its gateways in
- * turn, resumes its logical connection and its private events, and sends again, under the same request ids and in their
- * order, the commands that have no outcome: the exchange recognises what it has carried out already. So a command is
- * only ever in doubt once its deadline has passed.
+ * <p>Commands may be submitted at any time. When the connection is lost, the client tries its gateways in turn, logs on
+ * again, and resumes its logical connection and private event stream. It then resends the in-flight commands in their
+ * original order and with the same request ids, which the exchange uses to detect duplicates. A disconnect alone
+ * therefore does not leave a command in doubt before its deadline.
  */
 public final class BinaryClient implements AutoCloseable {
-    /** Largest command in bytes, SBE header included. */
+    /** Maximum command length in bytes, including the SBE header. */
     public static final int MAX_COMMAND_LENGTH = CommandRules.MAX_LENGTH;
 
-    /** Most commands of one batch. */
+    /** Maximum number of commands in a batch. */
     public static final int MAX_BATCH_COMMANDS = CommandRules.MAX_BATCH_COMMANDS;
 
     private static final long MAX_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(25);
@@ -36,11 +36,11 @@ public final class BinaryClient implements AutoCloseable {
     }
 
     /**
-     * Starts a client. Returns at once: it logs on in the background, see {@link #awaitLoggedOn} and {@link #status}.
+     * Starts a client, which logs on in the background. See {@link #awaitLoggedOn} and {@link #status}.
      *
-     * @param ctx what to start it with.
+     * @param ctx the configuration.
      * @return the running client.
-     * @throws IllegalArgumentException if a setting is wrong.
+     * @throws IllegalArgumentException if a setting is invalid.
      */
     public static BinaryClient launch(final BinaryClientContext ctx) {
         final BinaryClient client = new BinaryClient(ctx.conclude());
@@ -52,10 +52,10 @@ public final class BinaryClient implements AutoCloseable {
      * Starts a client for one gateway with an API key, without private events.
      *
      * @param host of the gateway.
-     * @param port of its binary protocol.
+     * @param port the gateway's binary port.
      * @param tls null for plain TCP.
      * @param apiKeyId of the API key.
-     * @param secret its 32 bytes.
+     * @param secret the API key's 32-byte secret.
      * @return the running client.
      */
     public static BinaryClient connect(
@@ -69,9 +69,9 @@ public final class BinaryClient implements AutoCloseable {
     /**
      * Waits until the client is logged on.
      *
-     * @param timeout to wait at most.
-     * @param unit of it.
-     * @return false if it is not.
+     * @param timeout the maximum time to wait.
+     * @param unit of the timeout.
+     * @return false if the client is still not logged on.
      * @throws InterruptedException if interrupted.
      */
     public boolean awaitLoggedOn(final long timeout, final TimeUnit unit) throws InterruptedException {
@@ -79,18 +79,18 @@ public final class BinaryClient implements AutoCloseable {
     }
 
     /**
-     * Submits one command. Copies it. Writes to the socket if it is logged on, which may block for as long as the
-     * network takes no bytes. The caller has set the request id, fresh and random; account, actor, connection and
-     * validUntil are set by client and gateway, whatever they hold.
+     * Submits a copy of a command. While logged on, this writes to the socket and may block if the send buffer is full.
+     * The caller must set a fresh, random request id. The client and gateway overwrite account, actor, connection and
+     * validUntil.
      *
-     * @param command NewOrder, NewOrderList, NewOco, CancelOrder, AmendOrder, MassCancel, MassQuote, KillSwitch,
-     *     SetDeadManTimer or SetMakerProtection, from its SBE message header on.
-     * @param offset at which it begins.
+     * @param command a NewOrder, NewOrderList, NewOco, CancelOrder, AmendOrder, MassCancel, MassQuote, KillSwitch,
+     *     SetDeadManTimer or SetMakerProtection message.
+     * @param offset of the SBE message header.
      * @param length in bytes, at most {@link #MAX_COMMAND_LENGTH}.
-     * @param timeoutNs until it is given up, at most 25 s; the exchange does not carry it out afterwards.
+     * @param timeoutNs capped at 25 s; the exchange does not execute the command after this timeout.
      * @param listener called exactly once if this returns true.
-     * @return false if the window is full or the client is closed: nothing is sent, nobody called.
-     * @throws IllegalArgumentException if it is no command, or one of its request id has no outcome yet.
+     * @return false if the window is full or the client is closed; nothing is sent and the listener is not called.
+     * @throws IllegalArgumentException if the length is invalid or the request id is already in flight.
      */
     public boolean submit(
             final DirectBuffer command,
@@ -113,17 +113,17 @@ public final class BinaryClient implements AutoCloseable {
     }
 
     /**
-     * Submits commands to be sent in one message. Each has its own request id, outcome and listener, as if it had been
-     * submitted by itself, right behind the one before.
+     * Submits several commands in one message. Each has its own request id, outcome and listener, as if the commands
+     * had been submitted consecutively.
      *
-     * @param commands NewOrder, CancelOrder, AmendOrder and NewOco messages, each from its SBE message header on, one
-     *     directly behind the other.
-     * @param offset at which the first begins.
-     * @param length of all of them in bytes.
+     * @param commands contiguous NewOrder, CancelOrder, AmendOrder and NewOco messages, each with its SBE header.
+     * @param offset of the first message.
+     * @param length the total length in bytes.
      * @param timeoutNs as for a single command.
-     * @param listeners one for each command, at most {@link #MAX_BATCH_COMMANDS}; one may stand in several places.
-     * @return false if the window has no room for all of them or the client is closed: nothing is sent, nobody called.
-     * @throws IllegalArgumentException if these are not as many commands, or as for a single command.
+     * @param listeners one per command, at most {@link #MAX_BATCH_COMMANDS}; the same listener may be repeated.
+     * @return false if the batch does not fit in the window or the client is closed; nothing is sent and no listener is
+     *     called.
+     * @throws IllegalArgumentException if the numbers of commands and listeners differ, or as for a single command.
      */
     public boolean submitBatch(
             final DirectBuffer commands,
@@ -131,7 +131,7 @@ public final class BinaryClient implements AutoCloseable {
             final int length,
             final long timeoutNs,
             final BinaryOutcomeListener... listeners) {
-        final List<Flight> flights = new ArrayList<>(listeners.length);
+        final List<InFlightCommand> flights = new ArrayList<>(listeners.length);
         int position = offset;
         while (position < offset + length) {
             final int commandLength = SessionFrames.innerLength(commands, position, offset + length);
@@ -147,38 +147,38 @@ public final class BinaryClient implements AutoCloseable {
         return loop.submit(flights);
     }
 
-    /** The cluster's time by the last heartbeat, ns since the epoch; this machine's clock before. */
+    /** Cluster time in ns since the epoch, estimated from the last heartbeat; local time before the first logon. */
     public long clusterTimeNs() {
         return loop.clusterTimeNs();
     }
 
-    /** What the client knows of its session. */
+    /** Returns the current session status. */
     public BinaryClientStatus status() {
         return loop.status();
     }
 
-    /** Logs out, which cancels a logical connection's orders, and closes; commands without an outcome fail. */
+    /** Logs out, which cancels the logical connection's orders, and closes the client. In-flight commands fail. */
     @Override
     public void close() {
         loop.close(true);
     }
 
     /**
-     * Closes without logging out, as if the process had died: a logical connection's orders stand until its grace
-     * period is over, and another client can resume it. Commands without an outcome fail.
+     * Closes without logging out, as if the process had died. The logical connection's orders stay open for the grace
+     * period, during which another client can resume it. In-flight commands fail.
      */
     public void abandon() {
         loop.close(false);
     }
 
-    private Flight flight(
+    private InFlightCommand flight(
             final DirectBuffer command,
             final int offset,
             final int length,
             final long timeoutNs,
             final BinaryOutcomeListener listener) {
         final long timeout = Math.max(0, Math.min(timeoutNs, MAX_TIMEOUT_NS));
-        return new Flight(
+        return new InFlightCommand(
                 command, offset, length, loop.clusterTimeNs() + timeout, System.nanoTime() + timeout, listener);
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 
-/** How a {@link BinaryClient} is started. Fluent; validated by {@link #conclude()}. Not thread safe. */
+/** Fluent configuration for a {@link BinaryClient}, validated by {@link #conclude()}. Not thread safe. */
 public final class BinaryClientContext {
     /** Length of an API key's secret in bytes. */
     public static final int SECRET_LENGTH = 32;
@@ -30,10 +30,10 @@ public final class BinaryClientContext {
     private String name = "binary-client";
 
     /**
-     * Validates.
+     * Validates the configuration.
      *
      * @return this.
-     * @throws IllegalArgumentException if a setting is missing or wrong; the message says which and what to set.
+     * @throws IllegalArgumentException if a setting is missing or invalid; the message names it and its valid values.
      */
     public BinaryClientContext conclude() {
         check(!gateways.isEmpty(), "gateways: at least one gateway's address is needed");
@@ -62,7 +62,7 @@ public final class BinaryClientContext {
         return this;
     }
 
-    /** TLS, the host's name is checked; null: plain TCP, for development mode alone. */
+    /** TLS context, used with host name verification; null for plain TCP (development mode only). */
     public SSLContext tls() {
         return tls;
     }
@@ -72,7 +72,7 @@ public final class BinaryClientContext {
         return this;
     }
 
-    /** API key to log on with; 0: none, in development mode. */
+    /** Id of the API key to log on with; 0 for none (development mode only). */
     public long apiKeyId() {
         return apiKeyId;
     }
@@ -83,13 +83,13 @@ public final class BinaryClientContext {
     }
 
     /** Sets the API key and its secret. */
-    public BinaryClientContext apiKey(final long id, final byte[] itsSecret) {
+    public BinaryClientContext apiKey(final long id, final byte[] keySecret) {
         apiKeyId = id;
-        secret = itsSecret.clone();
+        secret = keySecret.clone();
         return this;
     }
 
-    /** Development mode without an API key: test account to act for, 0 for the first. */
+    /** The test account to use in development mode without an API key; 0 selects the first. */
     public long testAccount() {
         return testAccount;
     }
@@ -99,23 +99,24 @@ public final class BinaryClientContext {
         return this;
     }
 
-    /** Whether the account's orders are cancelled when the client is lost. */
+    /** Whether cancel-on-disconnect is enabled. */
     public boolean cancelOnDisconnect() {
         return cancelOnDisconnect;
     }
 
-    /** Logical connection to open or resume; 0: a new one. */
+    /** Id of the logical connection to open or resume; 0 for a new one. */
     public long connectionId() {
         return connectionId;
     }
 
-    /** Time between the loss of the connection and the cancel, ns, 0 to 300 s. */
+    /** Delay in ns between a disconnect and the cancellation of orders, from 0 to 300 s. */
     public long gracePeriodNs() {
         return gracePeriodNs;
     }
 
     /**
-     * Has orders cancelled when the client is lost for longer than the grace period; it resumes by itself within it.
+     * Enables cancel-on-disconnect: orders are cancelled if the client stays disconnected for longer than the grace
+     * period. Within that period, the client resumes the logical connection automatically.
      *
      * @param logicalConnectionId to open or resume, 0 for a new one.
      * @param gracePeriod ns, 0 to 300 s.
@@ -128,7 +129,7 @@ public final class BinaryClientContext {
         return this;
     }
 
-    /** Who hears of the session and of private events. */
+    /** The listener for session changes and private events. */
     public BinaryEventListener eventListener() {
         return eventListener;
     }
@@ -138,7 +139,7 @@ public final class BinaryClientContext {
         return this;
     }
 
-    /** Private events: -1 none, 0 a snapshot and on, else what follows this sequence. */
+    /** The sequence after which private events start; 0 starts with a snapshot, and -1 disables events. */
     public long eventsAfter() {
         return eventsAfter;
     }
@@ -148,7 +149,7 @@ public final class BinaryClientContext {
         return this;
     }
 
-    /** Commands without an outcome at once; the gateway may allow fewer. */
+    /** Maximum number of in-flight commands. The gateway may impose a lower limit. */
     public int windowSize() {
         return windowSize;
     }
@@ -158,7 +159,7 @@ public final class BinaryClientContext {
         return this;
     }
 
-    /** Interval of heartbeats, ms; a connection that is silent for three of them is given up. */
+    /** Heartbeat interval in ms. The connection is closed after three intervals without incoming data. */
     public int heartbeatIntervalMs() {
         return heartbeatIntervalMs;
     }
@@ -168,7 +169,7 @@ public final class BinaryClientContext {
         return this;
     }
 
-    /** How long connecting may take, and then logging on, ms each. */
+    /** Timeout in ms, applied separately to connecting and to logging on. */
     public int connectTimeoutMs() {
         return connectTimeoutMs;
     }
@@ -178,24 +179,24 @@ public final class BinaryClientContext {
         return this;
     }
 
-    /** Least pause before the gateways are tried again, ns; doubles with every round. */
+    /** Initial back-off in ns after all gateways have failed. It doubles with each round. */
     public long minBackOffNs() {
         return minBackOffNs;
     }
 
-    /** Most of it, ns. */
+    /** Maximum back-off in ns. */
     public long maxBackOffNs() {
         return maxBackOffNs;
     }
 
-    /** Sets the pauses between rounds of attempts, ns. */
-    public BinaryClientContext backOff(final long least, final long most) {
-        minBackOffNs = least;
-        maxBackOffNs = most;
+    /** Sets the minimum and maximum back-off between rounds of connection attempts, in ns. */
+    public BinaryClientContext backOff(final long minNs, final long maxNs) {
+        minBackOffNs = minNs;
+        maxBackOffNs = maxNs;
         return this;
     }
 
-    /** Name of its threads. */
+    /** Name prefix of the client's threads. */
     public String name() {
         return name;
     }

@@ -1,16 +1,16 @@
 package io.unidatum.exchange.client.binary;
 
 /**
- * What a client knows of its session.
+ * The status of a client's session.
  *
- * @param loggedOn true if commands go out at once.
- * @param gateway that it is logged on to or was last; null before the first.
- * @param account that it acts for; 0 before the first logon.
- * @param connectionId logical connection that its orders belong to; 0 if none.
- * @param inFlight commands without an outcome.
- * @param eventsThrough all private events up to this sequence have come; -1 if it gets none.
- * @param logons so far.
- * @param problem why it is not logged on, for people; empty if it is.
+ * @param loggedOn true if commands are sent immediately.
+ * @param gateway the current or most recent gateway; null before the first logon.
+ * @param account the session's account; 0 before the first logon.
+ * @param connectionId the logical connection that its orders belong to; 0 if none.
+ * @param inFlight the number of commands awaiting an outcome.
+ * @param eventsThrough the sequence up to which all private events have arrived; -1 if events are disabled.
+ * @param logons the number of successful logons.
+ * @param problem a human-readable reason for not being logged on; empty while logged on.
  */
 public record BinaryClientStatus(
         boolean loggedOn,

@@ -10,33 +10,33 @@ import io.unidatum.exchange.sbe.session.StreamKind;
 import io.unidatum.exchange.sbe.session.TransferUpdateDecoder;
 
 /**
- * Hears of the session and of the account's private events, in the journal's order. Called on the client's reading
- * thread; must not block and must not throw. What is passed is valid during the call only.
+ * Receives session changes and the account's private events, in journal order. Callbacks run on the client's reader
+ * thread and must not block or throw. Arguments are valid only during the call.
  *
- * <p>Events come at least once: those after the last {@link #onEventsThrough} come again if the connection breaks
- * between; each carries its global sequence.
+ * <p>Delivery is at least once: events after the last {@link #onEventsThrough} are redelivered after a reconnect. Each
+ * event carries its global sequence.
  */
 public interface BinaryEventListener {
     /**
-     * Logged on, the first time or again.
+     * Called after every successful logon.
      *
-     * @param gateway that answers.
-     * @param accepted what it said.
+     * @param gateway the connected gateway.
+     * @param accepted the gateway's response.
      */
     default void onLoggedOn(final GatewayAddress gateway, final LogonAcceptedDecoder accepted) {}
 
     /**
-     * The connection is gone; the client goes on trying unless it is closed.
+     * Called when the connection is lost. The client keeps reconnecting until it is closed.
      *
-     * @param reason for people.
+     * @param reason a human-readable description.
      */
     default void onDisconnected(final String reason) {}
 
     /**
-     * The stream of events begins, the first time or again.
+     * Called whenever the event stream starts or restarts.
      *
-     * @param kind SNAPSHOT: what is known of orders and balances is to be forgotten, all that is follows.
-     * @param sequence that it begins after, or that the snapshot is as of.
+     * @param kind if SNAPSHOT, discard all known orders and balances, because the full state follows.
+     * @param sequence the sequence after which the stream starts, or at which the snapshot was taken.
      */
     default void onEventsStart(final StreamKind kind, final long sequence) {}
 
@@ -69,7 +69,7 @@ public interface BinaryEventListener {
     default void onAccount(final AccountUpdateDecoder account) {}
 
     /**
-     * Funds were moved within the firm; {@link #onBalance} came before.
+     * Funds were moved within the firm; {@link #onBalance} precedes this call.
      *
      * @param transfer this account's side of it.
      */
@@ -83,9 +83,9 @@ public interface BinaryEventListener {
     default void onProtection(final ProtectionUpdateDecoder protection) {}
 
     /**
-     * All events up to this sequence have come.
+     * All events up to and including a sequence have been delivered.
      *
-     * @param sequence global.
+     * @param sequence the global sequence.
      */
     default void onEventsThrough(final long sequence) {}
 }

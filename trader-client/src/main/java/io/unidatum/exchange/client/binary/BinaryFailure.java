@@ -1,14 +1,14 @@
 package io.unidatum.exchange.client.binary;
 
-/** What it means for a command that it has no outcome. */
+/** Classifies a command that failed without an outcome. */
 public enum BinaryFailure {
-    /** It has certainly not been carried out, and will not be. */
+    /** The command was not executed and never will be. */
     NO_EFFECT,
 
     /**
-     * It was sent, and no answer that settles it came in time: it may have been carried out. It will not be from now
-     * on, so its client order id tells. Do not submit it again: the exchange may have forgotten its request id, and
-     * would carry it out twice.
+     * The command was sent, but no definitive response arrived in time, so it may have been executed. It will not be
+     * executed later, so look up its client order id to find out. Do not resubmit it: the exchange may have evicted the
+     * request id and would then execute it twice.
      */
     IN_DOUBT
 }

@@ -4,22 +4,22 @@ import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.session.RejectCode;
 
 /**
- * Learns what became of one command. Exactly one of the methods is called, exactly once, on one of the client's
- * threads; it must not block and must not throw. It may submit further commands.
+ * Receives the result of one command. Exactly one method is called, once, on one of the client's threads. It must not
+ * block or throw, but may submit further commands.
  */
 public interface BinaryOutcomeListener {
     /**
-     * The exchange answered: accepted and committed, or rejected.
+     * Called when the exchange has accepted and committed the command, or has rejected it.
      *
-     * @param outcome the answer, valid during the call only.
+     * @param outcome the response, valid only during the call.
      */
     void onOutcome(CommandOutcomeDecoder outcome);
 
     /**
-     * There is no outcome.
+     * Called when the command fails without an outcome.
      *
-     * @param failure what that means.
-     * @param code the gateway's reason; NULL_VAL if the client gave up by itself, at the deadline or when closed.
+     * @param failure indicates whether the command may have been executed.
+     * @param code the gateway's reject code; NULL_VAL if the command timed out or the client was closed.
      */
     void onFailure(BinaryFailure failure, RejectCode code);
 }

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.client.binary;
 
 /**
- * Where a gateway's binary port is.
+ * The address of a gateway's binary port.
  *
  * @param host name or address.
  * @param port of the binary protocol.

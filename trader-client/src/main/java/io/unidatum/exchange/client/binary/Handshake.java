@@ -30,18 +30,18 @@ final class Handshake {
     }
 
     /**
-     * Logs on.
+     * Performs the logon handshake.
      *
-     * @param connectionId logical connection to resume, 0 for a new one.
-     * @param eventsAfter private events to ask for.
-     * @return what the gateway said, valid until the next frame is read.
-     * @throws IOException with the reason if it is refused.
+     * @param connectionId the logical connection to resume, or 0 for a new one.
+     * @param eventsAfter the sequence after which private events should start.
+     * @return the gateway's response, valid until the next frame is read.
+     * @throws IOException with the reason, if the logon is rejected.
      */
     LogonAcceptedDecoder logOn(final Wire wire, final long connectionId, final long eventsAfter) throws IOException {
         expect(wire, ChallengeDecoder.TEMPLATE_ID, "Challenge");
         final ChallengeDecoder challenge = new ChallengeDecoder().wrapAndApplyHeader(wire.message(), 0, header);
         if (challenge.protocolVersion() != ProtocolLimits.BINARY_PROTOCOL_VERSION) {
-            throw new IOException("the gateway speaks version " + challenge.protocolVersion() + " of the protocol");
+            throw new IOException("the gateway uses version " + challenge.protocolVersion() + " of the protocol");
         }
         final byte[] serverNonce =
                 bytes(wire.message(), challenge.offset() + ChallengeDecoder.serverNonceEncodingOffset());
@@ -92,7 +92,7 @@ final class Handshake {
         header.wrap(wire.message(), 0);
         final int needed = MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
         if (header.schemaId() != LogonEncoder.SCHEMA_ID || length < needed) {
-            throw new IOException("expected " + name + ", received something else");
+            throw new IOException("expected " + name + ", received an invalid message");
         }
         if (header.templateId() == templateId) {
             return;

@@ -17,7 +17,7 @@ import io.unidatum.exchange.sbe.session.TransferUpdateDecoder;
 import java.io.IOException;
 import org.agrona.DirectBuffer;
 
-/** Decodes what comes while logged on, and passes it on. On the reading thread. */
+/** Decodes and dispatches the messages received after logon. Runs on the reader thread. */
 final class Inbound {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final CommandOutcomeDecoder outcome = new CommandOutcomeDecoder();
@@ -34,7 +34,7 @@ final class Inbound {
     private final BinaryEventListener events;
     private final Target target;
 
-    /** What concerns the client itself. */
+    /** Receives the messages that the client handles internally. */
     interface Target {
         void onOutcome(CommandOutcomeDecoder outcome);
 
@@ -50,7 +50,7 @@ final class Inbound {
         this.target = target;
     }
 
-    /** Takes a message. Unknown ones of a later version are passed over. */
+    /** Dispatches a message. Unknown messages from later protocol versions are ignored. */
     void onMessage(final DirectBuffer buffer, final int length) throws IOException {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH) {
             throw new IOException("received a frame too short for a message");
@@ -82,7 +82,7 @@ final class Inbound {
             case EventsStartDecoder.TEMPLATE_ID -> {
                 start.wrapAndApplyHeader(buffer, 0, header);
                 if (start.kind() == StreamKind.SNAPSHOT) {
-                    // The listener now forgets what it knew, so there is nothing to resume until the snapshot ends.
+                    // The listener discards its state now, so the stream cannot resume until the snapshot ends.
                     target.onEventsThrough(0);
                 }
                 events.onEventsStart(start.kind(), start.sequence());
@@ -100,7 +100,7 @@ final class Inbound {
             case ProtectionUpdateDecoder.TEMPLATE_ID ->
                 events.onProtection(protection.wrapAndApplyHeader(buffer, 0, header));
             default -> {
-                // Of a later version.
+                // Ignore messages from later protocol versions.
             }
         }
     }

@@ -25,12 +25,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Reads public market data from a gateway's binary port, on a thread of its own, and keeps the books. It needs no API
- * key. When its gateway is gone, has no market data, or sends a book that does not add up, it subscribes again at the
- * next one; so it does if the listener throws. Thread safe.
+ * Reads public market data from a gateway's binary port on a dedicated thread, and maintains the books. No API key is
+ * needed. The client resubscribes at the next gateway if the connection is lost, market data is unavailable, a book
+ * fails its sequence or checksum check, or the listener throws. Thread safe.
  */
 public final class MarketDataClient implements AutoCloseable {
-    /** Three heartbeats. */
+    /** Read and connect timeout: three heartbeat intervals. */
     private static final int TIMEOUT_MS = 3_000;
 
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -49,11 +49,11 @@ public final class MarketDataClient implements AutoCloseable {
     private volatile boolean isClosed;
 
     /**
-     * What to subscribe to.
+     * A market data subscription.
      *
-     * @param channel which data.
+     * @param channel the type of data.
      * @param symbol such as {@code DEC/USD}.
-     * @param depth for {@code ORDERBOOK}, 1 to 1000 levels a side.
+     * @param depth for {@code ORDERBOOK}, 1 to 1000 levels per side.
      */
     public record Topic(DataChannel channel, String symbol, int depth) {
         /** Checks that the request can be encoded. */
@@ -65,7 +65,7 @@ public final class MarketDataClient implements AutoCloseable {
             }
         }
 
-        /** A topic with 20 levels a side, if it has levels. */
+        /** Creates a topic with the default depth of 20 levels per side. */
         public Topic(final DataChannel channel, final String symbol) {
             this(channel, symbol, 20);
         }
@@ -176,7 +176,7 @@ public final class MarketDataClient implements AutoCloseable {
                 }
             }
             default -> {
-                // A message of a later version.
+                // Ignore messages from later protocol versions.
             }
         }
     }

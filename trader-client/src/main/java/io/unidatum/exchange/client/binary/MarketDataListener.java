@@ -4,20 +4,20 @@ import io.unidatum.exchange.sbe.publicdata.SubscriptionStatusDecoder;
 import io.unidatum.exchange.sbe.publicdata.TickerDecoder;
 import io.unidatum.exchange.sbe.publicdata.TradesDecoder;
 
-/** Hears market data on the client's thread. Books and decoders may be read during the call only. */
+/** Receives market data on the client's thread. Books and decoders are valid only during the call. */
 public interface MarketDataListener {
-    /** A book has changed, and its sequence and checksum are right. */
+    /** Called when a book has changed and has passed its sequence and checksum checks. */
     default void onBook(final PublicBook book) {}
 
-    /** A snapshot, as after a reconnect, may repeat trades: skip those whose sequence you have. */
+    /** Delivers trades. A snapshot, for example after a reconnect, may repeat trades; deduplicate by sequence. */
     default void onTrades(final TradesDecoder trades) {}
 
-    /** The whole ticker. */
+    /** Delivers a complete ticker. */
     default void onTicker(final TickerDecoder ticker) {}
 
-    /** The response to a request. After {@code MARKET_DATA_UNAVAILABLE} the client asks again by itself. */
+    /** Delivers a subscription response. The client resubscribes after {@code MARKET_DATA_UNAVAILABLE}. */
     default void onStatus(final SubscriptionStatusDecoder status) {}
 
-    /** The books are out of date until they are delivered again. The client reconnects by itself. */
+    /** Called on disconnect. Books are stale until they are delivered again; the client reconnects automatically. */
     default void onDisconnected(final GatewayAddress gateway, final String reason) {}
 }

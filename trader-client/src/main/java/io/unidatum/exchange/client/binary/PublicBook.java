@@ -39,7 +39,7 @@ public final class PublicBook {
         this.channel = channel;
     }
 
-    /** Such as {@code DEC/USD}. */
+    /** The market's symbol, such as {@code DEC/USD}. */
     public String symbol() {
         return symbol;
     }
@@ -69,7 +69,7 @@ public final class PublicBook {
         return Collections.unmodifiableCollection(asks.values());
     }
 
-    /** Applies a message. False means a gap or a wrong checksum: the book is of no use until its next snapshot. */
+    /** Applies a message. Returns false on a gap or checksum mismatch, which invalidates the book until a snapshot. */
     public boolean apply(final BookDecoder message) {
         if (message.snapshot() == BooleanType.TRUE) {
             bids.clear();

@@ -14,7 +14,7 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Frames that the client makes by itself. */
+/** Encodes heartbeat, logout and batch frames. */
 final class SessionFrames {
     private static final int MESSAGE = SimpleOpenFraming.HEADER_LENGTH;
     private static final int BLOCK = MESSAGE + MessageHeaderEncoder.ENCODED_LENGTH;
@@ -43,29 +43,29 @@ final class SessionFrames {
         return frame;
     }
 
-    /** An envelope with commands that are to go together. */
-    static byte[] batch(final List<Flight> flights) {
+    /** Wraps commands in a batch envelope. */
+    static byte[] batch(final List<InFlightCommand> flights) {
         int length = BLOCK + BatchDecoder.BLOCK_LENGTH;
-        for (final Flight flight : flights) {
+        for (final InFlightCommand flight : flights) {
             length += flight.commandLength();
         }
         final byte[] frame = new byte[length];
         final UnsafeBuffer buffer = framed(frame);
-        final Flight.Key first = flights.get(0).key;
+        final InFlightCommand.Key first = flights.get(0).key;
         new CommandEncoder(buffer, MESSAGE)
                 .requestId(first.high(), first.low())
                 .validUntil(Long.MAX_VALUE)
                 .batch()
                 .count(flights.size());
         int position = BLOCK + BatchDecoder.BLOCK_LENGTH;
-        for (final Flight flight : flights) {
+        for (final InFlightCommand flight : flights) {
             buffer.putBytes(position, flight.frame, MESSAGE, flight.commandLength());
             position += flight.commandLength();
         }
         return frame;
     }
 
-    /** Length of the fixed message at an offset of a batch's commands. */
+    /** Returns the length of the fixed-size command at an offset within a batch. */
     static int innerLength(final DirectBuffer commands, final int offset, final int end) {
         final int length = end - offset < MIN_COMMAND_LENGTH
                 ? 0
@@ -75,7 +75,7 @@ final class SessionFrames {
                                         ByteOrder.LITTLE_ENDIAN)
                                 & 0xffff);
         if (length < MIN_COMMAND_LENGTH || length > end - offset) {
-            throw new IllegalArgumentException("the commands are cut short, or one is not a command");
+            throw new IllegalArgumentException("the batch is truncated or contains an invalid command");
         }
         return length;
     }

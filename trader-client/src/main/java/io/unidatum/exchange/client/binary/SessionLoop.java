@@ -13,14 +13,16 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Keeps a client logged on. One thread connects and reads; another keeps time: heartbeats, deadlines, and whether
- * the gateway is still heard. Whoever submits writes. The lock guards the flights and the writing, so that commands
- * go out in the order of the flights; no listener is called under it.
+ * Keeps a client logged on. The reader thread connects and reads. The timer thread sends heartbeats, expires commands
+ * and detects an unresponsive gateway. New commands are written by the submitting thread.
+ *
+ * <p>One lock guards both the in-flight commands and socket writes, so commands are sent in submission order. Listeners
+ * are never called with the lock held.
  */
 final class SessionLoop implements Inbound.Target {
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long LOGOUT_WAIT_MS = 2_000;
-    private static final long LASTING_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long STABLE_SESSION_NS = TimeUnit.SECONDS.toNanos(1);
     private static final byte[] HEARTBEAT = SessionFrames.heartbeat();
 
     private final BinaryClientContext ctx;
@@ -30,7 +32,7 @@ final class SessionLoop implements Inbound.Target {
     private final Thread timer;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
-    private final Flights flights = new Flights();
+    private final InFlightCommands flights = new InFlightCommands();
     private final long clockOffsetNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) - System.nanoTime();
 
     private volatile long clusterOffsetNs = clockOffsetNs;
@@ -54,7 +56,7 @@ final class SessionLoop implements Inbound.Target {
         window = ctx.windowSize();
         reader = new Thread(this::keepLoggedOn, ctx.name());
         reader.setDaemon(true);
-        timer = new Thread(this::keepTime, ctx.name() + "-timer");
+        timer = new Thread(this::runTimer, ctx.name() + "-timer");
         timer.setDaemon(true);
     }
 
@@ -76,13 +78,13 @@ final class SessionLoop implements Inbound.Target {
         }
     }
 
-    boolean submit(final List<Flight> commands) {
+    boolean submit(final List<InFlightCommand> commands) {
         lock.lock();
         try {
             if (closed || flights.size() + commands.size() > window) {
                 return false;
             }
-            for (final Flight flight : commands) {
+            for (final InFlightCommand flight : commands) {
                 if (flights.contains(flight.key)) {
                     throw new IllegalArgumentException("a command with this request id is still in flight");
                 }
@@ -115,7 +117,7 @@ final class SessionLoop implements Inbound.Target {
     }
 
     void close(final boolean logOut) {
-        final List<Flight> left;
+        final List<InFlightCommand> left;
         lock.lock();
         try {
             if (closed) {
@@ -130,9 +132,9 @@ final class SessionLoop implements Inbound.Target {
         } finally {
             lock.unlock();
         }
-        left.forEach(SessionLoop::giveUp);
+        left.forEach(SessionLoop::fail);
         if (logOut && loggedOn) {
-            // The gateway answers once the exchange knows, and closes.
+            // The gateway responds and disconnects once the exchange has processed the logout.
             join(reader);
         }
         closeWire();
@@ -144,8 +146,8 @@ final class SessionLoop implements Inbound.Target {
 
     @Override
     public void onOutcome(final CommandOutcomeDecoder outcome) {
-        final Flight flight;
-        final Flights.Verdict verdict;
+        final InFlightCommand flight;
+        final InFlightCommands.Verdict verdict;
         lock.lock();
         try {
             flight = flights.find(outcome.requestIdHigh(), outcome.requestIdLow());
@@ -156,9 +158,9 @@ final class SessionLoop implements Inbound.Target {
         } finally {
             lock.unlock();
         }
-        if (verdict == Flights.Verdict.FINAL) {
+        if (verdict == InFlightCommands.Verdict.FINAL) {
             flight.listener.onOutcome(outcome);
-        } else if (verdict == Flights.Verdict.IN_DOUBT) {
+        } else if (verdict == InFlightCommands.Verdict.IN_DOUBT) {
             flight.listener.onFailure(BinaryFailure.IN_DOUBT, RejectCode.NULL_VAL);
         }
     }
@@ -166,8 +168,8 @@ final class SessionLoop implements Inbound.Target {
     @Override
     public void onReject(final RejectDecoder reject) {
         final RejectCode code = reject.code();
-        final Flight flight;
-        final Flights.Verdict verdict;
+        final InFlightCommand flight;
+        final InFlightCommands.Verdict verdict;
         lock.lock();
         try {
             flight = flights.find(reject.requestIdHigh(), reject.requestIdLow());
@@ -179,9 +181,9 @@ final class SessionLoop implements Inbound.Target {
         } finally {
             lock.unlock();
         }
-        if (verdict != Flights.Verdict.GOES_ON) {
+        if (verdict != InFlightCommands.Verdict.RETRY) {
             flight.listener.onFailure(
-                    verdict == Flights.Verdict.FINAL ? BinaryFailure.NO_EFFECT : BinaryFailure.IN_DOUBT, code);
+                    verdict == InFlightCommands.Verdict.FINAL ? BinaryFailure.NO_EFFECT : BinaryFailure.IN_DOUBT, code);
         }
     }
 
@@ -212,8 +214,8 @@ final class SessionLoop implements Inbound.Target {
                 onLost(address, ex, logons > logonsBefore);
             }
             next = (next + 1) % ctx.gateways().size();
-            // A session that ends at once, superseded for example, is not tried again without a pause either.
-            failed = logons > logonsBefore && System.nanoTime() - startedNs > LASTING_NS ? 0 : failed + 1;
+            // A short-lived session, such as a superseded one, counts as a failure so that back-off applies.
+            failed = logons > logonsBefore && System.nanoTime() - startedNs > STABLE_SESSION_NS ? 0 : failed + 1;
             if (failed == 0) {
                 backOffNs = ctx.minBackOffNs();
             } else if (failed % ctx.gateways().size() == 0 && !closed) {
@@ -230,7 +232,7 @@ final class SessionLoop implements Inbound.Target {
                 return;
             }
             final LogonAcceptedDecoder accepted = handshake.logOn(connection, connectionId, eventsThrough);
-            connection.awaitForever();
+            connection.disableReadTimeout();
             clusterOffsetNs = accepted.time() - System.nanoTime();
             gateway = address;
             account = accepted.account();
@@ -244,14 +246,14 @@ final class SessionLoop implements Inbound.Target {
         }
     }
 
-    /** Sends again what has no outcome, before anything new. */
+    /** Resends the in-flight commands before any new command can be sent. */
     private void onLoggedOn(final int maxInFlight) {
         lock.lock();
         try {
             window = Math.min(ctx.windowSize(), maxInFlight);
             logons++;
             loggedOn = true;
-            for (final Flight flight : flights.all()) {
+            for (final InFlightCommand flight : flights.all()) {
                 flight.copies++;
                 flight.retryNs = 0;
                 write(flight.frame);
@@ -275,7 +277,7 @@ final class SessionLoop implements Inbound.Target {
         }
     }
 
-    private void keepTime() {
+    private void runTimer() {
         long nextHeartbeatNs = System.nanoTime();
         while (!closed) {
             LockSupport.parkNanos(TICK_NS);
@@ -284,11 +286,11 @@ final class SessionLoop implements Inbound.Target {
             final long silentNs =
                     ProtocolLimits.SILENT_INTERVALS * TimeUnit.MILLISECONDS.toNanos(ctx.heartbeatIntervalMs());
             if (loggedOn && current != null && nowNs - current.lastReadNs() > silentNs) {
-                // First of all and without the lock: whoever holds it may be stuck in writing to this very gateway.
+                // Close before taking the lock: its holder may be blocked writing to this gateway.
                 current.close();
             }
             if (lock.tryLock()) {
-                List<Flight> expired = List.of();
+                List<InFlightCommand> expired = List.of();
                 try {
                     if (loggedOn && nowNs - nextHeartbeatNs >= 0) {
                         nextHeartbeatNs = nowNs + TimeUnit.MILLISECONDS.toNanos(ctx.heartbeatIntervalMs());
@@ -301,13 +303,13 @@ final class SessionLoop implements Inbound.Target {
                 } finally {
                     lock.unlock();
                 }
-                expired.forEach(SessionLoop::giveUp);
+                expired.forEach(SessionLoop::fail);
             }
         }
     }
 
     private void retry(final long nowNs) {
-        for (final Flight flight : flights.all()) {
+        for (final InFlightCommand flight : flights.all()) {
             if (flight.retryNs != 0 && flight.retryNs - nowNs <= 0) {
                 flight.retryNs = 0;
                 write(flight.frame);
@@ -315,7 +317,7 @@ final class SessionLoop implements Inbound.Target {
         }
     }
 
-    /** Writes while logged on. If the connection is broken the reader finds out, and logs on again. */
+    /** Writes a frame while logged on. A failure closes the connection, which makes the reader thread reconnect. */
     private void write(final byte[] frame) {
         try {
             wire.write(frame, frame.length);
@@ -331,7 +333,7 @@ final class SessionLoop implements Inbound.Target {
         }
     }
 
-    private static void giveUp(final Flight flight) {
+    private static void fail(final InFlightCommand flight) {
         flight.listener.onFailure(
                 flight.copies == 0 ? BinaryFailure.NO_EFFECT : BinaryFailure.IN_DOUBT, RejectCode.NULL_VAL);
     }

@@ -13,7 +13,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** One TCP connection, with frames in and out. Reading belongs to one thread; writing to one at a time. */
+/** A framed TCP connection. Only one thread may read, and writes must be serialised by the caller. */
 final class Wire implements AutoCloseable {
     static final int MAX_FRAME_LENGTH = 1 << 20;
 
@@ -33,7 +33,7 @@ final class Wire implements AutoCloseable {
         this.out = socket.getOutputStream();
     }
 
-    /** Connects and shakes hands; both, and every read until {@link #awaitForever}, end with the time-out. */
+    /** Connects, with TLS if configured. The timeout also applies to every read until {@link #disableReadTimeout}. */
     static Wire open(final GatewayAddress gateway, final SSLContext tls, final int timeoutMs) throws IOException {
         final Socket tcp = new Socket();
         try {
@@ -57,11 +57,11 @@ final class Wire implements AutoCloseable {
         }
     }
 
-    void awaitForever() throws IOException {
+    void disableReadTimeout() throws IOException {
         socket.setSoTimeout(0);
     }
 
-    /** Reads a frame; returns the length of the message behind the framing header, which is in {@link #message}. */
+    /** Reads a frame into {@link #message} and returns its length without the framing header. */
     int read() throws IOException {
         fill(SimpleOpenFraming.HEADER_LENGTH);
         final int frameLength = SimpleOpenFraming.frameLength(frame, 0);
@@ -89,18 +89,18 @@ final class Wire implements AutoCloseable {
         out.flush();
     }
 
-    /** When a frame came last, by the clock of {@link System#nanoTime}. Any thread. */
+    /** The {@link System#nanoTime} at which the last frame arrived. Thread safe. */
     long lastReadNs() {
         return lastReadNs;
     }
 
-    /** Ends it at once, for whoever reads or writes; any thread. TLS is not given the time for a farewell. */
+    /** Closes the socket immediately, without a TLS shutdown, which unblocks readers and writers. Thread safe. */
     @Override
     public void close() {
         try {
             tcp.close();
         } catch (final IOException ignored) {
-            // It is closed all the same.
+            // The socket is closed regardless.
         }
     }
 

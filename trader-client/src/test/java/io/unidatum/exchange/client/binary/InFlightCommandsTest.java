@@ -2,7 +2,7 @@ package io.unidatum.exchange.client.binary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.client.binary.Flights.Verdict;
+import io.unidatum.exchange.client.binary.InFlightCommands.Verdict;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
@@ -17,11 +17,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What an answer means for a command that may have been carried to the exchange more than once. */
-class FlightsTest {
+class InFlightCommandsTest {
     private static final long NOW = 1_000;
 
-    private final Flights flights = new Flights();
-    private final Flight flight = flight(NOW + 500);
+    private final InFlightCommands flights = new InFlightCommands();
+    private final InFlightCommand flight = flight(NOW + 500);
 
     @ParameterizedTest
     @EnumSource(RejectReason.class)
@@ -41,8 +41,8 @@ class FlightsTest {
     void shouldAskAgainWhenOneCopyWasRefusedForTheMomentAndAnotherMayBeCarriedOut() {
         flight.copies = 2;
         assertThat(flights.onOutcome(flight, outcome(RejectReason.RATE_LIMITED), NOW))
-                .isEqualTo(Verdict.GOES_ON);
-        assertThat(flights.onReject(flight, RejectCode.WINDOW_FULL, NOW)).isEqualTo(Verdict.GOES_ON);
+                .isEqualTo(Verdict.RETRY);
+        assertThat(flights.onReject(flight, RejectCode.WINDOW_FULL, NOW)).isEqualTo(Verdict.RETRY);
         assertThat(flight.retryNs).isGreaterThan(NOW);
         assertThat(flights.size()).isEqualTo(1);
     }
@@ -58,9 +58,9 @@ class FlightsTest {
     @Test
     void shouldBelieveAGatewayThatRefusesTheOnlyCopyAndAskAgainWhereItDoubts() {
         flight.copies = 1;
-        assertThat(flights.onReject(flight, RejectCode.IN_DOUBT, NOW)).isEqualTo(Verdict.GOES_ON);
+        assertThat(flights.onReject(flight, RejectCode.IN_DOUBT, NOW)).isEqualTo(Verdict.RETRY);
         assertThat(flight.hasOtherCopies()).isTrue();
-        final Flight other = flight(NOW + 500);
+        final InFlightCommand other = flight(NOW + 500);
         other.copies = 1;
         assertThat(flights.onReject(other, RejectCode.RATE_LIMITED, NOW)).isEqualTo(Verdict.FINAL);
     }
@@ -72,12 +72,12 @@ class FlightsTest {
         assertThat(flights.size()).isZero();
     }
 
-    private Flight flight(final long deadlineNs) {
+    private InFlightCommand flight(final long deadlineNs) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[256]);
         final KillSwitchEncoder encoder =
                 new KillSwitchEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
         encoder.header().requestIdHigh(1).requestIdLow(2);
-        final Flight made = new Flight(
+        final InFlightCommand made = new InFlightCommand(
                 buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength(), 7, deadlineNs, null);
         flights.add(made);
         return made;

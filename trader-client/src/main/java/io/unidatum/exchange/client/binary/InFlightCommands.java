@@ -12,59 +12,59 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The commands without an outcome, in the order of their submission, and what an answer means when a command was
- * sent over more than one connection. Knows nothing of sockets; guarded by the client's lock.
+ * Tracks in-flight commands in submission order, and interprets responses to commands that were sent more than once.
+ * Performs no I/O. Guarded by the client's lock.
  *
- * <p>The exchange remembers the outcomes of what it carried out, so any copy's answer is the command's. A few
- * rejects are not remembered, and a gateway's reject concerns one copy: while another copy may yet be carried out,
- * the command is sent again instead, until its deadline.
+ * <p>The exchange caches the outcomes of executed commands, so the response to any copy is normally final. However,
+ * some rejects are not cached, and a gateway's reject applies to only one copy. If such a reject is transient and
+ * another copy may still execute, the command is retried until its deadline.
  */
-final class Flights {
+final class InFlightCommands {
     private static final long FIRST_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long MAX_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(800);
 
-    private final Map<Flight.Key, Flight> flights = new LinkedHashMap<>();
+    private final Map<InFlightCommand.Key, InFlightCommand> flights = new LinkedHashMap<>();
 
-    /** What an answer leads to. */
+    /** The action to take for a response. */
     enum Verdict {
-        /** The flight is over and its listener is to be told of the answer. */
+        /** The command is complete; pass the response to its listener. */
         FINAL,
-        /** The flight is over, and it is not known what became of it. */
+        /** The command is no longer tracked, and its outcome is unknown. */
         IN_DOUBT,
-        /** It goes on: it will be sent again. */
-        GOES_ON
+        /** The command stays in flight and will be resent. */
+        RETRY
     }
 
     int size() {
         return flights.size();
     }
 
-    boolean contains(final Flight.Key key) {
+    boolean contains(final InFlightCommand.Key key) {
         return flights.containsKey(key);
     }
 
-    Flight find(final long high, final long low) {
-        return flights.get(new Flight.Key(high, low));
+    InFlightCommand find(final long high, final long low) {
+        return flights.get(new InFlightCommand.Key(high, low));
     }
 
-    void add(final Flight flight) {
+    void add(final InFlightCommand flight) {
         flights.put(flight.key, flight);
     }
 
-    Iterable<Flight> all() {
+    Iterable<InFlightCommand> all() {
         return flights.values();
     }
 
-    List<Flight> removeAll() {
-        final List<Flight> all = new ArrayList<>(flights.values());
+    List<InFlightCommand> removeAll() {
+        final List<InFlightCommand> all = new ArrayList<>(flights.values());
         flights.clear();
         return all;
     }
 
-    List<Flight> removeExpired(final long nowNs) {
-        List<Flight> expired = List.of();
-        for (final Iterator<Flight> iterator = flights.values().iterator(); iterator.hasNext(); ) {
-            final Flight flight = iterator.next();
+    List<InFlightCommand> removeExpired(final long nowNs) {
+        List<InFlightCommand> expired = List.of();
+        for (final Iterator<InFlightCommand> iterator = flights.values().iterator(); iterator.hasNext(); ) {
+            final InFlightCommand flight = iterator.next();
             if (flight.deadlineNs - nowNs <= 0) {
                 iterator.remove();
                 expired = expired.isEmpty() ? new ArrayList<>() : expired;
@@ -74,7 +74,7 @@ final class Flights {
         return expired;
     }
 
-    Verdict onOutcome(final Flight flight, final CommandOutcomeDecoder outcome, final long nowNs) {
+    Verdict onOutcome(final InFlightCommand flight, final CommandOutcomeDecoder outcome, final long nowNs) {
         final RejectReason reason = outcome.rejectReason();
         if (flight.hasOtherCopies() && !RejectMemory.holdsForEveryCopy(reason)) {
             if (reason == RejectReason.EXPIRED_COMMAND) {
@@ -87,23 +87,23 @@ final class Flights {
         return Verdict.FINAL;
     }
 
-    Verdict onReject(final Flight flight, final RejectCode code, final long nowNs) {
-        if (code == RejectCode.IN_DOUBT || flight.hasOtherCopies() && isOfTheMoment(code)) {
+    Verdict onReject(final InFlightCommand flight, final RejectCode code, final long nowNs) {
+        if (code == RejectCode.IN_DOUBT || flight.hasOtherCopies() && isTransient(code)) {
             return retry(flight, nowNs);
         }
         flights.remove(flight.key);
         return flight.hasOtherCopies() ? Verdict.IN_DOUBT : Verdict.FINAL;
     }
 
-    private static Verdict retry(final Flight flight, final long nowNs) {
+    private static Verdict retry(final InFlightCommand flight, final long nowNs) {
         flight.retryDelayNs =
                 flight.retryDelayNs == 0 ? FIRST_RETRY_NS : Math.min(2 * flight.retryDelayNs, MAX_RETRY_NS);
         flight.retryNs = nowNs + flight.retryDelayNs;
         flight.copies = Math.max(2, flight.copies);
-        return Verdict.GOES_ON;
+        return Verdict.RETRY;
     }
 
-    private static boolean isOfTheMoment(final RejectCode code) {
+    private static boolean isTransient(final RejectCode code) {
         return switch (code) {
             case WINDOW_FULL, RATE_LIMITED, UNAVAILABLE, OVERLOADED -> true;
             default -> false;

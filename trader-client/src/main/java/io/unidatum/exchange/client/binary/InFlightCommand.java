@@ -7,8 +7,8 @@ import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A command that has no outcome yet, framed, and what was done for it. */
-final class Flight {
+/** A framed command that awaits its outcome, with its retry state. */
+final class InFlightCommand {
     private static final int HEADER = SimpleOpenFraming.HEADER_LENGTH + MessageHeaderDecoder.ENCODED_LENGTH;
 
     final byte[] frame;
@@ -16,10 +16,10 @@ final class Flight {
     final long deadlineNs;
     final BinaryOutcomeListener listener;
 
-    /** Connections that it was written to: each may have carried it to the cluster. */
+    /** Number of connections that the command was written to. Each copy may have reached the cluster. */
     int copies;
 
-    /** When it is to be written again to the present connection, by nanoTime; 0: not to be. */
+    /** The {@code nanoTime} of the next retry on the current connection; 0 if none is scheduled. */
     long retryNs;
 
     long retryDelayNs;
@@ -27,7 +27,7 @@ final class Flight {
     /** A request id. */
     record Key(long high, long low) {}
 
-    Flight(
+    InFlightCommand(
             final DirectBuffer command,
             final int offset,
             final int length,
@@ -51,7 +51,7 @@ final class Flight {
         return frame.length - SimpleOpenFraming.HEADER_LENGTH;
     }
 
-    /** Whether an answer to the newest copy leaves open what became of an earlier one. */
+    /** Whether an earlier copy may have been executed, regardless of the response to the latest one. */
     boolean hasOtherCopies() {
         return copies > 1;
     }
