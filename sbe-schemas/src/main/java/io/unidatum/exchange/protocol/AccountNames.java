@@ -4,12 +4,12 @@ import io.unidatum.exchange.sbe.order.SetSubAccountDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
-/** The names that a sub-account may have. Part of the state machine, so it uses no Unicode tables of the JDK. */
+/** Validates sub-account names. The state machine uses this, so it must not depend on the JDK's Unicode tables. */
 public final class AccountNames {
     /** The rule, for error messages. */
     public static final String RULE = "1 to 64 bytes of printable text in UTF-8";
 
-    /** Excludes controls, line breaks, changes of direction, lone surrogates and what malformed UTF-8 decodes to. */
+    /** Excludes control characters, line breaks, bidirectional controls, lone surrogates and U+FFFD. */
     private static final Pattern PRINTABLE = Pattern.compile(
             "[^\\x00-\\x1f\\x7f-\\x9f\\x{2028}-\\x{202e}\\x{2066}-\\x{2069}\\x{d800}-\\x{dfff}\\x{fffd}]+");
 

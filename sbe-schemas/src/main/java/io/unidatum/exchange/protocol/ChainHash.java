@@ -5,7 +5,7 @@ import org.agrona.DirectBuffer;
 
 /**
  * The 64-bit chained hash of journal frames and snapshot messages, version 1: a multiply-fold hash in the manner of
- * wyhash, 16 bytes a step. It finds divergence between nodes; it is no protection against a forger.
+ * wyhash, processing 16 bytes per step. It detects divergence between nodes, but is not cryptographically secure.
  *
  * <p>Stateless, allocation free and safe to use from any thread. The result depends on the bytes alone, never on the
  * machine's byte order. Changing a single constant would make every journal unreadable: a new algorithm needs a new
@@ -22,7 +22,7 @@ public final class ChainHash {
 
     private ChainHash() {}
 
-    /** Extends the hash of everything before by a piece of 0 or more bytes. */
+    /** Extends a chained hash with zero or more bytes. */
     public static long extend(final long previous, final DirectBuffer buffer, final int offset, final int length) {
         long hash = previous ^ P0;
         int index = offset;
@@ -39,7 +39,7 @@ public final class ChainHash {
             low = word(buffer, index);
             high = remaining == 8 ? 0 : word(buffer, index + remaining - 8) >>> 8 * (16 - remaining);
         } else if (remaining > 0) {
-            // The last word again, less the bytes before.
+            // Read the last 8 bytes and shift out those already hashed.
             low = length >= 8
                     ? word(buffer, index + remaining - 8) >>> 8 * (8 - remaining)
                     : partialWord(buffer, index, remaining);

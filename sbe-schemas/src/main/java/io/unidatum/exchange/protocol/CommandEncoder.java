@@ -58,9 +58,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 /**
- * Encodes commands, one at a time: set what the next command's header says, call the method of the command, and fill in
- * its fields. What you leave out is "not given". Then {@link #buffer()} holds {@link #length()} bytes from {@link
- * #offset()} on.
+ * Encodes commands, one at a time: set the header fields, call the command's method, and fill in its fields. Omitted
+ * fields are left unset. Then {@link #buffer()} holds {@link #length()} bytes at {@link #offset()}.
  *
  * <pre>{@code
  * commands.newRequestId().account(1001).newOrder().instrumentId(1).side(Side.BUY).price(price) ...
@@ -86,7 +85,7 @@ public final class CommandEncoder {
     private long connectionId;
     private long validUntil;
 
-    /** Writes to a buffer of its own, large enough for every single command. */
+    /** Creates an encoder with its own buffer, which is large enough for any single command. */
     public CommandEncoder() {
         this(new UnsafeBuffer(new byte[CommandRules.MAX_LENGTH]), 0);
     }
@@ -95,7 +94,7 @@ public final class CommandEncoder {
         wrap(buffer, offset);
     }
 
-    /** Sets where the next command goes. */
+    /** Sets the buffer and offset for the next command. */
     public CommandEncoder wrap(final MutableDirectBuffer target, final int index) {
         buffer = target;
         offset = index;
@@ -111,7 +110,7 @@ public final class CommandEncoder {
         return offset;
     }
 
-    /** Bytes of the last command, its SBE message header included. */
+    /** Length of the last command in bytes, including its SBE message header. */
     public int length() {
         return HEADER + command.encodedLength();
     }
@@ -123,31 +122,31 @@ public final class CommandEncoder {
         return this;
     }
 
-    /** Draws a random request id for the next command. */
+    /** Generates a random request id for the next command. */
     public CommandEncoder newRequestId() {
         final ThreadLocalRandom random = ThreadLocalRandom.current();
         return requestId(random.nextLong(), random.nextLong());
     }
 
-    /** Sets the account that commands act for from now on; 0 is none, or all. */
+    /** Sets the account for subsequent commands. Depending on the command, 0 means no account or all accounts. */
     public CommandEncoder account(final long value) {
         account = value;
         return this;
     }
 
-    /** Sets who acts within the account from now on: an API key's id, or 0. */
+    /** Sets the actor for subsequent commands: an API key id, or 0. */
     public CommandEncoder actor(final long value) {
         actor = value;
         return this;
     }
 
-    /** Sets the logical connection that orders belong to from now on; 0 is none. */
+    /** Sets the logical connection for subsequent orders; 0 for none. */
     public CommandEncoder connectionId(final long value) {
         connectionId = value;
         return this;
     }
 
-    /** Sets the cluster time, in ns, after which commands must not take effect from now on. */
+    /** Sets the cluster time, in ns, at which subsequent commands expire. */
     public CommandEncoder validUntil(final long timeNs) {
         validUntil = timeNs;
         return this;
@@ -194,27 +193,27 @@ public final class CommandEncoder {
         return begin(new NewOcoEncoder()).selfTradePrevention(SelfTradePrevention.NULL_VAL);
     }
 
-    /** Add the orders with {@code ordersCount}, and give each all its fields. */
+    /** Begins an order list. Add the orders with {@code ordersCount}, and set every field of each. */
     public NewOrderListEncoder newOrderList() {
         return begin(new NewOrderListEncoder());
     }
 
-    /** Of both sides and every instrument, unless you say which. */
+    /** Begins a mass cancel, which by default covers both sides of every instrument. */
     public MassCancelEncoder massCancel() {
         return begin(new MassCancelEncoder()).side(Side.NULL_VAL);
     }
 
-    /** Of both sides and every instrument, unless you say which. */
+    /** Begins a firm-wide mass cancel, which by default covers both sides of every instrument. */
     public FirmMassCancelEncoder firmMassCancel() {
         return begin(new FirmMassCancelEncoder()).side(Side.NULL_VAL);
     }
 
-    /** Add the new order with {@code ordersCount(1)}, and give it all its fields. */
+    /** Begins a cancel-and-replace. Add the new order with {@code ordersCount(1)}, and set all of its fields. */
     public ReplaceOrderEncoder replaceOrder() {
         return begin(new ReplaceOrderEncoder()).requiredStatus(OrderStatus.NULL_VAL);
     }
 
-    /** The envelope: the command to test goes right behind it. */
+    /** Begins a test envelope. Encode the command to test immediately after it. */
     public TestOrderEncoder testOrder() {
         return begin(new TestOrderEncoder());
     }
@@ -223,7 +222,7 @@ public final class CommandEncoder {
         return begin(new KillSwitchEncoder());
     }
 
-    /** Add the levels with {@code quotesCount}, also if there are none. */
+    /** Begins a mass quote. Always call {@code quotesCount}, even if there are no levels. */
     public MassQuoteEncoder massQuote() {
         if (massQuote == null) {
             massQuote = new MassQuoteEncoder();
@@ -231,7 +230,7 @@ public final class CommandEncoder {
         return begin(massQuote).selfTradePrevention(SelfTradePrevention.NULL_VAL);
     }
 
-    /** The envelope: the commands go right behind it. */
+    /** Begins a batch envelope. Encode the commands immediately after it. */
     public BatchEncoder batch() {
         if (batch == null) {
             batch = new BatchEncoder();
@@ -378,8 +377,9 @@ public final class CommandEncoder {
     }
 
     /**
-     * Not simply the schema's: the cluster takes a retry for the same command only if its bytes are the same, and
-     * during an upgrade another build may send it. A command that gains a field needs that field's version here.
+     * Returns the version for a command's header. It is pinned per template because the cluster recognises a retry only
+     * if the bytes are identical, and during an upgrade a different build may send the retry. When a command gains a
+     * field, use that field's version here.
      */
     private static int versionOf(final int templateId) {
         return switch (templateId) {

@@ -28,21 +28,20 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Which commands prove who sent them, and how: by the sender's Ed25519 signature of {@link #LENGTH} bytes behind the
- * message's block. The session that a command comes by is no proof, because anybody who reaches the ingress port can
- * name another's.
+ * Defines which commands need proof of their sender. The proof is an Ed25519 signature of {@link #LENGTH} bytes
+ * appended to the message's block. The cluster session is not sufficient, because any client that can reach the ingress
+ * port can spoof a session id.
  *
- * <p>The signature is over {@link #signedBytes}. The request id and validUntil in them keep a copy from having a second
- * effect.
+ * <p>The signature covers {@link #signedBytes}, which include the request id and validUntil and so prevent replay.
  */
 public final class CommandProof {
-    /** Bytes of a proof. */
+    /** Length of a proof in bytes. */
     public static final int LENGTH = SessionChallenge.SIGNATURE_LENGTH;
 
     private static final byte[] DOMAIN = "io.unidatum.exchange command v1\n".getBytes(StandardCharsets.US_ASCII);
 
-    /** What gateways send all the time for customers, and questions. Whatever is not named here needs a proof. */
-    private static final long WITHOUT = 1L << ClusterTimeQueryDecoder.TEMPLATE_ID
+    /** Bit set of the templates that need no proof: queries and frequent customer commands. */
+    private static final long EXEMPT_TEMPLATES = 1L << ClusterTimeQueryDecoder.TEMPLATE_ID
             | 1L << BalancesQueryDecoder.TEMPLATE_ID
             | 1L << NewOrderDecoder.TEMPLATE_ID
             | 1L << CancelOrderDecoder.TEMPLATE_ID
@@ -69,18 +68,18 @@ public final class CommandProof {
     private CommandProof() {}
 
     /**
-     * Whether a command needs a proof, once encoding version 4 is on.
+     * Whether a command needs a proof, once encoding version 4 is active.
      *
-     * @param account that it is for; 0 for none or, in a mass cancel, for all.
+     * @param account the command's account; 0 for none or, in a mass cancel, for all.
      */
     public static boolean isNeeded(final int templateId, final long account) {
         return templateId >= Long.SIZE
-                || (WITHOUT >>> templateId & 1) == 0
+                || (EXEMPT_TEMPLATES >>> templateId & 1) == 0
                 || templateId == MassCancelDecoder.TEMPLATE_ID && account == 0;
     }
 
     /**
-     * Whether an encoded command needs a proof, once encoding version 4 is on.
+     * Whether an encoded command needs a proof, once encoding version 4 is active.
      *
      * @param offset at which its message header begins; its command header follows.
      */
@@ -91,10 +90,10 @@ public final class CommandProof {
     }
 
     /**
-     * Puts the proof behind a command.
+     * Signs a command and appends the proof.
      *
-     * @param buffer that holds the command without a proof, and has room for {@link #LENGTH} bytes more.
-     * @param length of it in bytes.
+     * @param buffer holds the unsigned command and has room for {@link #LENGTH} more bytes.
+     * @param length of the unsigned command in bytes.
      * @return the new length.
      */
     public static int append(
@@ -104,9 +103,9 @@ public final class CommandProof {
     }
 
     /**
-     * The bytes under the signature: a fixed domain, so that it is good for nothing else, then the message.
+     * Returns the bytes to sign: a domain separation prefix followed by the message.
      *
-     * @param length of it in bytes without the proof.
+     * @param length of the message in bytes, without the proof.
      */
     public static byte[] signedBytes(final DirectBuffer buffer, final int offset, final int length) {
         final byte[] bytes = new byte[DOMAIN.length + length];

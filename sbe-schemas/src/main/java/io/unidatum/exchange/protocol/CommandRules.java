@@ -8,23 +8,23 @@ import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderListDecoder;
 import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
 
-/** How long commands may be, and which may stand in a batch. The state machine and everybody in front of it agree. */
+/** Command size limits and batching rules, shared by the state machine, gateways and clients. */
 public final class CommandRules {
-    /** Longest command in bytes, its SBE message header included: a full mass quote. */
+    /** Maximum command length in bytes, including the SBE message header. Sized for a full mass quote. */
     public static final int MAX_LENGTH = 2048;
 
-    /** Longest command without a group: what may stand in a batch. */
+    /** Maximum length of a command without repeating groups, and therefore of a command in a batch. */
     public static final int MAX_FIXED_LENGTH = 256;
 
-    /** Most commands of one batch. */
+    /** Maximum number of commands in a batch. */
     public static final int MAX_BATCH_COMMANDS = 64;
 
-    /** Most levels of one mass quote. */
+    /** Maximum number of levels in a mass quote. */
     public static final int MAX_QUOTES = 64;
 
     private CommandRules() {}
 
-    /** Whether a command may stand in a batch, by its template id. */
+    /** Whether commands with this template id are allowed in a batch. */
     public static boolean mayBeInBatch(final int templateId) {
         return switch (templateId) {
             case NewOrderDecoder.TEMPLATE_ID,
@@ -35,7 +35,7 @@ public final class CommandRules {
         };
     }
 
-    /** Whether a command places or changes orders, which limits per second count, by its template id. */
+    /** Whether commands with this template id place or modify orders, and so count towards order rate limits. */
     public static boolean isOrder(final int templateId) {
         return switch (templateId) {
             case NewOrderDecoder.TEMPLATE_ID,
@@ -48,7 +48,7 @@ public final class CommandRules {
         };
     }
 
-    /** Whether a command may stand in a TestOrder, by its template id. */
+    /** Whether commands with this template id are allowed in a TestOrder. */
     public static boolean mayBeTested(final int templateId) {
         return templateId == NewOrderDecoder.TEMPLATE_ID
                 || templateId == NewOrderListDecoder.TEMPLATE_ID

@@ -2,18 +2,18 @@ package io.unidatum.exchange.protocol;
 
 import java.math.BigDecimal;
 
-/** Decimal text to and from the exchange's integers of 8 decimals. Exact: no double is ever involved. Thread safe. */
+/** Converts exactly between decimal text and fixed-point integers with 8 decimal places. Thread safe. */
 public final class Decimal8 {
-    /** Units in 1: prices, quantities and amounts are multiples of 10<sup>-8</sup>. */
+    /** The fixed-point value of 1. Prices, quantities and amounts are multiples of 10<sup>-8</sup>. */
     public static final long ONE = 100_000_000L;
 
-    /** Decimals after the point. */
+    /** Number of decimal places. */
     public static final int DECIMALS = 8;
 
     private static final int MAX_TEXT_LENGTH = 40;
 
     /** Sign, 11 digits, point and 8 decimals. */
-    private static final int LONGEST = 21;
+    private static final int MAX_FORMATTED_LENGTH = 21;
 
     private Decimal8() {}
 
@@ -38,7 +38,7 @@ public final class Decimal8 {
      * @throws ArithmeticException if it has more than 8 decimals or does not fit into 64 bits.
      */
     public static long fromBigDecimal(final BigDecimal value) {
-        // Scales far outside would make the conversion below build numbers of that many digits.
+        // An extreme scale would make the conversion below build a huge number.
         if (value.scale() < -20 || value.scale() > 60) {
             throw new ArithmeticException("out of range");
         }
@@ -51,7 +51,7 @@ public final class Decimal8 {
     }
 
     /**
-     * Formats with no more decimals than needed and at least {@code 0}: {@code 100.5}, {@code 3}, {@code -0.00000001}.
+     * Formats a value without trailing zeros: {@code 100.5}, {@code 3}, {@code -0.00000001}.
      *
      * @param value in units of 10<sup>-8</sup>.
      */
@@ -61,7 +61,7 @@ public final class Decimal8 {
         if (fraction == 0) {
             return Long.toString(whole);
         }
-        final StringBuilder text = new StringBuilder(LONGEST);
+        final StringBuilder text = new StringBuilder(MAX_FORMATTED_LENGTH);
         if (value < 0 && whole == 0) {
             text.append('-');
         }

@@ -1,35 +1,35 @@
 package io.unidatum.exchange.protocol;
 
 /**
- * The versions of the events' encoding that this build knows. Which one is in use is state, switched on by a logged
- * command once all nodes and all readers know it.
+ * The event encoding versions that this build supports. The active version is replicated state. It is activated by a
+ * command in the Raft log once all nodes and readers support it.
  */
 public final class EncodingVersions {
     /**
-     * JVM property with which a build passes for the next one: it knows one version more, which brings nothing new. For
-     * drills of a rolling upgrade.
+     * JVM property for rolling upgrade drills. It makes this build simulate the next one by supporting an additional
+     * encoding version with no new features.
      */
     public static final String NEXT_BUILD_PROPERTY = "exchange.nextBuild";
 
-    /** The first. */
+    /** The initial encoding version. */
     public static final int FIRST = 1;
 
-    /** Whether this build passes for the next one. */
+    /** Whether this build simulates the next one. */
     public static final boolean IS_NEXT_BUILD = Boolean.getBoolean(NEXT_BUILD_PROPERTY);
 
-    /** The last that this build knows. */
+    /** The highest version that this build supports. */
     public static final int LAST = IS_NEXT_BUILD ? 10 : 9;
 
-    /** The first with spending limits of API keys, order lists, and stops that refuse to trigger at once. */
+    /** Adds API key spending limits, order lists, and the rejection of stops that would trigger immediately. */
     public static final int LISTS_AND_LIMITS = 7;
 
-    /** The first with sub-accounts, tiers by volume, rebates, fees of a market's own, and market-maker protection. */
+    /** Adds sub-accounts, volume tiers, rebates, per-market fees and market-maker protection. */
     public static final int FIRMS = 8;
 
-    /** The first with stop-losses that last until they are filled, and with atomic cancel-and-replace. */
+    /** Adds stop-losses that persist until filled, and atomic cancel-and-replace. */
     public static final int LASTING_STOPS = 9;
 
-    /** The last version of snapshots; each begins with the switch to a version of the events' encoding. */
+    /** The highest snapshot version. Each snapshot version takes effect with a new event encoding version. */
     public static final int LAST_SNAPSHOT = 7;
 
     private EncodingVersions() {}

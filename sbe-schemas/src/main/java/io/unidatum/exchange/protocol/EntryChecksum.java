@@ -6,15 +6,15 @@ import java.nio.ByteOrder;
 import java.util.zip.CRC32;
 
 /**
- * The checksum of a public book: the sum of its entries' CRC-32, modulo 2<sup>32</sup>. Being a sum, it covers the
- * whole book and costs only as much as has changed. Not thread safe.
+ * The checksum of a public book: the sum of its entries' CRC-32, modulo 2<sup>32</sup>. A sum covers the whole book but
+ * can be updated incrementally. Not thread safe.
  */
 public final class EntryChecksum {
     private final ByteBuffer entry = ByteBuffer.allocate(3 * Long.BYTES + 1).order(ByteOrder.LITTLE_ENDIAN);
     private final CRC32 crc = new CRC32();
     private int sum;
 
-    /** An entry's quantity has changed. It is 0 before the entry is added and after it is removed. */
+    /** Updates the checksum for a change in an entry's quantity. An absent entry has quantity 0. */
     public void change(final Side side, final long price, final long id, final long before, final long after) {
         sum += crc(side, price, id, after) - crc(side, price, id, before);
     }

@@ -42,11 +42,11 @@ import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedDecoder;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
 /**
- * Hears the journal's events one by one from an {@link EventReader}. Implement the methods of those that you want; the
- * others end in {@link #onOther}. What is passed is valid during the call only.
+ * Receives decoded journal events from an {@link EventReader}. Methods that are not overridden delegate to
+ * {@link #onOther}. Decoders are valid only during the call.
  */
 public interface EventListener {
-    /** An event whose own method is not implemented. */
+    /** Called for an event whose specific method is not overridden. */
     default void onOther(final MessageDecoderFlyweight event) {}
 
     default void onAccountChanged(final AccountChangedDecoder event) {

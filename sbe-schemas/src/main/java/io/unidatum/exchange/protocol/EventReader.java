@@ -41,9 +41,7 @@ import io.unidatum.exchange.sbe.event.WithdrawalRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedDecoder;
 import org.agrona.DirectBuffer;
 
-/**
- * Takes the journal's events apart: one place knows which template is which event. Allocates nothing. Not thread safe.
- */
+/** Decodes journal events and dispatches them by template id. Does not allocate. Not thread safe. */
 public final class EventReader {
     private final AccountChangedDecoder accountChanged = new AccountChangedDecoder();
     private final AccountLimitsChangedDecoder accountLimitsChanged = new AccountLimitsChangedDecoder();
@@ -85,7 +83,7 @@ public final class EventReader {
     private final WithdrawalRequestedDecoder withdrawalRequested = new WithdrawalRequestedDecoder();
     private final WithdrawalRulesChangedDecoder withdrawalRulesChanged = new WithdrawalRulesChangedDecoder();
 
-    /** Reads an event; returns false, and tells nobody, if it is newer than this build. */
+    /** Dispatches an event. Returns false, without calling the listener, if the template is unknown to this build. */
     public boolean read(
             final int templateId,
             final DirectBuffer buffer,

@@ -20,7 +20,7 @@ public record ExitOptions(boolean persistent, boolean keepOnDisconnect) {
         return persistent || keepOnDisconnect ? new ExitOptions(persistent, keepOnDisconnect) : NONE;
     }
 
-    /** The part of a pair's options that applies to a leg of this type. */
+    /** Returns the options of an OCO pair that apply to a leg of the given type. */
     public ExitOptions forLeg(final OrderType type) {
         return new ExitOptions(persistent && OrderTypes.stopsLoss(type), keepOnDisconnect);
     }

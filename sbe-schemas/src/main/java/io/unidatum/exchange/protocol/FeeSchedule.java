@@ -3,11 +3,11 @@ package io.unidatum.exchange.protocol;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * The fee tiers: their rates in parts per million, the volumes that earn them, and the rates of markets that have their
- * own. The state machine and the gateways each keep one. Looking up a rate allocates nothing. Not thread safe.
+ * The fee tiers: their rates in parts per million, their volume thresholds, and per-market overrides. The state machine
+ * and the gateways each keep one. Looking up a rate allocates nothing. Not thread safe.
  */
 public final class FeeSchedule {
-    /** No tier; those that there can be are below it. */
+    /** Marks the absence of a tier. Valid tier numbers are below this value. */
     public static final int NONE = 255;
 
     /** A negative maker rate is a rebate. */
@@ -27,23 +27,23 @@ public final class FeeSchedule {
         general[tier] = rates;
     }
 
-    /** Sets a market's own rates for a tier; null removes them. */
+    /** Overrides a tier's rates for one market; null removes the override. */
     public void setOwn(final long instrumentId, final int tier, final Rates rates) {
         markets.computeIfAbsent(instrumentId, (long id) -> new Rates[NONE])[tier] = rates;
     }
 
-    /** The rates that were set for just this market and tier; null if there are none. */
+    /** Returns the override for exactly this market and tier, or null if there is none. */
     public Rates own(final long instrumentId, final int tier) {
         final Rates[] own = markets.get(instrumentId);
         return own == null ? null : own[tier];
     }
 
-    /** A tier's rates wherever a market has none of its own. */
+    /** Returns a tier's default rates. */
     public Rates rates(final int tier) {
         return general[tier];
     }
 
-    /** A tier's rates in a market: the market's own for it or for the nearest tier below, else the general ones. */
+    /** Returns the market's override for this tier or the nearest lower one, or else the tier's default rates. */
     public Rates rates(final long instrumentId, final int tier) {
         final Rates[] own = markets.isEmpty() ? null : markets.get(instrumentId);
         for (int below = tier; own != null && below >= 0; below--) {
@@ -54,7 +54,7 @@ public final class FeeSchedule {
         return general[tier];
     }
 
-    /** What a firm pays as a maker: the lower rate of the tier that it was given and the one it has earned, if any. */
+    /** Returns the lower of the maker rates of a firm's assigned tier and its earned tier, if any. */
     public int makerRate(final long instrumentId, final int givenTier, final int earnedTier) {
         final int given = rates(instrumentId, givenTier).maker();
         return earnedTier == NONE
@@ -62,7 +62,7 @@ public final class FeeSchedule {
                 : Math.min(given, rates(instrumentId, earnedTier).maker());
     }
 
-    /** What a firm pays as a taker, by the same rule. */
+    /** Returns the lower of the taker rates of a firm's assigned tier and its earned tier, if any. */
     public int takerRate(final long instrumentId, final int givenTier, final int earnedTier) {
         final int given = rates(instrumentId, givenTier).taker();
         return earnedTier == NONE
@@ -70,23 +70,23 @@ public final class FeeSchedule {
                 : Math.min(given, rates(instrumentId, earnedTier).taker());
     }
 
-    /** Sets the volume that earns a tier, 0 for none, and the asset in which all volumes are counted. */
+    /** Sets a tier's volume threshold (0 for none) and the asset in which all volumes are measured. */
     public void setMinVolume(final int tier, final int assetId, final long minVolume) {
         minVolumes[tier] = minVolume;
         volumeAsset = assetId;
     }
 
-    /** The volume that earns a tier; 0 if none does. */
+    /** Returns a tier's volume threshold, or 0 if the tier cannot be earned by volume. */
     public long minVolume(final int tier) {
         return minVolumes[tier];
     }
 
-    /** The id of the asset in which volumes are counted; 0 while they are not. */
+    /** Id of the asset in which volumes are measured; 0 if volumes are not tracked. */
     public int volumeAsset() {
         return volumeAsset;
     }
 
-    /** The tier with the highest volume that this one reaches; {@link #NONE} if it reaches none. */
+    /** Returns the tier with the highest threshold that the volume reaches, or {@link #NONE}. */
     public int earnedBy(final long volume) {
         int earned = NONE;
         for (int tier = 0; tier < NONE; tier++) {
@@ -99,7 +99,7 @@ public final class FeeSchedule {
         return earned;
     }
 
-    /** The tier with the lowest volume above this one; {@link #NONE} if there is none. */
+    /** Returns the tier with the lowest threshold above the volume, or {@link #NONE}. */
     public int nextAbove(final long volume) {
         int next = NONE;
         for (int tier = 0; tier < NONE; tier++) {

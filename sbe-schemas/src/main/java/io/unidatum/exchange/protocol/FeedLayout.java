@@ -1,49 +1,49 @@
 package io.unidatum.exchange.protocol;
 
 /**
- * The fixed properties of the market data feed: Aeron UDP, one publication, receivers join and leave as they like
- * (multi-destination cast, dynamic).
+ * The fixed properties of the market data feed, an Aeron UDP publication with dynamic multi-destination cast. Receivers
+ * may join and leave at any time.
  *
- * <p>What a receiver must know besides the schema: messages can be longer than one datagram, so it needs a fragment
- * assembler. After the publisher's start and whenever a receiver joins, snapshots of all books and each instrument's
- * latest trades are sent again to everybody: a receiver drops a TradeReport whose instrumentSequence is not above the
- * last one it took for that instrument, and a BookUpdate whose lastSequence is not above its book's.
+ * <p>Messages can span datagrams, so receivers need a fragment assembler. When the publisher starts or a receiver
+ * joins, all book snapshots and each instrument's latest trades are resent to all receivers. A receiver must therefore
+ * drop a TradeReport whose instrumentSequence is not above the last one applied for that instrument, and a BookUpdate
+ * whose lastSequence is not above its book's.
  */
 public final class FeedLayout {
     /** Stream id of the feed. */
     public static final int STREAM_ID = 3001;
 
-    /** Stream id of the books order by order, on the same channel. It is silent while nobody subscribes. */
+    /** Stream id of the order-by-order feed on the same channel. Nothing is published without a subscriber. */
     public static final int ORDERS_STREAM_ID = 3002;
 
-    /** Orders of each side that are published: the best ones. */
+    /** Maximum number of orders published per side, best first. */
     public static final int MAX_ORDERS = 1000;
 
-    /** Port on which the publisher listens for receivers, unless configured. */
+    /** Default port on which the publisher listens for receivers. */
     public static final int DEFAULT_PORT = 9050;
 
-    /** Term length in bytes. A message may be an eighth of it. */
+    /** Term length in bytes. The maximum message length is one eighth of this. */
     public static final int TERM_LENGTH = 1024 * 1024;
 
     /** MTU in bytes: fits an Ethernet frame. */
     public static final int MTU_LENGTH = 1408;
 
-    /** Most levels of each side in a snapshot; a deeper book is cut there and marked as truncated. */
+    /** Maximum number of levels per side in a snapshot. A deeper book is marked as truncated. */
     public static final int MAX_SNAPSHOT_LEVELS = 1000;
 
-    /** A book's snapshot comes at least this often, ns. */
+    /** Maximum interval between snapshots of a book, in ns. */
     public static final long SNAPSHOT_INTERVAL_NS = 1_000_000_000L;
 
-    /** A heartbeat comes this often, ns. */
+    /** Heartbeat interval in ns. */
     public static final long HEARTBEAT_INTERVAL_NS = 250_000_000L;
 
     private FeedLayout() {}
 
     /**
-     * Channel that the publisher offers to.
+     * Returns the publisher's Aeron channel URI. Flow control follows the fastest receiver, so a slow receiver loses
+     * messages instead of delaying the others.
      *
-     * @param host address to bind; receivers name it too.
-     * @return Aeron channel URI. The fastest receiver sets the pace: a slow one loses messages and holds up nobody.
+     * @param host the address to bind, which receivers also use as the control address.
      */
     public static String publicationChannel(final String host, final int port) {
         return "aeron:udp?control-mode=dynamic|control=" + host + ":" + port + "|fc=max|term-length=" + TERM_LENGTH
@@ -51,9 +51,9 @@ public final class FeedLayout {
     }
 
     /**
-     * Channel that a receiver subscribes to.
+     * Returns a receiver's Aeron channel URI.
      *
-     * @param localHost the receiver's own address that the publisher's messages reach it by; its port is a free one.
+     * @param localHost an address of the receiver that the publisher can reach; an ephemeral port is used.
      */
     public static String subscriptionChannel(final String publisherHost, final int port, final String localHost) {
         return "aeron:udp?control-mode=dynamic|control=" + publisherHost + ":" + port + "|endpoint=" + localHost + ":0";

@@ -5,7 +5,7 @@ import io.unidatum.exchange.sbe.common.Hash256Encoder;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/** Keys and hashes of 32 bytes in messages. */
+/** Reads and writes 32-byte keys and hashes in SBE messages. */
 public final class Hash256 {
     public static final int LENGTH = 32;
 
@@ -14,7 +14,7 @@ public final class Hash256 {
     /**
      * Writes a hash.
      *
-     * @throws IllegalArgumentException if it has not 32 bytes.
+     * @throws IllegalArgumentException if it is not 32 bytes long.
      */
     public static void put(final Hash256Encoder field, final byte[] bytes) {
         if (bytes.length != LENGTH) {

@@ -1,9 +1,8 @@
 package io.unidatum.exchange.protocol;
 
 /**
- * The fixed properties of the event journal's recording. They are the same on every node for ever: extending a
- * recording demands that they are equal, and because they are, a frame stands at the same position in every node's
- * journal.
+ * The fixed properties of the event journal's recording. They must never change, because Aeron can extend a recording
+ * only with identical values. They also ensure that a frame has the same position on every node.
  */
 public final class JournalLayout {
     /** Stream id of the journal's IPC publication and of its recording in each node's archive. */
@@ -24,7 +23,7 @@ public final class JournalLayout {
     /** Largest journal frame in bytes, from its SBE message header to its last event. Frames are never fragmented. */
     public static final int MAX_FRAME_LENGTH = MTU_LENGTH - DATA_HEADER_LENGTH;
 
-    /** Alias in the publication's channel, by which people recognise it. Not part of the recording's identity. */
+    /** Human-readable alias in the publication's channel. It is not part of the recording's identity. */
     public static final String ALIAS = "event-journal";
 
     private JournalLayout() {}

@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where one cluster member listens. All its ports follow from a base port: member {@code i} uses
+ * The endpoints of one cluster member. All ports are derived from a base port: member {@code i} uses
  * {@code basePort + 10 * i} and the next few, so several members fit on one host and nothing else needs configuring.
  *
  * @param memberId 0 to 9.
- * @param host name or address that the others reach it by.
+ * @param host name or address at which other hosts reach the member.
  * @param firstPort the first of its ports.
  */
 public record MemberEndpoints(int memberId, String host, int firstPort) {
-    /** Ports that one member may use. */
+    /** Number of ports reserved for each member. */
     public static final int PORTS_PER_MEMBER = 10;
 
     private static final int NETWORK_MTU = 1408;
@@ -67,7 +67,7 @@ public record MemberEndpoints(int memberId, String host, int firstPort) {
         return endpoint(3);
     }
 
-    /** Catching up from the leader's archive, as HOST:PORT. */
+    /** Log catch-up endpoint, as HOST:PORT. */
     public String catchup() {
         return endpoint(4);
     }
@@ -88,10 +88,8 @@ public record MemberEndpoints(int memberId, String host, int firstPort) {
     }
 
     /**
-     * Largest packet between members and their clients. On one machine it may be larger than a network's, which saves
-     * most of the calls to the system that a busy cluster makes.
-     *
-     * @return bytes.
+     * Returns the MTU in bytes for members and their clients. A cluster on loopback uses a larger MTU, which avoids
+     * most system calls under load.
      */
     public static int mtuLength(final List<MemberEndpoints> members) {
         final boolean isOneMachine = members.stream()

@@ -3,14 +3,14 @@ package io.unidatum.exchange.protocol;
 import io.unidatum.exchange.sbe.common.ListType;
 
 /**
- * The list that an order was placed in.
+ * The order list that an order belongs to.
  *
- * @param id that of its first order; the others follow without a gap. 0 for no list.
- * @param size number of its orders.
- * @param clientId the client's name for it; empty if none was given.
+ * @param id the id of the list's first order, or 0 for no list; the other orders have consecutive ids.
+ * @param size the number of orders in the list.
+ * @param clientId the client-assigned list id; empty if none was given.
  */
 public record OrderListing(long id, ListType type, int size, String clientId) {
-    /** Of an order that was placed by itself, or by NewOco. */
+    /** The value for a standalone order or one placed by NewOco. */
     public static final OrderListing NONE = new OrderListing(0, ListType.NULL_VAL, 0, "");
 
     /** Whether an order of this list waits, or has waited, for the list's first order to fill. */

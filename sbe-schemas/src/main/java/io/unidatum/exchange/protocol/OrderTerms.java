@@ -6,28 +6,28 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /**
- * Which terms of a new order go together, whatever the state of the exchange: for the state machine, and for whoever
- * tells what it would say. Prices and quantities in units of 10<sup>-8</sup>; 0 is none.
+ * Stateless validation of a new order's terms, shared by the state machine and by code that predicts its response.
+ * Prices and quantities are in units of 10<sup>-8</sup>; 0 means not set.
  */
 public final class OrderTerms {
-    /** One order that takes all of an iceberg is as many trades. */
+    /** Bounds the number of trades that one taker can generate against a single iceberg. */
     private static final int MAX_ICEBERG_PARTS = 100;
 
     private static final int MAX_TRAILING_RATE = 999_999;
 
     private OrderTerms() {}
 
-    /** What orders of some types say, and others must not. */
+    /** Order fields that are valid only for certain order types. */
     public enum Term {
-        /** The limit. */
+        /** The limit price. */
         PRICE(OrderType.LIMIT, OrderType.STOP_LIMIT, OrderType.TAKE_PROFIT_LIMIT),
-        /** What the last price must reach. */
+        /** The last trade price at which the order triggers. */
         STOP_PRICE(OrderType.STOP, OrderType.STOP_LIMIT, OrderType.TAKE_PROFIT, OrderType.TAKE_PROFIT_LIMIT),
-        /** How far behind the last price the trigger follows. */
+        /** The distance by which the trigger trails the last price. */
         TRAILING_DISTANCE(OrderType.TRAILING_STOP),
-        /** How much of an iceberg is seen. */
+        /** The visible quantity of an iceberg. */
         DISPLAY_QUANTITY(OrderType.LIMIT),
-        /** What to trade for, in place of a quantity. */
+        /** The quote amount to spend, given instead of a quantity. */
         QUOTE_AMOUNT(OrderType.MARKET);
 
         private final long types;
@@ -40,23 +40,23 @@ public final class OrderTerms {
             this.types = bits;
         }
 
-        /** Whether orders of a type have it. */
+        /** Whether this field applies to an order type. */
         public boolean isOf(final OrderType type) {
             return (types >>> type.ordinal() & 1) != 0;
         }
     }
 
-    /** How long an order lasts. Many clients say GTC everywhere: a market order never rests, so IOC is meant. */
-    public static TimeInForce timeInForce(final OrderType type, final TimeInForce said) {
-        return type == OrderType.MARKET && said == TimeInForce.GTC ? TimeInForce.IOC : said;
+    /** Returns the effective time in force. Many clients always send GTC, which means IOC for a market order. */
+    public static TimeInForce timeInForce(final OrderType type, final TimeInForce requested) {
+        return type == OrderType.MARKET && requested == TimeInForce.GTC ? TimeInForce.IOC : requested;
     }
 
-    /** Whether an order may have a quote amount in place of its quantity: who sells says how much. */
+    /** Whether an order may specify a quote amount instead of a quantity. Only market buys may. */
     public static boolean mayBeByAmount(final OrderType type, final Side side) {
         return Term.QUOTE_AMOUNT.isOf(type) && side == Side.BUY;
     }
 
-    /** Why an order's terms, price and quantity aside, must be refused at a time in ns; NONE if nothing is wrong. */
+    /** Validates the terms other than price and quantity at time {@code now} (ns). Returns NONE if they are valid. */
     public static RejectReason check(
             final OrderType type,
             final TimeInForce timeInForce,
@@ -81,12 +81,12 @@ public final class OrderTerms {
         return isExpiryValid(timeInForce, expireTime, now) ? RejectReason.NONE : RejectReason.INVALID_EXPIRE_TIME;
     }
 
-    /** Whether an order executes at once as far as it can, and never rests. */
+    /** Whether the time in force is immediate (IOC or FOK), so that the order never rests. */
     public static boolean isAtOnce(final TimeInForce timeInForce) {
         return timeInForce == TimeInForce.IOC || timeInForce == TimeInForce.FOK;
     }
 
-    /** Whether type, time in force and flags go together. */
+    /** Whether the combination of type, time in force and flags is supported. */
     public static boolean isSupported(
             final OrderType type, final TimeInForce timeInForce, final boolean postOnly, final boolean byAmount) {
         final boolean atOnce = isAtOnce(timeInForce);
@@ -99,12 +99,12 @@ public final class OrderTerms {
         return fits && !(postOnly && atOnce);
     }
 
-    /** Whether a stop price is there if the type needs one, and on the tick. */
+    /** Checks that the stop price is a positive multiple of the tick size if the type needs one, and 0 otherwise. */
     public static boolean isStopPriceValid(final OrderType type, final long stopPrice, final long tickSize) {
         return Term.STOP_PRICE.isOf(type) ? stopPrice > 0 && stopPrice % tickSize == 0 : stopPrice == 0;
     }
 
-    /** Whether a trailing stop, and no other type, has one distance: a price on the tick, or parts per million. */
+    /** Checks that a trailing stop has either a tick-aligned offset or a rate in ppm, and other types have neither. */
     public static boolean isTrailingValid(
             final OrderType type, final long offset, final int rate, final long tickSize) {
         if (!Term.TRAILING_DISTANCE.isOf(type)) {
@@ -113,7 +113,7 @@ public final class OrderTerms {
         return offset == 0 ? rate > 0 && rate <= MAX_TRAILING_RATE : rate == 0 && offset > 0 && offset % tickSize == 0;
     }
 
-    /** Whether an order may be an iceberg, and shows a whole number of lots that is not too small. */
+    /** Checks that a display quantity, if set, is allowed for the order, is in whole lots, and is within range. */
     public static boolean isDisplayValid(
             final OrderType type,
             final TimeInForce timeInForce,
@@ -129,12 +129,12 @@ public final class OrderTerms {
                         && isDisplayEnough(display, quantity);
     }
 
-    /** Whether an iceberg needs no more parts than it may have. Both quantities are above 0. */
+    /** Whether an iceberg stays within the maximum number of slices. Both quantities must be positive. */
     public static boolean isDisplayEnough(final long display, final long quantity) {
         return (quantity - 1) / MAX_ICEBERG_PARTS < display;
     }
 
-    /** Whether an order that is good till a time, and no other, has one that is still to come. */
+    /** Checks that a GTD order expires in the future, and that other orders have no expiry time. */
     public static boolean isExpiryValid(final TimeInForce timeInForce, final long expireTime, final long now) {
         return timeInForce == TimeInForce.GTD ? expireTime > now : expireTime == 0;
     }

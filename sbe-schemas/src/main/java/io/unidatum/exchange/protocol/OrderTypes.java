@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** What the types of orders have in common. */
+/** Predicates that classify order types. */
 public final class OrderTypes {
     /** All types. */
     public static final Set<OrderType> ALL =
@@ -27,30 +27,30 @@ public final class OrderTypes {
         };
     }
 
-    /** Whether orders of a type have a stop price: a trailing stop finds its trigger by itself. */
+    /** Whether orders of a type specify a stop price. A trailing stop does not: its trigger is computed. */
     public static boolean hasStopPrice(final OrderType type) {
         return OrderTerms.Term.STOP_PRICE.isOf(type);
     }
 
     /**
-     * Whether a conditional order waits for the last price to rise to its trigger: a stop to buy or a take-profit to
-     * sell does, the others wait for it to fall.
+     * Whether a conditional order triggers on a rising price, as buy stops and sell take-profits do. The others trigger
+     * on a falling price.
      */
     public static boolean waitsForRise(final OrderType type, final boolean isBuy) {
         return isBuy != takesProfit(type);
     }
 
-    /** Whether orders of a type wait for a better price. */
+    /** Whether the type is a take-profit, which triggers on a favourable price move. */
     public static boolean takesProfit(final OrderType type) {
         return type == OrderType.TAKE_PROFIT || type == OrderType.TAKE_PROFIT_LIMIT;
     }
 
-    /** Whether orders of a type wait for a worse price. */
+    /** Whether the type is a stop-loss, which triggers on an adverse price move. */
     public static boolean stopsLoss(final OrderType type) {
         return isConditional(type) && !takesProfit(type);
     }
 
-    /** Whether a market takes conditional orders whose trigger was reached; in others they go on waiting. */
+    /** Whether triggered orders may enter a market with this status. If not, they remain pending. */
     public static boolean letsTriggeredIn(final InstrumentStatus status) {
         return status == InstrumentStatus.OPEN || status == InstrumentStatus.POST_ONLY;
     }

@@ -1,11 +1,11 @@
 package io.unidatum.exchange.protocol;
 
 /**
- * What an account has bought less what it has sold in one instrument, what that has cost, and what it has gained on
- * what was closed. Fees are apart. The state machine and every read model keep positions with this class, so that they
- * agree to the last unit.
+ * An account's net position in one instrument, with its cost basis and realised profit, excluding fees. The state
+ * machine and all read models use this class, so their results agree exactly.
  *
- * <p>Products go through 128 bits; sums stop at plus or minus 2<sup>63</sup> - 1. Allocates nothing. Not thread safe.
+ * <p>Products use 128-bit intermediates; sums saturate at plus or minus (2<sup>63</sup> - 1). Does not allocate. Not
+ * thread safe.
  */
 public final class Position {
     private long quantity;
@@ -13,7 +13,7 @@ public final class Position {
     private long realised;
 
     /**
-     * Takes over a state that was read from another.
+     * Restores a saved position.
      *
      * @param newQuantity base units, signed.
      * @param newCost quote units, 0 or more.
@@ -26,8 +26,8 @@ public final class Position {
     }
 
     /**
-     * Counts a fill in. One against the position closes it first, at average cost, and what is left of the fill opens a
-     * position the other way.
+     * Applies a fill. An opposing fill first closes the position at average cost, and any excess opens a position in
+     * the other direction.
      *
      * @param fill base units, above 0.
      * @param notional quote units, 0 or more.
@@ -53,43 +53,42 @@ public final class Position {
         }
     }
 
-    /** Bought less sold, in base units: above 0 if long, below if short. */
+    /** Net quantity in base units: positive if long, negative if short. */
     public long quantity() {
         return quantity;
     }
 
-    /** What was paid for a long position or received for a short one, in quote units. */
+    /** The amount paid for a long position or received for a short one, in quote units. */
     public long cost() {
         return cost;
     }
 
-    /** Gained, or lost, on what has been closed, in quote units without fees. */
+    /** Realised profit or loss in quote units, excluding fees. */
     public long realised() {
         return realised;
     }
 
-    /** Cost of one, rounded down: a price, 0 without a position. */
+    /** Average entry price, rounded down; 0 if the position is flat. */
     public long averagePrice() {
         return quantity == 0 ? 0 : multiplyDivide(cost, Decimal8.ONE, Math.abs(quantity));
     }
 
     /**
-     * What closing it at a price would gain, or lose.
+     * Returns the unrealised profit or loss in quote units, excluding fees. The market value is rounded down.
      *
-     * @param price above 0.
-     * @return quote units, fees apart; its value at the price is rounded down.
+     * @param price the valuation price, above 0.
      */
     public long unrealised(final long price) {
         final long value = multiplyDivide(Math.abs(quantity), price, Decimal8.ONE);
         return quantity < 0 ? cost - value : value - cost;
     }
 
-    /** Whether nothing was ever bought or sold, or nothing is left to tell of it. */
+    /** Whether quantity, cost and realised profit are all 0. */
     public boolean isBlank() {
         return quantity == 0 && cost == 0 && realised == 0;
     }
 
-    /** The sum of two signed amounts; it stops at 2^63 - 1 either way. */
+    /** Adds two signed amounts, saturating at plus or minus (2^63 - 1). */
     public static long add(final long a, final long b) {
         final long sum = a + b;
         if (((a ^ sum) & (b ^ sum)) < 0) {
@@ -113,7 +112,7 @@ public final class Position {
         return quotient < 0 ? Long.MAX_VALUE : quotient;
     }
 
-    /** Schoolbook division of 128 bits by 63 in two digits of 32 bits; high is below the divisor. */
+    /** Long division of a 128-bit value by a 63-bit divisor, in two 32-bit digits. Requires {@code high < divisor}. */
     private static long divide(final long high, final long low, final long divisor) {
         final int shift = Long.numberOfLeadingZeros(divisor);
         final long normal = divisor << shift;
@@ -126,7 +125,7 @@ public final class Position {
         return first << 32 | second;
     }
 
-    /** One digit of 32 bits: (dividend x 2^32 + next) / divisor, the dividend being below the divisor. */
+    /** Computes one 32-bit quotient digit, (dividend x 2^32 + next) / divisor. Requires {@code dividend < divisor}. */
     private static long digit(final long dividend, final long next, final long divisor) {
         final long divisorHigh = divisor >>> 32;
         final long divisorLow = divisor & 0xFFFF_FFFFL;

@@ -2,16 +2,16 @@ package io.unidatum.exchange.protocol;
 
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** Which rejects the cluster remembers under a command's request id, and which make it worth repeating. Stateless. */
+/** Classifies reject reasons by whether the cluster caches them by request id and whether a retry may succeed. */
 public final class RejectMemory {
     private RejectMemory() {}
 
     /**
-     * Whether the cluster remembers an outcome that the command's handler gave. This is part of the state machine:
-     * another answer would give another state from the same log.
+     * Whether the cluster caches an outcome returned by a command handler. This is part of the state machine: changing
+     * it would produce a different state from the same log.
      *
-     * @param reason NONE if it was carried out.
-     * @return false for what the same command may get past a moment later.
+     * @param reason the reject reason; NONE if the command was executed.
+     * @return false for malformed commands and transient rejects.
      */
     public static boolean isRemembered(final RejectReason reason) {
         return reason != RejectReason.MALFORMED
@@ -21,10 +21,10 @@ public final class RejectMemory {
     }
 
     /**
-     * Whether the answer to one copy of a command holds for every other copy, under way or carried out earlier.
+     * Whether the response to one copy of a command also applies to every other copy, in flight or already executed.
      *
-     * @param reason in the answer; NONE if the command was carried out.
-     * @return false also for what a command may be told before the cluster has looked whether it knows the request id.
+     * @param reason the reject reason; NONE if the command was executed.
+     * @return false for uncached rejects, including those issued before the request id is looked up.
      */
     public static boolean holdsForEveryCopy(final RejectReason reason) {
         return isRemembered(reason)
@@ -36,11 +36,10 @@ public final class RejectMemory {
     }
 
     /**
-     * Whether the same command, sent again after a pause and with a later validUntil, may succeed within seconds. The
-     * reject says nothing about the command itself.
+     * Whether a reject is transient, so that a retry with a later validUntil may succeed within seconds.
      *
-     * @param reason in the answer; NONE if the command was carried out.
-     * @return false also for ORDER_ENTRY_SUSPENDED, which lasts longer.
+     * @param reason the reject reason; NONE if the command was executed.
+     * @return false for permanent rejects and for ORDER_ENTRY_SUSPENDED, which lasts longer.
      */
     public static boolean passesSoon(final RejectReason reason) {
         return switch (reason) {

@@ -14,10 +14,10 @@ public final class ReservedAccounts {
     /** The smallest id a customer's account can have. */
     public static final long FIRST_CUSTOMER = 1000;
 
-    /** From here on accounts are of people who signed up by themselves; the process that serves them opens no other. */
+    /** The first account id for self-registered users. The accounts service cannot create lower ids. */
     public static final long FIRST_PERSON = 1_000_000_000;
 
-    /** Sub-accounts are numbered from here. An id alone does not make one: operators may give any to an account. */
+    /** The first id assigned to sub-accounts. Operators may also use ids in this range for ordinary accounts. */
     public static final long FIRST_SUB_ACCOUNT = 2_000_000_000;
 
     private ReservedAccounts() {}

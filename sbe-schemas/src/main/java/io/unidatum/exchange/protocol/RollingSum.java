@@ -2,17 +2,17 @@ package io.unidatum.exchange.protocol;
 
 import java.util.Arrays;
 
-/** Amounts by slots of time, of which only the latest are kept. Sums stop at the largest amount there is. */
+/** Sums amounts over a sliding window of time slots. Sums saturate at {@code Long.MAX_VALUE}. */
 public class RollingSum {
     private final long[] amounts;
     private long lastSlot;
 
-    /** Keeps the latest slot that was added to, and so many before it. */
+    /** Creates a window that covers the latest slot and {@code earlierSlots} slots before it. */
     public RollingSum(final int earlierSlots) {
         amounts = new long[earlierSlots + 1];
     }
 
-    /** Adds an amount above 0. Slots never go back. */
+    /** Adds a positive amount. The slot number must not decrease between calls. */
     public final void add(final long slot, final long amount) {
         for (long next = Math.max(lastSlot + 1, slot - amounts.length + 1); next <= slot; next++) {
             amounts[index(next)] = 0;

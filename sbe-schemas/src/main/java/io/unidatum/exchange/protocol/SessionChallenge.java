@@ -3,15 +3,15 @@ package io.unidatum.exchange.protocol;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What a cluster session signs to authenticate. The client connects with its 32-byte Ed25519 public key as credentials;
- * the leader answers with {@link #NONCE_LENGTH} random bytes; the client answers with the 64-byte Ed25519 signature
- * over {@link #signedBytes}. The session's principal is then the public key.
+ * Challenge-response authentication for cluster sessions. The client connects with its 32-byte Ed25519 public key as
+ * credentials; the leader responds with {@link #NONCE_LENGTH} random bytes; the client responds with the 64-byte
+ * Ed25519 signature over {@link #signedBytes}. The session's principal is then the public key.
  */
 public final class SessionChallenge {
-    /** Bytes of an Ed25519 public key as it travels (RFC 8032). */
+    /** Length of an encoded Ed25519 public key in bytes (RFC 8032). */
     public static final int PUBLIC_KEY_LENGTH = 32;
 
-    /** Bytes of an Ed25519 signature. */
+    /** Length of an Ed25519 signature in bytes. */
     public static final int SIGNATURE_LENGTH = 64;
 
     /** Random bytes in a challenge. */
@@ -21,9 +21,7 @@ public final class SessionChallenge {
 
     private SessionChallenge() {}
 
-    /**
-     * The bytes under the signature: a fixed domain, so that the signature is good for nothing else, then the nonce.
-     */
+    /** Returns the bytes to sign: a domain separation prefix followed by the nonce. */
     public static byte[] signedBytes(final byte[] nonce) {
         final byte[] bytes = new byte[DOMAIN.length + nonce.length];
         System.arraycopy(DOMAIN, 0, bytes, 0, DOMAIN.length);

@@ -7,7 +7,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.agrona.DirectBuffer;
 
-/** What both sides of the binary protocol prove that they hold the API key's secret by. HMAC-SHA256, 32 bytes. */
+/** The HMAC-SHA256 signatures with which both sides of a binary session prove that they hold the API key's secret. */
 public final class SessionSignature {
     /** Length of a nonce, a secret and a signature in bytes. */
     public static final int LENGTH = 32;
@@ -18,7 +18,7 @@ public final class SessionSignature {
 
     private SessionSignature() {}
 
-    /** The client's signature of a Logon, 32 bytes, over everything in it but the signature. */
+    /** Returns the client's 32-byte signature of a Logon, which covers every field except the signature itself. */
     public static byte[] ofLogon(
             final byte[] secret, final byte[] serverNonce, final DirectBuffer buffer, final int blockOffset) {
         final byte[] signed = new byte[LogonDecoder.signatureEncodingOffset()];
@@ -26,7 +26,7 @@ public final class SessionSignature {
         return hmac(secret, LOGON, serverNonce, signed);
     }
 
-    /** The gateway's proof, 32 bytes, that it knows the secret, too. */
+    /** Returns the gateway's 32-byte proof that it also holds the secret. */
     public static byte[] ofAcceptance(final byte[] secret, final byte[] clientNonce, final byte[] serverNonce) {
         return hmac(secret, ACCEPT, clientNonce, serverNonce);
     }

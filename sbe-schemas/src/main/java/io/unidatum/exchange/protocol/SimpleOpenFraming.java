@@ -4,7 +4,7 @@ import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** The FIX Simple Open Framing Header, which stands before every message of the binary protocol. Big-endian. */
+/** The FIX Simple Open Framing Header, which precedes every message of the binary protocol. Big-endian. */
 public final class SimpleOpenFraming {
     /** Length of the header in bytes. */
     public static final int HEADER_LENGTH = 6;
@@ -27,7 +27,7 @@ public final class SimpleOpenFraming {
         return buffer.getInt(offset, ByteOrder.BIG_ENDIAN);
     }
 
-    /** What the frame holds. */
+    /** Reads the encoding type from a frame's header. */
     public static int encodingType(final DirectBuffer buffer, final int offset) {
         return buffer.getShort(offset + TYPE_OFFSET, ByteOrder.BIG_ENDIAN) & 0xffff;
     }

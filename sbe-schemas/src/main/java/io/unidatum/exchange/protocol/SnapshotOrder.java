@@ -20,9 +20,9 @@ import io.unidatum.exchange.sbe.snapshot.WithdrawalCounterStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.WithdrawalDayStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.WithdrawalRulesStateDecoder;
 
-/** In which order a snapshot's messages come. The end's template id was given before those of later messages. */
+/** Defines the order of messages in a snapshot. SnapshotEnd comes last, although newer messages have higher ids. */
 public final class SnapshotOrder {
-    /** Template ids below come in their own order. */
+    /** Messages with lower template ids are ordered by id. */
     private static final int FIRST_PLACED = WithdrawalRulesStateDecoder.TEMPLATE_ID;
 
     private static final int[] PLACED = {
@@ -48,7 +48,7 @@ public final class SnapshotOrder {
 
     private SnapshotOrder() {}
 
-    /** Where a message, known or not, stands among the others: lower places first, and SnapshotEnd last. */
+    /** Returns the ascending sort key of a known or unknown template. SnapshotEnd has the highest key. */
     public static int place(final int templateId) {
         if (templateId == SnapshotEndDecoder.TEMPLATE_ID) {
             return Integer.MAX_VALUE;

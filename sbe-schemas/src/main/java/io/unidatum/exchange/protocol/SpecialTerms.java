@@ -1,13 +1,13 @@
 package io.unidatum.exchange.protocol;
 
 /**
- * What an order says beyond price and quantity. Prices, quantities and amounts in units of 10<sup>-8</sup>; 0 is none.
+ * An order's optional terms. Prices, quantities and amounts are in units of 10<sup>-8</sup>; 0 means not set.
  *
- * @param stopPrice trigger price; of a trailing stop the first, and once it has fired the one it had come to.
- * @param expireTime cluster time, ns.
- * @param quoteAmount that a market buy spends at most.
- * @param trailingRate of a trailing stop, parts per million.
- * @param linkedOrderId the other leg, which this cancels or is cancelled by.
+ * @param stopPrice the trigger price; for a trailing stop, the initial trigger until it fires, then the final one.
+ * @param expireTime cluster time in ns.
+ * @param quoteAmount the maximum that a market buy may spend.
+ * @param trailingRate a trailing stop's distance in parts per million.
+ * @param linkedOrderId the other leg of an OCO pair.
  */
 public record SpecialTerms(
         long stopPrice,
@@ -21,10 +21,10 @@ public record SpecialTerms(
     /** Clients give a trailing rate in basis points. */
     public static final int PPM_PER_BIP = 100;
 
-    /** None of all that. */
+    /** The terms of an order with no optional fields set. */
     public static final SpecialTerms NONE = new SpecialTerms(0, 0, 0, 0, 0, 0, 0);
 
-    /** The terms of an order that is in no list. */
+    /** Creates the terms of an order that is not in a list. */
     public SpecialTerms(
             final long stopPrice,
             final long displayQuantity,
@@ -44,7 +44,7 @@ public record SpecialTerms(
                 OrderListing.NONE);
     }
 
-    /** The same in a list. */
+    /** Returns a copy that belongs to the given list. */
     public SpecialTerms in(final OrderListing newList) {
         return new SpecialTerms(
                 stopPrice,
@@ -57,12 +57,12 @@ public record SpecialTerms(
                 newList);
     }
 
-    /** Whether the order with this id is the stop of a pair, whose other order holds and counts for both. */
+    /** Whether the order is the stop leg of an OCO pair. The first leg holds the funds and is counted for both. */
     public boolean isSecondLeg(final long orderId) {
         return linkedOrderId != 0 && linkedOrderId < orderId;
     }
 
-    /** The same with another stop price. */
+    /** Returns a copy with a different stop price. */
     public SpecialTerms withStopPrice(final long newStopPrice) {
         return new SpecialTerms(
                 newStopPrice,

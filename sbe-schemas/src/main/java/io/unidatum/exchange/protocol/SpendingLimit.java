@@ -5,27 +5,27 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How much of an asset an API key may spend in a period.
+ * The maximum amount of an asset that an API key may spend in a period.
  *
- * @param asset its name, such as {@code USD}.
+ * @param asset the asset's name, such as {@code USD}.
  * @param amount units of 10<sup>-8</sup>.
  */
 public record SpendingLimit(String asset, long amount, SpendingPeriod period) {
-    /** Most assets that one key has limits for. */
+    /** Maximum number of assets for which one key can have limits. */
     public static final int MAX_PER_KEY = 16;
 
     private static final long HOUR_NS = TimeUnit.HOURS.toNanos(1);
     private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
     private static final long WEEK_NS = 7 * DAY_NS;
 
-    /** 1970 began on a Thursday. */
+    /** Aligns weeks to Monday; 1 January 1970 was a Thursday. */
     private static final long SINCE_MONDAY_NS = 3 * DAY_NS;
 
     /**
-     * Reads a limit as people write it.
+     * Parses a limit from user input.
      *
-     * @param period null for a day.
-     * @throws IllegalArgumentException with a message that says what to correct.
+     * @param period the period's name; null means a day.
+     * @throws IllegalArgumentException with a user-facing message if the input is invalid.
      */
     public static SpendingLimit parse(final String asset, final String amount, final String period) {
         final String name = asset.strip().toUpperCase(Locale.ROOT);
@@ -59,7 +59,7 @@ public record SpendingLimit(String asset, long amount, SpendingPeriod period) {
         };
     }
 
-    /** When the period that contains a time ends, both in ns since 1970; Long.MAX_VALUE for never. */
+    /** Returns the end of the period that contains a time, both in ns since 1970; Long.MAX_VALUE if it never ends. */
     public static long periodEnd(final SpendingPeriod period, final long time) {
         return switch (period) {
             case HOUR -> (time / HOUR_NS + 1) * HOUR_NS;
@@ -69,7 +69,7 @@ public record SpendingLimit(String asset, long amount, SpendingPeriod period) {
         };
     }
 
-    /** Writes the command that gives it to a key of the encoder's account. */
+    /** Encodes the command that sets this limit on a key of the encoder's account. */
     public void encode(final CommandEncoder commands, final long apiKeyId) {
         commands.setSpendingLimit()
                 .apiKeyId(apiKeyId)

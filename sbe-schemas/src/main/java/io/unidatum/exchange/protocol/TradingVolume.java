@@ -1,8 +1,8 @@
 package io.unidatum.exchange.protocol;
 
-/** What a firm has traded, by UTC day: add each trade's volume to the slot {@link #day} of its time. */
+/** A firm's trading volume per UTC day. Add each trade's volume to the slot that {@link #day} returns. */
 public class TradingVolume extends RollingSum {
-    /** Whole days that count for a tier. */
+    /** Number of complete days that count towards a fee tier. */
     public static final int DAYS = 30;
 
     private static final long DAY_NS = 86_400_000_000_000L;
@@ -13,20 +13,20 @@ public class TradingVolume extends RollingSum {
         super(DAYS);
     }
 
-    /** Days since 1970 of a cluster time. */
+    /** Converts a cluster time to days since 1970. */
     public static long day(final long timeNs) {
         return timeNs / DAY_NS;
     }
 
     /**
-     * When a firm's tier is reviewed on the day after this time. Firms are spread over the day's first minute, so that
-     * many of them do not hold up matching.
+     * Returns the time of a firm's tier review on the following day. Reviews are spread over the day's first minute so
+     * that they do not stall matching.
      */
     public static long nextReview(final long masterAccount, final long timeNs) {
         return (day(timeNs) + 1) * DAY_NS + masterAccount % REVIEW_SECONDS * SECOND_NS;
     }
 
-    /** The volume that decides a day's tier: that of the 30 days before it. */
+    /** Returns the volume of the preceding 30 days, which determines the tier for the given day. */
     public final long before(final long day) {
         return sum(day - DAYS, day - 1);
     }

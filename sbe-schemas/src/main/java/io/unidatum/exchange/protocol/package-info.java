@@ -1,9 +1,9 @@
 /**
- * What the protocol is beyond its schemas.
+ * Protocol rules and helpers that the SBE schemas cannot express.
  *
- * <p>{@link io.unidatum.exchange.protocol.CommandEncoder} encodes commands, {@link
- * io.unidatum.exchange.protocol.EventReader} takes the journal's events apart. The other classes hold limits, units,
- * reserved numbers, the journal's layout, the chained hash, the ports of a cluster member and what a session signs.
- * Depends on the JDK and Agrona alone.
+ * <p>{@link io.unidatum.exchange.protocol.CommandEncoder} encodes commands, and
+ * {@link io.unidatum.exchange.protocol.EventReader} decodes journal events. The other classes hold limits, units,
+ * reserved numbers, the journal's layout, the chained hash, the ports of a cluster member and session signatures.
+ * Depends only on the JDK and Agrona.
  */
 package io.unidatum.exchange.protocol;
