@@ -41,7 +41,7 @@ final class BatchEnvelope {
         return count;
     }
 
-    /** Of the whole message in bytes. */
+    /** Length of the whole message in bytes. */
     int length() {
         return length;
     }

@@ -10,9 +10,9 @@ import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
-/** The form of commands that stand one behind the other. */
+/** Parses and validates the contiguous commands of a batch. */
 final class Batches {
-    /** Longest command that may be part of a batch, in bytes. */
+    /** Maximum length of a batched command in bytes. */
     static final int MAX_INNER_LENGTH = CommandRules.MAX_FIXED_LENGTH;
 
     private static final int MIN_INNER_LENGTH =
@@ -20,7 +20,7 @@ final class Batches {
 
     private Batches() {}
 
-    /** Length of the message that begins here, its header included. */
+    /** Returns the length of the message at an offset, including its header. */
     static int messageLength(final DirectBuffer buffer, final int offset) {
         return MessageHeaderDecoder.ENCODED_LENGTH
                 + unsigned(buffer, offset + MessageHeaderDecoder.blockLengthEncodingOffset());
@@ -29,7 +29,7 @@ final class Batches {
     /**
      * Counts the commands.
      *
-     * @throws IllegalArgumentException if there are none or too many, or one is cut short or may not be in a batch.
+     * @throws IllegalArgumentException if there are none or too many, or one is truncated or not allowed in a batch.
      */
     static int count(final DirectBuffer commands, final int offset, final int length) {
         int position = offset;
@@ -52,7 +52,7 @@ final class Batches {
         return count;
     }
 
-    /** Checks that these are so many commands. */
+    /** Checks that the batch is valid and has one listener per command. */
     static void require(final DirectBuffer commands, final int offset, final int length, final int listeners) {
         final int count = count(commands, offset, length);
         if (count != listeners) {

@@ -18,11 +18,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one media driver of a process that is not a node: a single thread, small sparse buffers, shared by the cluster
- * client, the journal readers and the feeds of the process. Erases its folder when closed.
+ * The embedded media driver of a process other than a node. It uses one thread and small sparse buffers, and is shared
+ * by the process's cluster client, journal readers and feeds. Its directory is deleted on close.
  *
- * <p>With the adaptive idle strategy its thread sleeps until a packet arrives, and wakes the threads that {@link #idle}
- * made strategies for.
+ * <p>With the adaptive idle strategy, the driver thread sleeps until a packet arrives and then wakes the threads that
+ * use a strategy from {@link #idle}.
  */
 public final class ClientDriver implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClientDriver.class);
@@ -69,26 +69,27 @@ public final class ClientDriver implements AutoCloseable {
         return new ClientDriver(ctx);
     }
 
-    /** The folder by which Aeron clients of this process connect. */
+    /** The directory through which this process's Aeron clients connect. */
     public String aeronDirectoryName() {
         return driver.aeronDirectoryName();
     }
 
     /**
-     * For one thread that reads by this driver and answers nobody: it sleeps until the driver has something for it.
+     * Creates an idle strategy for a background consumer thread, which sleeps until the driver wakes it.
      *
-     * @param restNs how long it sleeps after work, ns, to take what has come meanwhile in one go.
-     * @return a strategy for one thread.
+     * @param restNs the pause after work in ns, which lets incoming data accumulate into a batch.
+     * @return a strategy for use by a single thread.
      */
     public IdleStrategy idle(final long restNs) {
         return loop == null ? idle.create() : loop.group().newMember(() -> restNs);
     }
 
     /**
-     * Runs an agent that never stands still for long: on the driver's own thread if that one sleeps between packets.
+     * Runs an agent, which must not block for long. With the adaptive idle strategy it shares the driver's thread;
+     * otherwise it gets its own.
      *
-     * @param restNs how long that thread may sleep after work, ns; asked each time.
-     * @return ends it when closed.
+     * @param restNs supplies the allowed pause after work in ns; evaluated for every pause.
+     * @return a handle that stops the agent when closed.
      */
     AutoCloseable run(final Agent agent, final LongSupplier restNs) {
         if (loop == null) {
@@ -114,7 +115,7 @@ public final class ClientDriver implements AutoCloseable {
         return loop == null ? idle.create() : loop.waitInPlace();
     }
 
-    /** Tells an agent that {@link #run} runs of new work. */
+    /** Signals new work to the agents started by {@link #run}. */
     void wake() {
         if (loop != null) {
             loop.wake();
@@ -131,7 +132,7 @@ public final class ClientDriver implements AutoCloseable {
         }
     }
 
-    /** The client that has most in flight says how much may travel together. */
+    /** Uses the longest requested pause, so the busiest client determines the degree of batching. */
     long longestAgentRestNs() {
         long longest = 0;
         for (final LongSupplier restNs : agentRests) {

@@ -6,37 +6,37 @@ import java.nio.file.Path;
 import java.util.UUID;
 import org.agrona.SystemUtil;
 
-/** What a {@link ClientDriver} needs to know. Not thread safe; not to be changed after the launch. */
+/** Configuration for a {@link ClientDriver}. Not thread safe; do not modify it after launch. */
 public final class ClientDriverContext {
     private static final Path SHARED_MEMORY = Path.of("/dev/shm");
     private static final long MIN_SHARED_MEMORY_BYTES = 1L << 30;
 
-    /** The folder of the driver's shared memory, erased at start and at close; null for a fresh one. */
+    /** The driver's shared memory directory, deleted on start and on close; null for a new temporary one. */
     public String aeronDirectoryName;
 
     public IdleStrategies idle = IdleStrategies.ADAPTIVE;
 
-    /** How long a publisher may be silent before its image counts as dead: the time to notice that a node died. */
+    /** Inactivity timeout for an image, which determines how quickly a node failure is detected. */
     public long imageLivenessTimeoutNs = 2_000_000_000L;
 
     /**
-     * How long a thread that uses the driver may stand still before the driver takes it for dead; above 1 s. Readers
-     * and clients that come back later than this connect again by themselves.
+     * Time after which the driver disconnects a stalled Aeron client; must exceed 1 s. Journal readers and cluster
+     * clients reconnect automatically after such a stall.
      */
     public long clientLivenessTimeoutNs = 10_000_000_000L;
 
-    /** The term length of publications that do not say otherwise: bytes, a power of two. */
+    /** Default term length of publications in bytes; must be a power of two. */
     public int termBufferLength = 1024 * 1024;
 
     /**
-     * For processes that read and answer nobody: how long the driver's thread sleeps after work, so that it takes what
-     * has come meanwhile in one go and leaves the processor to those who trade. With the adaptive idle strategy only.
+     * The driver thread's pause after work, for processes that only consume data. Pausing batches incoming packets and
+     * leaves CPU time for trading. Applies only to the adaptive idle strategy.
      */
     public long restNs;
 
     void conclude() {
         if (aeronDirectoryName == null) {
-            // A write to a mapped file that cannot grow ends the JVM, and a container has only 64 MB by default.
+            // Writing to a mapped file on a full volume crashes the JVM, and a container's /dev/shm defaults to 64 MB.
             final Path memory = SHARED_MEMORY.toFile().getUsableSpace() >= MIN_SHARED_MEMORY_BYTES
                     ? SHARED_MEMORY
                     : Path.of(SystemUtil.tmpDirName());

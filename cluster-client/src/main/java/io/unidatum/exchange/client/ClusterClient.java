@@ -23,27 +23,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends commands to the cluster's leader, whoever it is, and tells each command's one outcome.
+ * Sends commands to the current cluster leader and reports exactly one result for each.
  *
- * <p>Runs on the thread of its media driver, or one of its own. All methods may be called from any thread. Commands are
- * kept as bytes and sent again under their request id after a change of leader, a new session or a lost answer, until
- * they are answered or their time is up; the cluster recognises what it has already carried out.
+ * <p>The client runs on its media driver's thread or on its own. All methods are thread safe. It keeps each encoded
+ * command until a response arrives or the deadline passes, and resends it with the same request id after a leader
+ * change, a new session or a lost response. This is safe because the cluster deduplicates by request id.
  */
 public final class ClusterClient implements AutoCloseable {
-    /** Largest command in bytes, SBE header included: a mass quote; all others are below 256. */
+    /** Maximum command length in bytes, including the SBE header. Sized for a mass quote; most need under 256. */
     public static final int MAX_COMMAND_LENGTH = CommandRules.MAX_LENGTH;
 
-    /** Most commands of one batch. */
+    /** Maximum number of commands in a batch. */
     public static final int MAX_BATCH_COMMANDS = CommandRules.MAX_BATCH_COMMANDS;
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterClient.class);
     private static final long MAX_TIMEOUT_NS = TimeUnit.DAYS.toNanos(1);
-    private static final int FIRST_ANSWER_TEMPLATE_ID = 100;
+    private static final int FIRST_RESPONSE_TEMPLATE_ID = 100;
 
-    /** From so many in flight on, commands travel together: each packet wakes every process on its way. */
-    private static final int CROWD = 8;
+    /** Number of in-flight commands at which sends are batched, because every packet wakes each process on its path. */
+    private static final int BATCHING_THRESHOLD = 8;
 
-    private static final long CROWD_REST_NS = TimeUnit.MICROSECONDS.toNanos(250);
+    private static final long BATCHING_PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(250);
 
     private final SubmissionQueue submissions;
     private final ProvenSubmission proven;
@@ -63,7 +63,7 @@ public final class ClusterClient implements AutoCloseable {
             runner = ownThread;
             wake = () -> {};
         } else {
-            runner = ctx.driver.run(agent, () -> submissions.pending() < CROWD ? 0 : CROWD_REST_NS);
+            runner = ctx.driver.run(agent, () -> submissions.pending() < BATCHING_THRESHOLD ? 0 : BATCHING_PAUSE_NS);
             wake = ctx.driver::wake;
         }
     }
@@ -75,14 +75,14 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /**
-     * Submits one command. Copies it; never blocks. Signs it if it is one that needs it ({@link CommandProof}), which
-     * takes some 0.5 ms.
+     * Submits a copy of a command without blocking. Signs it if required ({@link CommandProof}), which takes about 0.5
+     * ms.
      *
      * @param length in bytes, at most {@link #MAX_COMMAND_LENGTH}.
-     * @param timeoutNs after which the listener is told of a failure if there is no outcome.
+     * @param timeoutNs the time after which the command fails if it has no outcome.
      * @param listener called exactly once, on the client's thread, if this returns true.
-     * @return false if the window is full or the client is closed: the command is not sent, the listener not called.
-     * @throws IllegalArgumentException if it is no command, or an envelope: see {@link #submitBatch}.
+     * @return false if the window is full or the client is closed; nothing is sent and the listener is not called.
+     * @throws IllegalArgumentException if the message is not a command, or is a batch (use {@link #submitBatch}).
      */
     public boolean submit(
             final DirectBuffer command,
@@ -92,25 +92,26 @@ public final class ClusterClient implements AutoCloseable {
             final CommandListener listener) {
         requireCommand(command, offset, length);
         final long deadlineNs = System.nanoTime() + Math.min(timeoutNs, MAX_TIMEOUT_NS);
-        return isTaken(
+        return wakeIfSubmitted(
                 CommandProof.isNeeded(command, offset)
                         ? proven.submit(command, offset, length, deadlineNs, listener)
                         : submissions.submit(command, offset, length, deadlineNs, listener));
     }
 
     /**
-     * Submits commands to be sent in one message, which costs the cluster less. Copies them; never blocks. Each has its
-     * own request id, outcome and listener, and is treated as if it had been submitted by itself, right behind the one
-     * before: carried out in this order, sent again by itself if it is not answered.
+     * Submits copies of several commands as one message, which is cheaper for the cluster. Does not block. Each command
+     * has its own request id, outcome and listener. The commands execute in order, and any that gets no response is
+     * resent individually.
      *
-     * @param commands NewOrder, CancelOrder, AmendOrder and NewOco messages, each from its SBE message header on, one
-     *     directly behind the other, as in the message Batch, but without its block.
-     * @param length of all of them in bytes.
-     * @param timeoutNs after which the listeners of those without an outcome are told of a failure.
-     * @param listeners one for each command, at most {@link #MAX_BATCH_COMMANDS}; called as for {@link #submit}. One
-     *     listener may stand in more than one place.
-     * @return false if the window has no room for all of them or the client is closed: nothing is sent, nobody called.
-     * @throws IllegalArgumentException if these are not as many commands, or not of these kinds.
+     * @param commands contiguous NewOrder, CancelOrder, AmendOrder and NewOco messages, each with its SBE header, and
+     *     without the Batch envelope.
+     * @param length the total length in bytes.
+     * @param timeoutNs the time after which commands without an outcome fail.
+     * @param listeners one per command, at most {@link #MAX_BATCH_COMMANDS}, called as for {@link #submit}. The same
+     *     listener may be repeated.
+     * @return false if the batch does not fit in the window or the client is closed; nothing is sent and no listener is
+     *     called.
+     * @throws IllegalArgumentException if the numbers of commands and listeners differ, or a command cannot be batched.
      */
     public boolean submitBatch(
             final DirectBuffer commands,
@@ -120,14 +121,14 @@ public final class ClusterClient implements AutoCloseable {
             final CommandListener... listeners) {
         Batches.require(commands, offset, length, listeners.length);
         final long deadlineNs = System.nanoTime() + Math.min(timeoutNs, MAX_TIMEOUT_NS);
-        return isTaken(submissions.submitBatch(commands, offset, deadlineNs, listeners));
+        return wakeIfSubmitted(submissions.submitBatch(commands, offset, deadlineNs, listeners));
     }
 
     /**
-     * Submits commands to be sent in one message and gives each one's outcome as a future, as {@link #send} does.
+     * Submits commands to be sent in one message and returns a future for each outcome, as {@link #send} does.
      *
      * @param commands as for {@link #submitBatch}.
-     * @param length of all of them in bytes.
+     * @param length the total length in bytes.
      * @param timeoutNs as for {@link #submit}.
      * @return the future outcomes, in the order of the commands.
      */
@@ -146,8 +147,8 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /**
-     * Submits one command and gives its outcome as a future, which fails with {@link CommandFailedException}. The
-     * future completes on the client's thread: dependants that are slow belong on an executor of their own.
+     * Submits one command and returns its outcome as a future, which fails with {@link CommandFailedException}. The
+     * future completes on the client's thread, so run slow dependent stages on another executor.
      *
      * @param command as for {@link #submit}.
      * @param length in bytes.
@@ -163,13 +164,13 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /**
-     * Submits one command and waits for its outcome. Not for the client's own thread.
+     * Submits one command and waits for its outcome. Must not be called on the client's own thread.
      *
      * @param command as for {@link #submit}.
      * @param length in bytes.
      * @param timeoutNs as for {@link #submit}.
      * @return the outcome, accepted or rejected.
-     * @throws CommandFailedException if there is none in time.
+     * @throws CommandFailedException if no outcome arrives in time.
      */
     public CommandResult call(final DirectBuffer command, final int offset, final int length, final long timeoutNs) {
         try {
@@ -183,29 +184,29 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /**
-     * Asks the state machine for balances, page by page.
+     * Queries one page of balances from the state machine.
      *
-     * @param cursor 0 for the first page, then what the page before says.
+     * @param cursor 0 for the first page, then the previous page's {@code nextCursor}.
      * @param timeoutNs as for {@link #submit}.
-     * @return the page; fails with {@link CommandFailedException} if there is no answer in time, or an
-     *     {@link IllegalStateException} with the reason for which the cluster refuses it.
+     * @return the page; fails with {@link CommandFailedException} on timeout, or with an {@link IllegalStateException}
+     *     that gives the reason if the cluster rejects the query.
      */
     public CompletableFuture<BalancesPage> balances(final long cursor, final long timeoutNs) {
-        final CommandEncoder query = question();
+        final CommandEncoder query = newQuery();
         query.balancesQuery().cursor(cursor);
-        final FutureBalances answer = new FutureBalances();
-        if (!submit(query.buffer(), 0, query.length(), timeoutNs, answer)) {
-            answer.onFailure(submissions.isClosed() ? CommandFailure.UNAVAILABLE : CommandFailure.BACK_PRESSURED);
+        final FutureBalances response = new FutureBalances();
+        if (!submit(query.buffer(), 0, query.length(), timeoutNs, response)) {
+            response.onFailure(submissions.isClosed() ? CommandFailure.UNAVAILABLE : CommandFailure.BACK_PRESSURED);
         }
-        return answer.future();
+        return response.future();
     }
 
     /**
-     * Asks the state machine whether it would accept an order.
+     * Tests whether the state machine would accept an order.
      *
-     * @param test a TestOrder, with the command to be tested behind its block.
+     * @param test a TestOrder followed by the command to test.
      * @param timeoutNs as for {@link #submit}.
-     * @return the verdict; fails with {@link CommandFailedException} if there is none in time.
+     * @return the verdict; fails with {@link CommandFailedException} on timeout.
      */
     public CompletableFuture<OrderVerdict> test(
             final DirectBuffer test, final int offset, final int length, final long timeoutNs) {
@@ -217,30 +218,30 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /**
-     * Asks how far the journal goes. The question goes through the cluster's log like a command, so all that anybody
-     * was told of before this call is in the journal up to there.
+     * Queries the journal's last sequence. The query passes through the Raft log like a command, so the result covers
+     * every outcome that any client received before this call.
      *
      * @param timeoutNs as for {@link #submit}.
-     * @return global sequence of the last event, 0 if there is none; fails with {@link CommandFailedException} if there
-     *     is no answer in time.
+     * @return the global sequence of the last event, or 0 if there is none; fails with {@link CommandFailedException}
+     *     on timeout.
      */
     public CompletableFuture<Long> journalEnd(final long timeoutNs) {
-        final CommandEncoder query = question();
+        final CommandEncoder query = newQuery();
         query.clusterTimeQuery();
-        final FutureJournalEnd answer = new FutureJournalEnd();
+        final FutureJournalEnd response = new FutureJournalEnd();
         final long deadlineNs = System.nanoTime() + Math.min(timeoutNs, MAX_TIMEOUT_NS);
-        if (!isTaken(submissions.submit(query.buffer(), 0, query.length(), deadlineNs, answer))) {
-            answer.onFailure(submissions.isClosed() ? CommandFailure.UNAVAILABLE : CommandFailure.BACK_PRESSURED);
+        if (!wakeIfSubmitted(submissions.submit(query.buffer(), 0, query.length(), deadlineNs, response))) {
+            response.onFailure(submissions.isClosed() ? CommandFailure.UNAVAILABLE : CommandFailure.BACK_PRESSURED);
         }
-        return answer.future();
+        return response.future();
     }
 
     /**
-     * Asks the leader to have all members take a snapshot. The key needs the cluster's leave to do so.
+     * Requests a snapshot on all members. The client's key must be authorised to do so.
      *
      * @param timeoutNs after which the future fails with a {@link java.util.concurrent.TimeoutException}.
      * @return completes when the leader has accepted the request; fails with an {@link IllegalStateException} that
-     *     carries the leader's words if it refuses.
+     *     carries the leader's message if the request is rejected.
      */
     public CompletableFuture<Void> requestSnapshot(final long timeoutNs) {
         final SnapshotRequest request = new SnapshotRequest(
@@ -255,8 +256,8 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /**
-     * An estimate of the cluster's time, from its answers; this machine's clock before the first answer. Commands take
-     * their validUntil from it, at most 30 s ahead.
+     * Estimates the cluster time from responses, or uses the local clock before the first response. Base a command's
+     * validUntil on this time, at most 30 s ahead.
      *
      * @return nanoseconds since the epoch.
      */
@@ -265,15 +266,15 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /**
-     * Names the session with the cluster. Stays the same over a change of leader; another one means that what is bound
-     * to the session in the cluster's state, such as logical connections, has to be told again. -1 before the first
-     * session; it need not be open any more.
+     * Returns the id of the latest cluster session, which may have closed, or -1 before the first. The id survives a
+     * leader change. When it changes, state that is bound to the session, such as logical connections, must be
+     * registered again.
      */
     public long clusterSessionId() {
         return agent.clusterSessionId();
     }
 
-    /** A snapshot of what the client knows about the cluster. */
+    /** Returns the current status of the connection to the cluster. */
     public ClusterClientStatus status() {
         return agent.status(submissions.pending());
     }
@@ -284,14 +285,14 @@ public final class ClusterClient implements AutoCloseable {
         CloseHelper.close(runner);
     }
 
-    private boolean isTaken(final boolean isSubmitted) {
+    private boolean wakeIfSubmitted(final boolean isSubmitted) {
         if (isSubmitted) {
             wake.run();
         }
         return isSubmitted;
     }
 
-    private CommandEncoder question() {
+    private CommandEncoder newQuery() {
         return new CommandEncoder().newRequestId().validUntil(clusterTimeNs() + TimeUnit.SECONDS.toNanos(20));
     }
 
@@ -303,7 +304,7 @@ public final class ClusterClient implements AutoCloseable {
         final int schemaId = unsigned(command, offset + MessageHeaderDecoder.schemaIdEncodingOffset());
         final int templateId = unsigned(command, offset + MessageHeaderDecoder.templateIdEncodingOffset());
         if (schemaId != NewOrderDecoder.SCHEMA_ID
-                || templateId >= FIRST_ANSWER_TEMPLATE_ID
+                || templateId >= FIRST_RESPONSE_TEMPLATE_ID
                 || templateId == ClusterTimeQueryDecoder.TEMPLATE_ID
                 || templateId == BatchDecoder.TEMPLATE_ID) {
             throw new IllegalArgumentException(

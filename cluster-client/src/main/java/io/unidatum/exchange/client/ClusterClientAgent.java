@@ -28,7 +28,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The client's duty cycle: the session, the window, a question every second in which nothing was answered. */
+/**
+ * The client's duty cycle. It polls the session, drives the command window, and sends a keep-alive query after each
+ * second without a response.
+ */
 final class ClusterClientAgent implements Agent, EgressListener {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterClientAgent.class);
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -56,11 +59,11 @@ final class ClusterClientAgent implements Agent, EgressListener {
     private long nextAeronNs;
     private long nextTickNs;
     private long nextQueryNs;
-    private volatile long lastHeardNs;
-    private volatile boolean hasHeard;
-    private boolean isSessionAnswered;
+    private volatile long lastResponseNs;
+    private volatile boolean hasResponse;
+    private boolean hasSessionResponse;
     private long newTermNs;
-    private boolean isTermAnswered = true;
+    private boolean hasTermResponse = true;
     private volatile int leaderMemberId = Aeron.NULL_VALUE;
     private volatile long leadershipTermId = Aeron.NULL_VALUE;
     private volatile long lastSequence;
@@ -91,20 +94,20 @@ final class ClusterClientAgent implements Agent, EgressListener {
             if (session.takeNew()) {
                 clusterSessionId = session.clusterSessionId();
                 onNewTerm(session.leadershipTermId(), session.leaderMemberId());
-                onHeard(nowNs);
-                isSessionAnswered = false;
+                recordResponse(nowNs);
+                hasSessionResponse = false;
             }
         }
         work += submissions.take(toWindow, TAKE_LIMIT);
         final boolean isOpen = session.isOpen();
         if (isOpen) {
             work += window.send(session, nowNs);
-            work += ask(nowNs);
+            work += keepAlive(nowNs);
         }
         if (nowNs - nextTickNs >= 0) {
             nextTickNs = nowNs + TICK_NS;
             work += window.tick(session, isOpen, nowNs);
-            if (hasHeard && ctx.unsentTimeoutNs > 0 && nowNs - (lastHeardNs + ctx.unsentTimeoutNs) > 0) {
+            if (hasResponse && ctx.unsentTimeoutNs > 0 && nowNs - (lastResponseNs + ctx.unsentTimeoutNs) > 0) {
                 work += window.failUnsent();
             }
             work += pollSnapshotRequests(isOpen, nowNs);
@@ -137,14 +140,14 @@ final class ClusterClientAgent implements Agent, EgressListener {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH) {
             return;
         }
-        final boolean isOfThisTerm = isOfThisTerm(buffer, offset);
+        final boolean isCurrentTerm = isCurrentTerm(buffer, offset);
         final long nowNs = System.nanoTime();
-        if (isOfThisTerm && !isTermAnswered) {
-            isTermAnswered = true;
+        if (isCurrentTerm && !hasTermResponse) {
+            hasTermResponse = true;
             LOG.info("action=leader-answers afterMs={}", TimeUnit.NANOSECONDS.toMillis(nowNs - newTermNs));
         }
-        isSessionAnswered = true;
-        // The answer to a batch is one outcome behind the other.
+        hasSessionResponse = true;
+        // The response to a batch contains consecutive outcomes.
         int position = offset;
         int rest = length;
         while (rest >= MessageHeaderDecoder.ENCODED_LENGTH) {
@@ -154,14 +157,14 @@ final class ClusterClientAgent implements Agent, EgressListener {
                 return;
             }
             if (header.templateId() == BalancesDecoder.TEMPLATE_ID) {
-                // The only answer with a group: it comes alone.
-                onHeard(nowNs);
+                // This is the only response with a repeating group, and it is never batched.
+                recordResponse(nowNs);
                 balances.wrapAndApplyHeader(buffer, position, header);
                 onSequence(balances.lastSequence());
                 window.onBalances(balances);
                 return;
             }
-            onAnswer(buffer, position, isOfThisTerm, nowNs);
+            onResponse(buffer, position, isCurrentTerm, nowNs);
             position += messageLength;
             rest -= messageLength;
         }
@@ -172,7 +175,7 @@ final class ClusterClientAgent implements Agent, EgressListener {
             final long clusterSessionId, final long termId, final int leaderId, final String ingressEndpoints) {
         LOG.info("action=new-leader session={} leader={} term={}", clusterSessionId, leaderId, termId);
         onNewTerm(termId, leaderId);
-        isSessionAnswered = true;
+        hasSessionResponse = true;
     }
 
     @Override
@@ -201,7 +204,7 @@ final class ClusterClientAgent implements Agent, EgressListener {
     }
 
     ClusterClientStatus status(final int pendingCommands) {
-        final long ageNs = hasHeard ? System.nanoTime() - lastHeardNs : Long.MAX_VALUE;
+        final long ageNs = hasResponse ? System.nanoTime() - lastResponseNs : Long.MAX_VALUE;
         final boolean isOpen = session.isOpen();
         final boolean isConnected = isOpen && ageNs <= ctx.silenceTimeoutNs;
         final String problem;
@@ -229,9 +232,9 @@ final class ClusterClientAgent implements Agent, EgressListener {
         return clock.timeNs();
     }
 
-    private void onAnswer(final DirectBuffer buffer, final int offset, final boolean isOfThisTerm, final long nowNs) {
+    private void onResponse(final DirectBuffer buffer, final int offset, final boolean isCurrentTerm, final long nowNs) {
         if (header.templateId() == CommandOutcomeDecoder.TEMPLATE_ID) {
-            onHeard(nowNs);
+            recordResponse(nowNs);
             outcome.wrapAndApplyHeader(buffer, offset, header);
             if (outcome.replayed() == BooleanType.FALSE) {
                 clock.onClusterTime(outcome.time(), nowNs);
@@ -239,18 +242,18 @@ final class ClusterClientAgent implements Agent, EgressListener {
             onSequence(outcome.lastSequence());
             if (outcome.commandTemplateId() == BatchDecoder.TEMPLATE_ID) {
                 LOG.warn("action=batch-refused reason={} sending its commands one by one", outcome.rejectReason());
-                window.onBatchRefused(outcome.requestIdLow(), isOfThisTerm);
+                window.onBatchRefused(outcome.requestIdLow(), isCurrentTerm);
             } else {
-                window.onOutcome(outcome, isOfThisTerm);
+                window.onOutcome(outcome, isCurrentTerm);
             }
         } else if (header.templateId() == ClusterTimeDecoder.TEMPLATE_ID) {
-            onHeard(nowNs);
+            recordResponse(nowNs);
             clusterTime.wrapAndApplyHeader(buffer, offset, header);
             clock.onClusterTime(clusterTime.time(), nowNs);
             onSequence(clusterTime.lastSequence());
             window.onClusterTime(clusterTime);
         } else if (header.templateId() == OrderTestedDecoder.TEMPLATE_ID) {
-            onHeard(nowNs);
+            recordResponse(nowNs);
             orderTested.wrapAndApplyHeader(buffer, offset, header);
             onSequence(orderTested.lastSequence());
             window.onOrderTested(orderTested);
@@ -289,13 +292,13 @@ final class ClusterClientAgent implements Agent, EgressListener {
         LOG.error("action=cluster-client-aeron", error);
     }
 
-    /** The question is a keep-alive as well: the session is active as long as there is ingress. */
-    private int ask(final long nowNs) {
-        // A session whose first question is not answered may be known to a leader alone that has just died: then no new
-        // one will tell of itself.
-        final long electionNs = isSessionAnswered ? ctx.newLeaderTimeoutNs : 0;
-        if (nowNs - (lastHeardNs + ctx.silenceTimeoutNs + electionNs) > 0) {
-            session.lose("the cluster has been silent for too long", nowNs);
+    /** Sends a time query as a keep-alive when one is due, and abandons the session if responses have stopped. */
+    private int keepAlive(final long nowNs) {
+        // A session with no response yet may be known only to a leader that has just died. No new-leader event would
+        // arrive for it, so do not wait for an election.
+        final long electionNs = hasSessionResponse ? ctx.newLeaderTimeoutNs : 0;
+        if (nowNs - (lastResponseNs + ctx.silenceTimeoutNs + electionNs) > 0) {
+            session.lose("timed out waiting for a response from the cluster", nowNs);
             return 1;
         }
         if (nowNs - nextQueryNs >= 0 && session.offer(query, 0, queryLength) > 0) {
@@ -310,15 +313,15 @@ final class ClusterClientAgent implements Agent, EgressListener {
         leaderMemberId = leaderId;
         window.onNewTerm();
         newTermNs = System.nanoTime();
-        isTermAnswered = false;
+        hasTermResponse = false;
         snapshotRequests.forEach(request -> request.isSent = false);
-        // Ask at once: the answer shows that the way to the new leader is open.
+        // Query immediately: the response confirms that the new leader is reachable.
         nextQueryNs = System.nanoTime();
     }
 
-    private void onHeard(final long nowNs) {
-        lastHeardNs = nowNs;
-        hasHeard = true;
+    private void recordResponse(final long nowNs) {
+        lastResponseNs = nowNs;
+        hasResponse = true;
         nextQueryNs = nowNs + QUERY_NS;
     }
 
@@ -328,7 +331,7 @@ final class ClusterClientAgent implements Agent, EgressListener {
         }
     }
 
-    private boolean isOfThisTerm(final DirectBuffer buffer, final int offset) {
+    private boolean isCurrentTerm(final DirectBuffer buffer, final int offset) {
         sessionHeader.wrap(
                 buffer,
                 offset - AeronCluster.SESSION_HEADER_LENGTH + MessageHeaderDecoder.ENCODED_LENGTH,
@@ -344,7 +347,7 @@ final class ClusterClientAgent implements Agent, EgressListener {
             if (nowNs - request.deadlineNs >= 0) {
                 snapshotRequests.remove(i);
                 request.future.completeExceptionally(
-                        new TimeoutException("the cluster has not answered the request for a snapshot"));
+                        new TimeoutException("the cluster did not respond to the snapshot request"));
                 work++;
             } else if (isOpen && !request.isSent && session.isKnownToLeader()) {
                 request.isSent = session.requestSnapshot(request.correlationId);

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.agrona.BitUtil;
 
-/** What a {@link ClusterClient} needs to know. Not thread safe; not to be changed after the launch. */
+/** Configuration for a {@link ClusterClient}. Not thread safe; do not modify it after launch. */
 public final class ClusterClientContext {
     private static final int MAX_WINDOW = 1 << 16;
 
@@ -19,44 +19,44 @@ public final class ClusterClientContext {
     public Ed25519Key key;
 
     /**
-     * The media driver to use, which may run the client on its own thread: an answer then passes no other on its way.
-     * Closed after the client; null if only its folder is known.
+     * The media driver, or null if only its directory is known. The client may run on the driver's thread, which saves
+     * a thread hand-off per response. Close the driver after the client.
      */
     public ClientDriver driver;
 
-    /** The folder of the media driver to use; by default that of {@link #driver}. */
+    /** The directory of the media driver to use; by default that of {@link #driver}. */
     public String aeronDirectoryName;
 
-    /** The name or address of this machine that the members send their answers to. */
+    /** The local host name or address to which members send responses. */
     public String egressHost = "127.0.0.1";
 
     public String threadName = "cluster-client";
 
-    /** How the client's thread idles if it has one of its own. */
+    /** The idle strategy to use if the client runs on its own thread. */
     public IdleStrategies idle = IdleStrategies.ADAPTIVE;
 
-    /** How many commands may wait for an outcome at once: up to 65,536, rounded up to a power of two. */
+    /** Maximum number of in-flight commands, up to 65,536. Rounded up to a power of two. */
     public int windowSize = 4096;
 
-    /** How long one attempt to open a session may take. */
+    /** Timeout for one attempt to open a session. */
     public long connectTimeoutNs = TimeUnit.SECONDS.toNanos(3);
 
-    /** How long a session waits for a new leader before it is given up and a new one opened. */
+    /** Time to wait for a new leader before opening a new session. */
     public long newLeaderTimeoutNs = TimeUnit.SECONDS.toNanos(3);
 
     /**
-     * After how long without any answer commands that could not be sent at all fail as unavailable, before their own
-     * deadlines: for callers who would rather hear soon that nobody is there. 0 for never.
+     * Time without any response after which unsent commands fail before their own deadlines. This lets callers fail
+     * fast while the cluster is unreachable. 0 disables it.
      */
     public long unsentTimeoutNs;
 
     /**
-     * After how long without any answer the client no longer calls itself connected; above 1 s. The session is given up
-     * and opened anew after this and {@link #newLeaderTimeoutNs} together.
+     * Time without any response after which the client reports that it is disconnected; must exceed 1 s. The session is
+     * reopened after a further {@link #newLeaderTimeoutNs}.
      */
     public long silenceTimeoutNs = TimeUnit.SECONDS.toNanos(2);
 
-    /** How long an answer may take until the command is sent again; doubles each time, up to eight times as long. */
+    /** Time to wait for a response before resending a command. Doubles on each resend, up to eight times this value. */
     public long resendIntervalNs = TimeUnit.SECONDS.toNanos(1);
 
     void conclude() {

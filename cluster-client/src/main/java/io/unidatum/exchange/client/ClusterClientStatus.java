@@ -1,16 +1,16 @@
 package io.unidatum.exchange.client;
 
 /**
- * What a client knows of the cluster; true within about two seconds, because the client asks every second when nothing
- * else is answered.
+ * The status of a client's connection to the cluster. It is at most about two seconds old, because an idle client
+ * queries the cluster every second.
  *
- * @param connected true if there is a session and the cluster answered on it within the context's silence time-out.
- * @param leaderMemberId member that leads, as far as known; -1 before the first session.
- * @param leadershipTermId of the session, -1 before the first session.
- * @param lastAnswerAgeNs time since the cluster last answered, ns; {@link Long#MAX_VALUE} if it never did.
- * @param lastSequence last event of the journal that an answer told of, 0 if none.
- * @param clusterTimeNs estimate of the cluster's time, ns.
- * @param problem why there is no session, in words for an operator; empty if there is one.
+ * @param connected true if a session is open and a response arrived within the silence timeout.
+ * @param leaderMemberId the last known leader; -1 before the first session.
+ * @param leadershipTermId the session's term; -1 before the first session.
+ * @param lastAnswerAgeNs time since the last response in ns; {@link Long#MAX_VALUE} if there was none.
+ * @param lastSequence the highest event sequence seen in a response; 0 if none.
+ * @param clusterTimeNs the estimated cluster time in ns.
+ * @param problem a human-readable reason for being disconnected; empty while connected.
  */
 public record ClusterClientStatus(
         boolean connected,

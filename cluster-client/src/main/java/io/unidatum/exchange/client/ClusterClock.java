@@ -2,7 +2,7 @@ package io.unidatum.exchange.client;
 
 import java.util.concurrent.TimeUnit;
 
-/** Estimates the cluster's time from the times in its answers. One thread writes, any thread reads. */
+/** Estimates the cluster's time from the timestamps in responses. One thread writes, any thread reads. */
 final class ClusterClock {
     private volatile long offsetNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) - System.nanoTime();
 

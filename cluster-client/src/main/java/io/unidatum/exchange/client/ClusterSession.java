@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps one session with the cluster: opens it without blocking, follows the leader, and opens another when it is lost.
- * Used by the client's thread alone, but for {@link #problem()} and {@link #isOpen()}.
+ * Maintains one session with the cluster: opens it without blocking, follows the leader, and opens another when it is
+ * lost. Confined to the client's thread, except for {@link #problem()} and {@link #isOpen()}.
  */
 final class ClusterSession implements CommandTransport, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterSession.class);
@@ -46,12 +46,12 @@ final class ClusterSession implements CommandTransport, AutoCloseable {
         return isOpen;
     }
 
-    /** Why there is no session; empty if there is one. */
+    /** The reason that no session is open; empty if one is. */
     String problem() {
         return problem;
     }
 
-    /** Whether a session has opened since this was last asked. */
+    /** Whether a new session has opened since the last call. */
     boolean takeNew() {
         final boolean result = isNew;
         isNew = false;
@@ -71,8 +71,8 @@ final class ClusterSession implements CommandTransport, AutoCloseable {
     }
 
     /**
-     * Whether the leader knows whose session this is. One that was elected since it opened does not: the log names
-     * sessions without their principals.
+     * Whether the leader knows this session's principal. A leader elected after the session opened does not, because
+     * the Raft log records sessions without their principals.
      */
     boolean isKnownToLeader() {
         return cluster != null && cluster.leadershipTermId() == openedTermId;
@@ -129,15 +129,15 @@ final class ClusterSession implements CommandTransport, AutoCloseable {
     }
 
     /**
-     * Gives up the session, or the attempt at one, and opens another after a pause. The cluster is not told: it would
-     * take the end of the session for that of this process, which is still there.
+     * Abandons the session or connection attempt, and reconnects after a back-off. No close request is sent, because
+     * the cluster would conclude that this process has stopped.
      */
     void lose(final String reason, final long nowNs) {
         if (isOpen || (retryNs == MIN_RETRY_NS && connecting != null)) {
             LOG.warn("action=cluster-session-lost reason=\"{}\"", reason);
         }
         if (cluster != null) {
-            // It asks for the session's end if it finds itself connected.
+            // Close these first: AeronCluster.close() sends a close request if it is still connected.
             CloseHelper.quietCloseAll(cluster.egressSubscription(), cluster.ingressPublication());
         }
         close();

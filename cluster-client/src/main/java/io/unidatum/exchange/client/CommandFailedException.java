@@ -1,6 +1,6 @@
 package io.unidatum.exchange.client;
 
-/** A command got no outcome in time; {@link #failure()} says whether it may have been carried out. */
+/** Thrown when a command has no outcome in time. {@link #failure()} indicates whether it may have been executed. */
 public final class CommandFailedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

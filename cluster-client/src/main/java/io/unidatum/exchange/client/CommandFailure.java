@@ -1,16 +1,16 @@
 package io.unidatum.exchange.client;
 
-/** Why a command has no outcome. */
+/** The reason that a command has no outcome. */
 public enum CommandFailure {
-    /** It was never sent, for want of a session with the cluster: it has certainly not been carried out. */
+    /** The command was never sent because there was no cluster session. It was not executed. */
     UNAVAILABLE,
 
     /**
-     * It was sent, and no answer that settles it came in time: it may have been carried out. Sending the same bytes
-     * again before the command's validUntil gives its true outcome; later, ask for the order by its client order id.
+     * The command was sent, but no definitive response arrived in time, so it may have been executed. Resending the
+     * same bytes before validUntil returns the actual outcome; after that, look up the order by its client order id.
      */
     IN_DOUBT,
 
-    /** It was never sent, because the cluster did not keep up: it has certainly not been carried out. */
+    /** The command was never sent because of back pressure. It was not executed. */
     BACK_PRESSURED
 }

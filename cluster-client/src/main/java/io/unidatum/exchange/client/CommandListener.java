@@ -3,13 +3,13 @@ package io.unidatum.exchange.client;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 
 /**
- * Learns what became of one command. Exactly one of the methods is called, exactly once, on the client's own thread; it
- * must not block and must not throw.
+ * Receives the result of one command. Exactly one method is called, once, on the client's thread. It must not block or
+ * throw.
  */
 public interface CommandListener {
-    /** The cluster answered: accepted and committed, or rejected. The outcome is valid during the call only. */
+    /** Called when the command was committed or rejected. The decoder is valid only during the call. */
     void onOutcome(CommandOutcomeDecoder outcome);
 
-    /** There was no answer in time. */
+    /** Called when no definitive response arrived in time. */
     void onFailure(CommandFailure failure);
 }

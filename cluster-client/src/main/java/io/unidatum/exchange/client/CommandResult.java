@@ -12,7 +12,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
  * @param rejectReason NONE if it was accepted.
  * @param orderStatus NULL_VAL unless an order command was accepted.
  * @param cancelReason NULL_VAL unless the order is cancelled.
- * @param replayed true if the outcome was remembered from an earlier sending.
+ * @param replayed true if this is the cached outcome of an earlier attempt.
  * @param orderId 0 if none.
  * @param filledQuantity filled over the order's life, 10<sup>-8</sup> base.
  * @param leavesQuantity still open, 10<sup>-8</sup> base.
@@ -20,7 +20,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
  * @param fee charged so far, 10<sup>-8</sup> quote.
  * @param firstSequence first event of the command, 0 if none.
  * @param lastSequence last event of the command, 0 if none.
- * @param time cluster time at which it was carried out, ns.
+ * @param time cluster time at which it was executed, ns.
  */
 public record CommandResult(
         long requestIdHigh,

@@ -13,13 +13,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The commands that wait for an outcome, in the order of their submission: which to send, which to send again, and what
- * an answer means when a command was sent more than once. Knows nothing of sessions; single-threaded; does not allocate
- * once warm.
+ * Tracks in-flight commands in submission order, schedules sends and resends, and matches responses to commands. It is
+ * independent of the session, single-threaded, and allocation free after warm-up.
  *
- * <p>The cluster remembers the outcomes of what it carried out, so any copy's answer is the command's. But a few
- * rejects are not remembered: such an answer to one copy says nothing of another copy that is still under way, or of
- * one sent under an earlier leader. So it counts only when no such copy is left.
+ * <p>A resend creates another copy of a command. The cluster caches the outcomes of executed commands, so the response
+ * to any copy is normally final. Some rejects are not cached, however, and another copy may still succeed or may
+ * already have succeeded under an earlier leader. The window therefore counts copies and responses, and reports such a
+ * reject only once no other copy can have a different outcome.
  */
 final class CommandWindow {
     private static final Logger LOG = LoggerFactory.getLogger(CommandWindow.class);
@@ -47,7 +47,7 @@ final class CommandWindow {
         return size;
     }
 
-    /** Takes a filled command, or a chain of those that were submitted together, at the end of the window. */
+    /** Appends a command, or a chain of commands submitted as a batch, to the window. */
     void add(final PendingCommand first) {
         final long batch = first.nextInBatch == null ? 0 : ++lastBatch;
         PendingCommand command = first;
@@ -80,16 +80,16 @@ final class CommandWindow {
                 cursor = command;
             }
         } else {
-            // Two commands of one id under way at once could each be given the other's answer.
-            while (sameKey.twin != null) {
-                sameKey = sameKey.twin;
+            // Park the command: responses to two in-flight commands with the same id would be indistinguishable.
+            while (sameKey.nextWithSameId != null) {
+                sameKey = sameKey.nextWithSameId;
             }
-            sameKey.twin = command;
+            sameKey.nextWithSameId = command;
             command.isParked = true;
         }
     }
 
-    /** Sends what has not been sent in this term, in order, until the transport takes no more. */
+    /** Sends, in order, the commands not yet sent in this term, until an offer fails or the send limit is reached. */
     int send(final CommandTransport transport, final long nowNs) {
         lastNowNs = nowNs;
         int sent = 0;
@@ -113,7 +113,7 @@ final class CommandWindow {
         return sent;
     }
 
-    /** Ends what is past its deadline and sends again what should have been answered by now. Call every few ms. */
+    /** Fails expired commands and resends those whose response is overdue. Call every few milliseconds. */
     int tick(final CommandTransport transport, final boolean isReady, final long nowNs) {
         lastNowNs = nowNs;
         int work = 0;
@@ -139,7 +139,7 @@ final class CommandWindow {
         return work;
     }
 
-    /** Ends what was never sent, so certainly had no effect: nobody has been there to take it for too long. */
+    /** Fails the commands that were never sent, and so had no effect, when the cluster is unreachable for too long. */
     int failUnsent() {
         int work = 0;
         PendingCommand command = head;
@@ -154,7 +154,7 @@ final class CommandWindow {
         return work;
     }
 
-    /** A new leader or a new session: what was sent so far may be lost, so everything is sent again. */
+    /** Queues all commands for resending after a leader or session change, because earlier copies may be lost. */
     void onNewTerm() {
         for (PendingCommand command = head; command != null; command = command.next) {
             command.onNewTerm(resendIntervalNs);
@@ -163,27 +163,27 @@ final class CommandWindow {
         cursor = head;
     }
 
-    /** Handles an answer, which a former leader may have given. */
-    void onOutcome(final CommandOutcomeDecoder outcome, final boolean isOfThisTerm) {
+    /** Handles an outcome, which may come from a former leader. */
+    void onOutcome(final CommandOutcomeDecoder outcome, final boolean isCurrentTerm) {
         final PendingCommand command = find(outcome.requestIdHigh(), outcome.requestIdLow());
         if (command == null) {
             return;
         }
-        if (isOfThisTerm) {
-            command.answers++;
-        } else if (command.earlierUnanswered > 0) {
-            command.earlierUnanswered--;
+        if (isCurrentTerm) {
+            command.responses++;
+        } else if (command.earlierOutstanding > 0) {
+            command.earlierOutstanding--;
         }
 
         final RejectReason reason = outcome.rejectReason();
         if (RejectMemory.holdsForEveryCopy(reason)) {
             complete(command, outcome);
-        } else if (command.copies > command.answers) {
-            command.isHolding = isOfThisTerm;
-        } else if (command.earlierUnanswered == 0) {
+        } else if (command.copies > command.responses) {
+            command.isHolding = isCurrentTerm;
+        } else if (command.earlierOutstanding == 0) {
             complete(command, outcome);
-        } else if (isOfThisTerm) {
-            if (isGivenBeforeRemembered(reason)) {
+        } else if (isCurrentTerm) {
+            if (precedesDeduplication(reason)) {
                 fail(command);
             } else {
                 complete(command, outcome);
@@ -191,12 +191,12 @@ final class CommandWindow {
         }
     }
 
-    /** Handles the answer to a question for balances: any copy's answer is as good as another's. */
-    void onBalances(final BalancesDecoder answer) {
-        final PendingCommand command = find(answer.requestIdHigh(), answer.requestIdLow());
-        if (command != null && command.listener instanceof FutureBalances question) {
+    /** Handles the response to a balances query. The response to any copy of the query is acceptable. */
+    void onBalances(final BalancesDecoder response) {
+        final PendingCommand command = find(response.requestIdHigh(), response.requestIdLow());
+        if (command != null && command.listener instanceof FutureBalances query) {
             remove(command);
-            question.onBalances(BalancesPage.of(answer));
+            query.onBalances(BalancesPage.of(response));
         }
     }
 
@@ -209,29 +209,29 @@ final class CommandWindow {
         }
     }
 
-    /** Handles the answer to a question for the journal's end, as {@link #onBalances} does. */
-    void onClusterTime(final ClusterTimeDecoder answer) {
-        final PendingCommand command = find(answer.requestIdHigh(), answer.requestIdLow());
-        if (command != null && command.listener instanceof FutureJournalEnd question) {
+    /** Handles the response to a journal end query, as {@link #onBalances} does. */
+    void onClusterTime(final ClusterTimeDecoder response) {
+        final PendingCommand command = find(response.requestIdHigh(), response.requestIdLow());
+        if (command != null && command.listener instanceof FutureJournalEnd query) {
             remove(command);
-            question.onEnd(answer.lastSequence());
+            query.onEnd(response.lastSequence());
         }
     }
 
     /**
-     * A batch was refused whole: nothing of it was carried out. Its commands are sent one by one instead.
+     * Handles the rejection of a whole batch. None of its commands was executed, so they are resent individually.
      *
-     * @param isOfThisTerm false if a former leader answered.
+     * @param isCurrentTerm false if the response came from a former leader.
      */
-    void onBatchRefused(final long batch, final boolean isOfThisTerm) {
+    void onBatchRefused(final long batch, final boolean isCurrentTerm) {
         for (PendingCommand command = head; command != null; command = command.next) {
             if (command.batch == batch) {
-                command.onBatchRefused(isOfThisTerm, lastNowNs);
+                command.onBatchRefused(isCurrentTerm, lastNowNs);
             }
         }
     }
 
-    /** Ends everything, as at the deadline. */
+    /** Fails all commands as if their deadlines had passed. */
     void failAll() {
         while (head != null) {
             fail(head);
@@ -266,8 +266,8 @@ final class CommandWindow {
         return !command.isQueued && !command.isParked && !command.isHolding && command.nextSendNs - nowNs <= 0;
     }
 
-    /** Rejects that a later copy can get although an earlier one was carried out. */
-    private static boolean isGivenBeforeRemembered(final RejectReason reason) {
+    /** Whether a later copy can receive this reject even though an earlier copy was executed. */
+    private static boolean precedesDeduplication(final RejectReason reason) {
         return reason == RejectReason.EXPIRED_COMMAND || reason == RejectReason.NOT_AUTHORISED;
     }
 
@@ -316,17 +316,17 @@ final class CommandWindow {
         final long key = key(command.requestIdHigh, command.requestIdLow);
         if (command.isParked) {
             PendingCommand before = byKey.get(key);
-            while (before.twin != command) {
-                before = before.twin;
+            while (before.nextWithSameId != command) {
+                before = before.nextWithSameId;
             }
-            before.twin = command.twin;
-        } else if (command.twin != null) {
-            // The next tick sends it. What was sent of its id before may have been carried out.
-            command.twin.isParked = false;
-            command.twin.wasSent |= command.wasSent;
-            command.twin.earlierUnanswered = command.earlierUnanswered + command.copies - command.answers;
-            command.twin.nextSendNs = lastNowNs;
-            byKey.put(key, command.twin);
+            before.nextWithSameId = command.nextWithSameId;
+        } else if (command.nextWithSameId != null) {
+            // The next tick sends the parked command. Earlier copies with its id may have been executed.
+            command.nextWithSameId.isParked = false;
+            command.nextWithSameId.wasSent |= command.wasSent;
+            command.nextWithSameId.earlierOutstanding = command.earlierOutstanding + command.copies - command.responses;
+            command.nextWithSameId.nextSendNs = lastNowNs;
+            byKey.put(key, command.nextWithSameId);
         } else {
             byKey.remove(key);
         }

@@ -7,7 +7,9 @@ import io.unidatum.exchange.runtime.settings.Checks;
 import io.unidatum.exchange.runtime.settings.SettingField;
 import java.util.List;
 
-/** What every process that talks to the cluster needs to know. Not thread safe; not to be changed after the launch. */
+/**
+ * Configuration common to all processes that connect to the cluster. Not thread safe; do not modify it after launch.
+ */
 public abstract class ComponentContext {
     public List<MemberEndpoints> members = List.of();
 
@@ -17,12 +19,12 @@ public abstract class ComponentContext {
     /** The host name or address at which the members reach this machine. */
     public String ownHost = "127.0.0.1";
 
-    /** The folder of the process's own media driver; null for a temporary one. */
+    /** The directory of the process's own media driver; null for a temporary one. */
     public String aeronDirectoryName;
 
     public IdleStrategies idle = IdleStrategies.ADAPTIVE;
 
-    /** For the process's media driver. */
+    /** Creates the configuration for the process's media driver. */
     public final ClientDriverContext driverContext() {
         final ClientDriverContext context = new ClientDriverContext();
         context.aeronDirectoryName = aeronDirectoryName;
@@ -30,7 +32,7 @@ public abstract class ComponentContext {
         return context;
     }
 
-    /** For the process's session with the cluster. */
+    /** Creates the configuration for the process's cluster client. */
     public final ClusterClientContext clientContext(final ClientDriver driver, final Ed25519Key key) {
         final ClusterClientContext context = new ClusterClientContext();
         context.members = members;

@@ -3,7 +3,7 @@ package io.unidatum.exchange.client;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import java.util.concurrent.CompletableFuture;
 
-/** Turns the answer to a question for balances into a future. */
+/** Completes a future with the response to a balances query. */
 final class FutureBalances implements CommandListener {
     private final CompletableFuture<BalancesPage> future = new CompletableFuture<>();
 
@@ -15,11 +15,11 @@ final class FutureBalances implements CommandListener {
         future.complete(page);
     }
 
-    /** The cluster answers a question with an outcome only if it refuses it. */
+    /** A query produces an outcome only if the cluster rejects it. */
     @Override
     public void onOutcome(final CommandOutcomeDecoder outcome) {
         future.completeExceptionally(
-                new IllegalStateException("the cluster does not return balances: " + outcome.rejectReason()));
+                new IllegalStateException("the cluster rejected the balances query: " + outcome.rejectReason()));
     }
 
     @Override

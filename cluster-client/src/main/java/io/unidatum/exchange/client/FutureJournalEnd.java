@@ -3,7 +3,7 @@ package io.unidatum.exchange.client;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import java.util.concurrent.CompletableFuture;
 
-/** Turns the answer to a question for the journal's end into a future. */
+/** Completes a future with the response to a journal end query. */
 final class FutureJournalEnd implements CommandListener {
     private final CompletableFuture<Long> future = new CompletableFuture<>();
 
@@ -15,11 +15,11 @@ final class FutureJournalEnd implements CommandListener {
         future.complete(lastSequence);
     }
 
-    /** The cluster answers this question with an outcome only if it cannot read it. */
+    /** This query produces an outcome only if the cluster cannot decode it. */
     @Override
     public void onOutcome(final CommandOutcomeDecoder outcome) {
         future.completeExceptionally(
-                new IllegalStateException("the cluster does not return the journal's end: " + outcome.rejectReason()));
+                new IllegalStateException("the cluster rejected the journal end query: " + outcome.rejectReason()));
     }
 
     @Override

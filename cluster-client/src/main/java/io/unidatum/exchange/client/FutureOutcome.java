@@ -3,7 +3,7 @@ package io.unidatum.exchange.client;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import java.util.concurrent.CompletableFuture;
 
-/** Turns a command's one outcome into a future. */
+/** Completes a future with a command's outcome. */
 final class FutureOutcome implements CommandListener {
     private final CompletableFuture<CommandResult> future = new CompletableFuture<>();
 

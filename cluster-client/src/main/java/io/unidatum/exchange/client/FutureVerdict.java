@@ -4,7 +4,7 @@ import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.OrderTestedDecoder;
 import java.util.concurrent.CompletableFuture;
 
-/** Turns the response to a test of an order into a future. */
+/** Completes a future with the response to a TestOrder. */
 final class FutureVerdict implements CommandListener {
     private final CompletableFuture<OrderVerdict> future = new CompletableFuture<>();
 

@@ -7,29 +7,31 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One place in the window: a command's bytes, and what is known of the copies of it that were sent. Filled by the
- * thread that submits, from then on the client's thread's alone. A term here is a session under one leader: copies sent
- * in an earlier term come before all of a later one in the cluster's log, or are lost.
+ * A slot in the command window, holding an encoded command and its retry state. The submitting thread fills it and then
+ * hands it over to the client's thread.
+ *
+ * <p>A term here means one session under one leader. Copies sent in an earlier term are either lost or precede all
+ * copies of a later term in the Raft log.
  */
 final class PendingCommand {
     private static final int HEADER_OFFSET = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int HIGH_OFFSET = HEADER_OFFSET + CommandHeaderDecoder.requestIdHighEncodingOffset();
     private static final int LOW_OFFSET = HEADER_OFFSET + CommandHeaderDecoder.requestIdLowEncodingOffset();
 
-    /** Of most commands; a larger one makes its place larger for good. */
-    private static final int USUAL_LENGTH = 256;
+    /** Initial buffer size, which fits most commands. A larger command grows the buffer permanently. */
+    private static final int INITIAL_CAPACITY = 256;
 
-    final UnsafeBuffer buffer = new UnsafeBuffer(new byte[USUAL_LENGTH]);
+    final UnsafeBuffer buffer = new UnsafeBuffer(new byte[INITIAL_CAPACITY]);
     int length;
     long requestIdHigh;
     long requestIdLow;
     long deadlineNs;
     CommandListener listener;
 
-    /** The next command of those that were submitted together, until they are in the window. */
+    /** Links the commands of a batch until they are added to the window. */
     PendingCommand nextInBatch;
 
-    /** Number of the batch that it is to be sent in; 0: by itself. */
+    /** The number of the command's batch; 0 if it is sent alone. */
     long batch;
 
     /** Neighbours in the window, in the order of submission. */
@@ -37,27 +39,27 @@ final class PendingCommand {
 
     PendingCommand next;
 
-    /** The next command with the same request id: it waits until this one is through. */
-    PendingCommand twin;
+    /** The next command with the same request id, which is parked until this one completes. */
+    PendingCommand nextWithSameId;
 
     boolean isParked;
 
-    /** Still to be sent in this term, in the window's order. */
+    /** Whether the command is waiting for its first send in this term. */
     boolean isQueued;
 
-    /** Was offered while there was a session, and the transport did not take it. */
+    /** Whether the last failed offer was due to back pressure rather than a missing connection. */
     boolean wasBackPressured;
 
-    /** Answered by a reject that is not remembered, while another copy may yet be carried out: wait for its answer. */
+    /** Suspends resends after an uncached reject, while the response to another copy is outstanding. */
     boolean isHolding;
 
-    /** Copies sent in this term, and answers to them. */
+    /** Number of copies sent in this term; {@code responses} counts the responses to them. */
     int copies;
 
-    int answers;
+    int responses;
 
-    /** Copies sent in earlier terms that were never answered. */
-    int earlierUnanswered;
+    /** Number of copies from earlier terms that received no response. */
+    int earlierOutstanding;
 
     boolean wasSent;
     long nextSendNs;
@@ -87,21 +89,21 @@ final class PendingCommand {
         nextSendNs = nowNs + resendDelayNs;
     }
 
-    /** One copy of it will not be answered any more, because the batch that it was part of was refused whole. */
-    void onBatchRefused(final boolean isOfThisTerm, final long nowNs) {
-        if (isOfThisTerm) {
-            answers++;
-        } else if (earlierUnanswered > 0) {
-            earlierUnanswered--;
+    /** Counts the rejection of the whole batch as the response to one copy, and schedules an individual resend. */
+    void onBatchRefused(final boolean isCurrentTerm, final long nowNs) {
+        if (isCurrentTerm) {
+            responses++;
+        } else if (earlierOutstanding > 0) {
+            earlierOutstanding--;
         }
         batch = 0;
         nextSendNs = nowNs;
     }
 
     void onNewTerm(final long firstResendDelayNs) {
-        earlierUnanswered += copies - answers;
+        earlierOutstanding += copies - responses;
         copies = 0;
-        answers = 0;
+        responses = 0;
         isHolding = false;
         resendDelayNs = firstResendDelayNs;
     }
@@ -112,14 +114,14 @@ final class PendingCommand {
         batch = 0;
         previous = null;
         next = null;
-        twin = null;
+        nextWithSameId = null;
         isParked = false;
         isQueued = false;
         wasBackPressured = false;
         isHolding = false;
         copies = 0;
-        answers = 0;
-        earlierUnanswered = 0;
+        responses = 0;
+        earlierOutstanding = 0;
         wasSent = false;
         nextSendNs = 0;
         resendDelayNs = 0;

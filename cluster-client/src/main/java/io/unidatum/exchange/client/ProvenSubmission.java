@@ -8,23 +8,24 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Submits commands that may need a proof: without one until the cluster asks for it, with one from then on, because a
- * cluster of an older encoding version takes none. Thread safe; a proof is made on the thread that submits.
+ * Submits commands that may need a proof. A cluster on an older encoding version does not accept proofs, so commands
+ * are unsigned until the first NOT_PROVEN reject and signed from then on. Thread safe; signing runs on the submitting
+ * thread.
  */
 final class ProvenSubmission {
-    /** An answer to a copy without a proof may come after the proven one was sent. */
+    /** Allows for late rejects of unsigned copies that arrive after the signed command was sent. */
     private static final int MAX_ATTEMPTS = 3;
 
     private final SubmissionQueue submissions;
     private final Ed25519Key key;
-    private volatile boolean isAsked;
+    private volatile boolean isProofRequired;
 
     ProvenSubmission(final SubmissionQueue submissions, final Ed25519Key key) {
         this.submissions = submissions;
         this.key = key;
     }
 
-    /** Submits a command; returns false if no place is free. */
+    /** Submits a command; returns false if no slot is free. */
     boolean submit(
             final DirectBuffer command,
             final int offset,
@@ -33,7 +34,7 @@ final class ProvenSubmission {
             final CommandListener listener) {
         final UnsafeBuffer copy = new UnsafeBuffer(new byte[length + CommandProof.LENGTH]);
         copy.putBytes(0, command, offset, length);
-        return isAsked
+        return isProofRequired
                 ? submitProven(copy, deadlineNs, listener, 1)
                 : submissions.submit(copy, 0, length, deadlineNs, new Attempt(copy, deadlineNs, listener, 0));
     }
@@ -65,7 +66,7 @@ final class ProvenSubmission {
                 listener.onOutcome(outcome);
                 return;
             }
-            isAsked = true;
+            isProofRequired = true;
             if (!submitProven(copy, deadlineNs, listener, attempts + 1)) {
                 listener.onFailure(CommandFailure.BACK_PRESSURED);
             }

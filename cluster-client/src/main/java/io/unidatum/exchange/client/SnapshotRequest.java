@@ -2,7 +2,7 @@ package io.unidatum.exchange.client;
 
 import java.util.concurrent.CompletableFuture;
 
-/** A wish for a snapshot, until the leader has answered it. */
+/** A snapshot request that awaits the leader's response. */
 final class SnapshotRequest {
     final CompletableFuture<Void> future = new CompletableFuture<>();
     final long deadlineNs;

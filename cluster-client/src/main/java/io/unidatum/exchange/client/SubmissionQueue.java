@@ -7,8 +7,9 @@ import org.agrona.concurrent.ManyToManyConcurrentArrayQueue;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 
 /**
- * Hands commands from any thread to the client's: a fixed number of places goes round from the free ones to the
- * submitted ones, into the window and back. Lock-free; allocates nothing once made.
+ * Passes commands from any thread to the client's thread. A fixed pool of slots cycles from the free queue through the
+ * submitted queue and the window, which bounds the number of in-flight commands. Lock-free; does not allocate after
+ * construction.
  */
 final class SubmissionQueue {
     private static final int MAX_SNAPSHOT_REQUESTS = 16;
@@ -29,7 +30,7 @@ final class SubmissionQueue {
         }
     }
 
-    /** Submits one command; returns false if no place is free. */
+    /** Submits one command; returns false if no slot is free. */
     boolean submit(
             final DirectBuffer command,
             final int offset,
@@ -39,21 +40,21 @@ final class SubmissionQueue {
         if (isClosed) {
             return false;
         }
-        final PendingCommand place = free.poll();
-        if (place == null) {
+        final PendingCommand slot = free.poll();
+        if (slot == null) {
             return false;
         }
         try {
-            place.fill(command, offset, length, deadlineNs, listener);
+            slot.fill(command, offset, length, deadlineNs, listener);
         } catch (final RuntimeException ex) {
-            enqueue(free, place);
+            enqueue(free, slot);
             throw ex;
         }
-        enqueue(submitted, place);
+        enqueue(submitted, slot);
         return true;
     }
 
-    /** Submits consecutive commands, a listener for each: all of them, or none (false) if there is no room. */
+    /** Submits contiguous commands atomically, with one listener each. Returns false if they do not all fit. */
     boolean submitBatch(
             final DirectBuffer commands, final int offset, final long deadlineNs, final CommandListener[] listeners) {
         if (isClosed) {
@@ -66,13 +67,13 @@ final class SubmissionQueue {
         try {
             int position = offset;
             int index = 0;
-            for (PendingCommand place = head; place != null; place = place.nextInBatch) {
+            for (PendingCommand slot = head; slot != null; slot = slot.nextInBatch) {
                 final int length = Batches.messageLength(commands, position);
-                place.fill(commands, position, length, deadlineNs, listeners[index++]);
+                slot.fill(commands, position, length, deadlineNs, listeners[index++]);
                 position += length;
             }
         } catch (final RuntimeException ex) {
-            giveBack(head);
+            releaseChain(head);
             throw ex;
         }
         enqueue(submitted, head);
@@ -87,12 +88,12 @@ final class SubmissionQueue {
         return isClosed;
     }
 
-    /** Commands that are neither free nor ended. */
+    /** Number of commands that have been submitted and not yet completed. */
     int pending() {
         return isClosed ? 0 : Math.max(0, capacity - free.size());
     }
 
-    /** Passes on what was submitted, of a batch only its first command, and returns the number of submissions. */
+    /** Drains submissions and returns their number. A batch is passed as the head of its chain. */
     int take(final Consumer<PendingCommand> consumer, final int limit) {
         return submitted.drain(consumer, limit);
     }
@@ -101,18 +102,18 @@ final class SubmissionQueue {
         return snapshotRequests.drain(consumer);
     }
 
-    void release(final PendingCommand place) {
-        // Once closed, places leave the round: a thread that is late finds none.
+    void release(final PendingCommand slot) {
+        // Slots are not recycled after close, so a racing submitter finds none free.
         if (!isClosed) {
-            enqueue(free, place);
+            enqueue(free, slot);
         }
     }
 
     /**
-     * Lets nobody submit any more and takes what was submitted. A thread that has taken a place but not yet submitted
-     * it is waited for, so that no listener is forgotten.
+     * Closes the queue and drains it. Waits for threads that have claimed a slot but not yet submitted it, so that
+     * every listener is notified.
      *
-     * @param taken places that are with the caller already.
+     * @param taken the number of slots that the caller already holds.
      */
     void closeAndTakeAll(final int taken, final Consumer<PendingCommand> consumer) {
         isClosed = true;
@@ -126,7 +127,7 @@ final class SubmissionQueue {
                     Thread.onSpinWait();
                     continue;
                 }
-                for (PendingCommand place = head; place != null; place = place.nextInBatch) {
+                for (PendingCommand slot = head; slot != null; slot = slot.nextInBatch) {
                     accounted++;
                 }
                 consumer.accept(head);
@@ -137,29 +138,29 @@ final class SubmissionQueue {
     private PendingCommand pollChain(final int count) {
         PendingCommand head = null;
         for (int i = 0; i < count; i++) {
-            final PendingCommand place = free.poll();
-            if (place == null) {
-                giveBack(head);
+            final PendingCommand slot = free.poll();
+            if (slot == null) {
+                releaseChain(head);
                 return null;
             }
-            place.nextInBatch = head;
-            head = place;
+            slot.nextInBatch = head;
+            head = slot;
         }
         return head;
     }
 
-    private void giveBack(final PendingCommand head) {
-        PendingCommand place = head;
-        while (place != null) {
-            final PendingCommand next = place.nextInBatch;
-            place.nextInBatch = null;
-            enqueue(free, place);
-            place = next;
+    private void releaseChain(final PendingCommand head) {
+        PendingCommand slot = head;
+        while (slot != null) {
+            final PendingCommand next = slot.nextInBatch;
+            slot.nextInBatch = null;
+            enqueue(free, slot);
+            slot = next;
         }
     }
 
     private static <T> void enqueue(final Queue<T> queue, final T element) {
-        // There are as many places as the queues have room for, so this fails only for an instant.
+        // Each queue can hold every slot, so an offer can fail only transiently.
         while (!queue.offer(element)) {
             Thread.onSpinWait();
         }

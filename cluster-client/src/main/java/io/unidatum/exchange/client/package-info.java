@@ -1,8 +1,8 @@
 /**
- * The way into the cluster for gateways, adapters and operators: one embedded media driver a process and a client that
- * sends commands, sends them again over failovers, and tells each command's one outcome.
+ * Cluster access for gateways, adapters and operators. Provides one embedded media driver per process, and a client
+ * that sends commands, resends them across failovers, and reports exactly one result for each.
  *
- * <p>Uses Aeron, Agrona, the codecs and {@code runtime}; knows nothing of the state machine. Start with
+ * <p>Uses Aeron, Agrona, the codecs and {@code runtime}; does not depend on the state machine. Start with
  * {@link io.unidatum.exchange.client.ClusterClient}.
  */
 package io.unidatum.exchange.client;

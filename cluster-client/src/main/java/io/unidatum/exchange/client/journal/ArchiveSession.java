@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A control session with one member's archive that never blocks: requests return a correlation id, answers come to the
- * listener while it is polled. Aeron's own client waits for each answer in place, which would hold up a reader's other
- * feed. Single-threaded.
+ * A non-blocking control session with one member's archive. Requests return a correlation id, and {@link #poll}
+ * delivers responses to the listener. Aeron's own archive client blocks for each response, which would stall the
+ * reader's other feed. Single-threaded.
  */
 final class ArchiveSession implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveSession.class);
@@ -36,12 +36,12 @@ final class ArchiveSession implements AutoCloseable {
     private AeronArchive archive;
     private Subscription responses;
 
-    /** Hears the archive's answers. */
+    /** Receives the archive's responses. */
     interface Listener {
-        /** A recording that was asked for; the last one is followed by nothing. */
+        /** Called for each recording that matches a list request. */
         void onRecording(long correlationId, RecordingDescriptorDecoder recording);
 
-        /** An answer; the message is empty unless the code is ERROR. */
+        /** Called for a control response. The message is empty unless the code is ERROR. */
         void onResponse(long correlationId, long relevantId, ControlResponseCode code, String message);
     }
 
@@ -65,9 +65,9 @@ final class ArchiveSession implements AutoCloseable {
     }
 
     /**
-     * Goes on connecting, or takes answers.
+     * Advances the connection attempt, or polls for responses once connected.
      *
-     * @throws RuntimeException if connecting failed or took too long, or the archive is gone.
+     * @throws RuntimeException if connecting fails or times out, or the connection is lost.
      */
     int poll() {
         if (archive == null) {
@@ -90,7 +90,7 @@ final class ArchiveSession implements AutoCloseable {
     }
 
     /**
-     * Asks for all recordings of a stream on IPC channels. Returns the correlation id, or NULL_VALUE if the caller must
+     * Requests all recordings of a stream on IPC channels. Returns the correlation id, or NULL_VALUE if the caller must
      * try again.
      */
     long requestRecordings(final int streamId) {
@@ -102,7 +102,7 @@ final class ArchiveSession implements AutoCloseable {
                 correlationId);
     }
 
-    /** Asks how far a recording goes. Returns the correlation id, or NULL_VALUE if the caller must try again. */
+    /** Requests the recorded position. Returns the correlation id, or NULL_VALUE if the caller must try again. */
     long requestRecordedPosition(final long recordingId) {
         final long correlationId = aeron.nextCorrelationId();
         return sent(
@@ -110,7 +110,7 @@ final class ArchiveSession implements AutoCloseable {
                 correlationId);
     }
 
-    /** Asks for a replay. Returns the correlation id, or NULL_VALUE if the caller must try again. */
+    /** Requests a replay. Returns the correlation id, or NULL_VALUE if the caller must try again. */
     long requestReplay(
             final long recordingId, final long position, final long length, final String channel, final int streamId) {
         final long correlationId = aeron.nextCorrelationId();
@@ -127,7 +127,7 @@ final class ArchiveSession implements AutoCloseable {
                 correlationId);
     }
 
-    /** Ends a replay; the answer is of no interest. */
+    /** Stops a replay without waiting for the response. */
     void stopReplay(final long replaySessionId) {
         if (archive != null && archive.archiveProxy().publication().isConnected()) {
             archive.archiveProxy().stopReplay(replaySessionId, aeron.nextCorrelationId(), archive.controlSessionId());

@@ -23,7 +23,7 @@ record ClusterSurvey(int clusterSize, List<MemberReport> reports) {
         private static final JsonClient CLIENT = new JsonClient(Duration.ofSeconds(1));
     }
 
-    /** Asks every member. Blocks for up to a second per member. */
+    /** Queries every member. Blocks for up to a second per member. */
     static ClusterSurvey take(final List<MemberEndpoints> members) {
         final List<MemberReport> reports = new ArrayList<>();
         for (final MemberEndpoints member : members) {
@@ -36,7 +36,9 @@ record ClusterSurvey(int clusterSize, List<MemberReport> reports) {
         return new ClusterSurvey(members.size(), reports);
     }
 
-    /** The leader whose term a majority is in, which rules out a deposed one; null if there is none. */
+    /**
+     * Returns the leader, or null if there is none. A majority must share its term, which excludes a deposed leader.
+     */
     MemberReport leader() {
         for (final MemberReport candidate : reports) {
             if (candidate.claimsLeadership() && countActiveIn(candidate.term()) > clusterSize / 2) {

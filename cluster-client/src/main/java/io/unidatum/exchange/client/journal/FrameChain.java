@@ -3,7 +3,7 @@ package io.unidatum.exchange.client.journal;
 import io.unidatum.exchange.protocol.JournalLayout;
 import org.agrona.BitUtil;
 
-/** How far a journal was read, and whether a frame follows from there. Mutable; single-threaded. */
+/** Tracks the sequence, position and hash up to which a journal has been read. Mutable and single-threaded. */
 final class FrameChain {
     private static final long TERM_MASK = JournalLayout.TERM_LENGTH - 1L;
     private static final int ALIGNMENT = 32;
@@ -54,9 +54,7 @@ final class FrameChain {
         return new JournalPoint(sequence, position, isPositionKnown() ? chainHash : 0);
     }
 
-    /**
-     * Whether a frame that begins there comes next: right here, or at the next term's start if only padding is left.
-     */
+    /** Whether a frame starts at the current position, or at the next term because it does not fit in this one. */
     boolean isNextFrameAt(final long framePosition, final int frameLength) {
         if (framePosition == position) {
             return true;

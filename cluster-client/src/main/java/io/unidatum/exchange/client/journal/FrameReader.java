@@ -9,8 +9,8 @@ import io.unidatum.exchange.sbe.event.JournalFrameDecoder;
 import org.agrona.DirectBuffer;
 
 /**
- * Takes one journal frame apart. The whole frame is checked before any of its events is passed on, so nothing is ever
- * read outside it. Reused from frame to frame; allocates nothing. Not thread safe.
+ * A reusable flyweight that decodes one journal frame. The whole frame is bounds-checked before any event is delivered.
+ * Does not allocate. Not thread safe.
  */
 public final class FrameReader {
     private static final int HEADER_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH;
@@ -28,15 +28,15 @@ public final class FrameReader {
     private int count;
     private boolean isLastOfCommand;
 
-    /** Constructs a reader that no frame is in. */
+    /** Creates a reader. Call {@link #wrap} before any other method. */
     public FrameReader() {}
 
     /**
-     * Looks at a frame.
+     * Wraps and validates a frame.
      *
-     * @param frameBuffer that it lies in, and stays in while this reader is asked about it.
+     * @param frameBuffer holds the frame, and must not change while this reader is in use.
      * @param frameLength in bytes.
-     * @throws MalformedFrameException if it is none, or one that this build does not know.
+     * @throws MalformedFrameException if the frame is invalid or uses an unsupported encoding version.
      */
     public FrameReader wrap(final DirectBuffer frameBuffer, final int frameOffset, final int frameLength) {
         buffer = frameBuffer;
@@ -84,7 +84,7 @@ public final class FrameReader {
         return firstSequence + count - 1;
     }
 
-    /** Returns whether the frame may come next after an event. */
+    /** Returns whether this frame may directly follow the event with the given sequence. */
     public boolean follows(final long sequence) {
         return JournalSequences.follows(frame, sequence);
     }
@@ -109,7 +109,7 @@ public final class FrameReader {
         return isLastOfCommand;
     }
 
-    /** Passes on the events behind a sequence, not the frame's end. */
+    /** Delivers the events after the given sequence. Does not call {@link JournalHandler#onFrameEnd}. */
     public void deliver(final long afterSequence, final JournalHandler handler) {
         if (firstSequence > afterSequence && frame.flags().afterGap()) {
             handler.onGap(firstSequence);

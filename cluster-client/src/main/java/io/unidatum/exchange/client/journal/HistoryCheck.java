@@ -8,13 +8,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares what a reader holds with the end of the leader's journal.
+ * Compares a reader's position with the end of the leader's journal.
  *
  * <p>While frames arrive, their chained hash proves that the history continues. A reader that is ahead of the cluster
- * receives nothing, and cannot tell that from an idle cluster or a lagging member. So it surveys the members every
- * second while it receives nothing. All that it has read was committed before the survey began. A leader that a
- * majority still follows, and that has executed its committed log, must therefore have it too. No timeout ever decides:
- * without such a leader there is no verdict.
+ * receives nothing, and cannot distinguish that from an idle cluster or a lagging member. So it surveys the members
+ * every second while it receives nothing. All that it has read was committed before the survey began. A leader that a
+ * majority still follows, and that has executed its committed log, must therefore have it too. A timeout alone never
+ * causes a fault: without such a leader, the check is inconclusive.
  *
  * <p>Confined to the reader's thread; never blocks.
  */
@@ -23,7 +23,7 @@ final class HistoryCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(HistoryCheck.class);
 
-    /** A node samples its facts periodically and not atomically, so one report may predate the reader's last frame. */
+    /** A node samples its status periodically and not atomically, so one report may predate the reader's last frame. */
     private static final int CONTRADICTIONS_TO_STOP = 3;
 
     private static final int LEADERLESS_SURVEYS_TO_WARN = 30;
@@ -90,7 +90,7 @@ final class HistoryCheck {
         return leader.lastSequence() > delivered.sequence();
     }
 
-    /** Why the reader must stop; null unless the leader's history is proved to lack what the reader holds. */
+    /** The fault that stops the reader; null unless the leader's history provably lacks events that the reader has. */
     JournalFault fault() {
         return fault;
     }
@@ -112,7 +112,7 @@ final class HistoryCheck {
         return leader != null && survey.sharesHistory(memberId, leader.term());
     }
 
-    /** Returns whether frames have arrived since the last call. Earlier reports say nothing about those. */
+    /** Returns whether frames have arrived since the last call. Earlier reports do not cover those frames. */
     private boolean noteProgress() {
         if (delivered.sequence() == lastSequence) {
             return false;
@@ -143,7 +143,7 @@ final class HistoryCheck {
         final JournalPoint held = held();
         final JournalPoint end = leader.journalEnd();
         if (end.equals(held) || end.sequence() > held.sequence() && end.position() > held.position()) {
-            // If the leader has more, the hash in its next frame decides.
+            // If the leader is ahead, the hash in its next frame will reveal any divergence.
             contradictions = 0;
         } else if (leader.isSettled() && ++contradictions >= CONTRADICTIONS_TO_STOP) {
             final boolean isAhead = held.sequence() > end.sequence();

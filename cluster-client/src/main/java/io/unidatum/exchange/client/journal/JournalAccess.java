@@ -4,13 +4,13 @@ import io.unidatum.exchange.protocol.MemberEndpoints;
 import java.util.List;
 
 /**
- * How a process reaches the members' archives.
+ * The settings that a process needs to reach the members' archives.
  *
- * @param aeronDirectoryName folder of the media driver to use.
- * @param replayHost name or address of this machine that archives answer and replay to.
+ * @param aeronDirectoryName the media driver's directory.
+ * @param replayHost the local host name or address to which archives send responses and replays.
  */
 public record JournalAccess(List<MemberEndpoints> members, String aeronDirectoryName, String replayHost) {
-    /** For {@link StateImage#load}. */
+    /** Creates the configuration for {@link StateImage#load}. */
     public StateImageContext imageContext() {
         final StateImageContext context = new StateImageContext();
         context.members = members;
@@ -19,7 +19,7 @@ public record JournalAccess(List<MemberEndpoints> members, String aeronDirectory
         return context;
     }
 
-    /** For a {@link JournalReader} that begins behind a point. */
+    /** Creates the configuration for a {@link JournalReader} that starts after the given point. */
     public JournalReaderContext readerContext(final JournalPoint startAfter, final JournalHandler handler) {
         final JournalReaderContext context = new JournalReaderContext();
         context.members = members;

@@ -1,10 +1,10 @@
 package io.unidatum.exchange.client.journal;
 
 /**
- * Why a reader has stopped for good.
+ * A fault that has permanently stopped a reader.
  *
- * @param memberId whose journal it was found in, -1 if it is nobody's.
- * @param message for an operator: what was found and what to do.
+ * @param memberId the member whose journal revealed the fault; -1 if it is not specific to one member.
+ * @param message a description and remedy for the operator.
  */
 public record JournalFault(Kind kind, int memberId, String message) {
     /** Whether the cluster's history contradicts what was read, so that nothing derived from it may be served. */
@@ -12,15 +12,15 @@ public record JournalFault(Kind kind, int memberId, String message) {
         return kind == Kind.AHEAD || kind == Kind.DIVERGED;
     }
 
-    /** What can stop a reader. */
+    /** The categories of fault. */
     public enum Kind {
-        /** Two histories: a frame's hash or sequence does not follow from what was read before. */
+        /** The histories differ: a frame's hash or sequence does not continue the frames already read. */
         DIVERGED,
-        /** The leader's journal ends before what was read. */
+        /** The reader is ahead of the end of the leader's journal. */
         AHEAD,
-        /** No reachable member's recording goes back to the point to start from: load a state image. */
+        /** No member still retains the start point. Load a state image instead. */
         TRIMMED,
-        /** A frame that is not one: the recording is damaged or is not a journal. */
+        /** A frame is invalid: the recording is corrupt or is not a journal. */
         MALFORMED,
         /** The handler threw an exception. */
         HANDLER

@@ -3,16 +3,16 @@ package io.unidatum.exchange.client.journal;
 import org.agrona.DirectBuffer;
 
 /**
- * Receives the journal's events in sequence, each exactly once a reader, on the thread that steps the reader. An
- * exception stops the reader: start another one from the handler's own position.
+ * Receives journal events in sequence, exactly once per reader, on the reader's thread. An exception stops the reader;
+ * to recover, start a new one from the handler's own position.
  */
 public interface JournalHandler {
     /**
-     * One event.
+     * Handles one event.
      *
      * @param time cluster time of the command that caused it, ns.
-     * @param templateId which event of the schema it is; skip what is unknown.
-     * @param buffer that holds it, valid during the call only.
+     * @param templateId the event's SBE template id; ignore unknown ids.
+     * @param buffer holds the event, valid during the call only.
      * @param offset of its fixed block: wrap a decoder here.
      * @param blockLength of the fixed block in bytes.
      */
@@ -20,7 +20,8 @@ public interface JournalHandler {
             long sequence, long time, int templateId, DirectBuffer buffer, int offset, int blockLength, int version);
 
     /**
-     * All events of a frame have been passed on. The three values together are the {@link JournalPoint} to go on from.
+     * Called after a frame's events have been delivered. The first three arguments form the {@link JournalPoint} to
+     * resume from.
      *
      * @param lastSequence of the frame's last event.
      * @param lastOfCommand true if the command that caused the events has no further frame.
@@ -28,13 +29,13 @@ public interface JournalHandler {
     void onFrameEnd(long lastSequence, long position, long chainHash, boolean lastOfCommand);
 
     /**
-     * The end of what the handler has stored from earlier runs, which may lie beyond the point where reading starts.
-     * The reader asks once, and stops if the leader's history does not reach that far.
+     * Returns the point up to which the handler stored data in earlier runs, which may be after the start point. The
+     * reader calls this once, and stops if the leader's history ends before that point.
      */
     default JournalPoint storedPoint() {
         return JournalPoint.START;
     }
 
-    /** The exchange was restored or taken over here, and skips the sequences that lost events may have had. */
+    /** Called where a restore or site takeover skipped sequence numbers that lost events may have used. */
     default void onGap(final long nextSequence) {}
 }

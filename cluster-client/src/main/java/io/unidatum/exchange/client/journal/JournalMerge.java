@@ -7,9 +7,12 @@ import static io.unidatum.exchange.client.journal.JournalFault.Kind.MALFORMED;
 import org.agrona.DirectBuffer;
 
 /**
- * Makes one stream of events out of the frames of several feeds: whichever is ahead is passed on, the other only
- * compared. Every feed must be a chain of its own, and must meet the others where it comes to the same position. Knows
- * nothing of Aeron; single-threaded; allocates nothing.
+ * Merges the frames of several feeds into one event stream. A frame is delivered from whichever feed has it first;
+ * copies from other feeds are only verified. Each feed must form a valid hash chain, and must match the delivered chain
+ * whenever it reaches the same position. Because the hash covers all earlier frames, that one comparison verifies the
+ * whole history.
+ *
+ * <p>Independent of Aeron, single-threaded and allocation free.
  */
 final class JournalMerge {
     private final JournalHandler handler;
@@ -22,22 +25,22 @@ final class JournalMerge {
         this.delivered.set(startAfter);
     }
 
-    /** How far events were passed on. */
+    /** The point up to which events have been delivered. */
     FrameChain delivered() {
         return delivered;
     }
 
-    /** Time of the last frame passed on, 0 if none. */
+    /** Time of the last delivered frame; 0 if there is none. */
     long lastFrameTime() {
         return lastFrameTime;
     }
 
     /**
-     * Takes a feed's next frame.
+     * Processes a feed's next frame.
      *
-     * @param feed how far the feed has come; begins where this stands when the feed starts.
+     * @param feed the feed's progress, initialised from {@link #delivered} when the feed starts.
      * @param length in bytes.
-     * @throws JournalStopException if it is no frame, or does not follow, or the handler failed.
+     * @throws JournalStopException if the frame is malformed or breaks the chain, or if the handler throws.
      */
     void onFrame(
             final FrameChain feed,
@@ -60,20 +63,20 @@ final class JournalMerge {
                 deliver(feed);
             }
         } else if (endPosition > delivered.position()) {
-            requireMeeting(feed);
+            requireSameHistory(feed);
             feed.set(lastSequence, endPosition, frame.chainHashAfter());
             deliver(feed);
         } else {
             feed.set(lastSequence, endPosition, frame.chainHashAfter());
             if (endPosition == delivered.position()) {
-                requireMeeting(feed);
+                requireSameHistory(feed);
             }
         }
     }
 
     private void requireNext(final FrameChain feed, final long startPosition, final int length) {
         if (!feed.isPositionKnown()) {
-            // Found by a search: the first frame is where the chain begins.
+            // The position came from a search, so the chain starts with this frame.
             feed.set(frame.firstSequence() - 1, startPosition, frame.chainHash());
         }
         if (!feed.isNextFrameAt(startPosition, length)
@@ -87,7 +90,7 @@ final class JournalMerge {
         }
     }
 
-    private void requireMeeting(final FrameChain feed) {
+    private void requireSameHistory(final FrameChain feed) {
         if (!feed.isAt(delivered)) {
             throw new JournalStopException(
                     DIVERGED, "its history (" + feed + ") is not the one that was read before (" + delivered + ")");

@@ -3,8 +3,8 @@ package io.unidatum.exchange.client.journal;
 import io.unidatum.exchange.protocol.ChainHash;
 
 /**
- * How far somebody has read the journal: everything up to {@code sequence} is known and the next frame stands at
- * {@code position}. A point is always the end of a frame.
+ * A read position in the journal: all events up to {@code sequence} have been read, and the next frame starts at
+ * {@code position}. A known position is always a frame boundary.
  *
  * @param sequence of the last event known, 0 for none.
  * @param position in bytes at which the next frame begins, or {@link #UNKNOWN_POSITION}.
@@ -23,7 +23,7 @@ public record JournalPoint(long sequence, long position, long chainHash) {
         }
     }
 
-    /** A bare sequence, which may lie within a frame. The hash of what comes before it cannot be checked. */
+    /** Creates a point from a sequence alone, which may lie within a frame. Earlier history cannot be verified. */
     public static JournalPoint ofSequence(final long sequence) {
         return sequence == 0 ? START : new JournalPoint(sequence, UNKNOWN_POSITION, 0);
     }

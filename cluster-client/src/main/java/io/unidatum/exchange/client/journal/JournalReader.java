@@ -15,20 +15,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the event journal from a point on: replays it from a member's archive and goes on with what is recorded live.
- * When the member dies it goes on at another, with neither gap nor duplicate. Every frame's sequence and chained hash
- * are checked; what does not follow from what was read before stops the reader with a {@link JournalFault}. So does a
- * leader whose history lacks what was read: see {@link HistoryCheck}.
+ * Follows the event journal from a given point, replaying it from a member's archive and then tailing the live
+ * recording. If the member fails, the reader switches to another without gaps or duplicates. It verifies every frame's
+ * sequence and chained hash, and stops with a {@link JournalFault} on a mismatch. It also stops if the leader's history
+ * lacks events that were already read; see {@link HistoryCheck}.
  *
- * <p>An agent: step it by {@link #doWork()} from one thread or run it with an agent runner. {@link #status()} may be
- * called from any thread.
+ * <p>Call {@link #doWork()} from a single thread, or use an agent runner. {@link #status()} is thread safe.
  */
 public final class JournalReader implements Agent, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JournalReader.class);
     private static final long STATUS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long AERON_RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** The first pause between attempts to find a member to read from; it doubles up to the last. */
+    /** Initial back-off between connection attempts. It doubles up to {@link #MAX_RETRY_NS}. */
     private static final long MIN_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private static final long MAX_RETRY_NS = TimeUnit.SECONDS.toNanos(1);
@@ -47,7 +46,7 @@ public final class JournalReader implements Agent, AutoCloseable {
     private boolean isClosed;
     private volatile JournalReaderStatus status;
 
-    /** Makes a reader; nothing happens before the first step. */
+    /** Creates a reader. It does not connect until the first {@link #doWork()}. */
     public JournalReader(final JournalReaderContext ctx) {
         ctx.conclude();
         this.ctx = ctx;
@@ -67,10 +66,10 @@ public final class JournalReader implements Agent, AutoCloseable {
     }
 
     /**
-     * One step: passes on what has arrived, and looks after the feeds.
+     * Delivers the frames that have arrived and maintains the feeds.
      *
-     * @return work done; 0 for ever once there is a fault.
-     * @throws RuntimeException if the handler threw it; the reader has stopped.
+     * @return the work count; always 0 after a fault.
+     * @throws RuntimeException if the handler throws, which also stops the reader.
      */
     @Override
     public int doWork() {
@@ -81,7 +80,7 @@ public final class JournalReader implements Agent, AutoCloseable {
         int work = 0;
         if (isAeronReady(nowNs)) {
             work += aeron.conductorAgentInvoker().invoke();
-            // Whoever stands still for too long is given up by the driver, and learns of it in that very call.
+            // The call above closes the Aeron client if it has timed out after a long stall.
             for (int i = 0; i < feeds.length && fault == null && !aeron.isClosed(); i++) {
                 work += pollFeed(i, nowNs);
             }
@@ -104,12 +103,12 @@ public final class JournalReader implements Agent, AutoCloseable {
         close();
     }
 
-    /** How the reader stands, at most some ten milliseconds ago as long as it is being stepped. Any thread. */
+    /** Returns the reader's status, which {@link #doWork()} refreshes at least every 50 ms. Thread safe. */
     public JournalReaderStatus status() {
         return status;
     }
 
-    /** Lets go of the archives. Call from the thread that steps the reader, or after it has ended. */
+    /** Disconnects from the archives. Call from the reader's thread, or after that thread has ended. */
     @Override
     public void close() {
         if (!isClosed) {
@@ -206,7 +205,7 @@ public final class JournalReader implements Agent, AutoCloseable {
         return work;
     }
 
-    /** Two archives that send a long history at once take twice the time of everybody on the way. */
+    /** Only one feed catches up at a time, because replaying a long history twice would double the load. */
     private boolean isAnotherCatchingUp(final MemberFeed waiting) {
         for (final MemberFeed feed : feeds) {
             if (feed != null && feed != waiting && feed.isCatchingUp()) {

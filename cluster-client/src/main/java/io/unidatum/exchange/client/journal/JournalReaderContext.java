@@ -6,32 +6,32 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-/** What a {@link JournalReader} needs to know. Not thread safe; not to be changed afterwards. */
+/** Configuration for a {@link JournalReader}. Not thread safe; do not modify it after creating the reader. */
 public final class JournalReaderContext {
     /** The members whose archives may be read, in order of preference. */
     public List<MemberEndpoints> members;
 
-    /** The folder of the media driver to use. */
+    /** The directory of the media driver to use. */
     public String aeronDirectoryName;
 
-    /** The name or address of this machine that archives answer and replay to. */
+    /** The local host name or address to which archives send responses and replays. */
     public String replayHost = "127.0.0.1";
 
-    /** What is known already: reading starts with the next event. */
+    /** The point already processed. Reading starts with the next event. */
     public JournalPoint startAfter = JournalPoint.START;
 
     public JournalHandler handler;
 
-    /** How many members to read from at the same time, 1 or 2: with two, the death of a node delays nothing. */
+    /** Number of members to read from concurrently, 1 or 2. With two, a node failure causes no delay. */
     public int feeds = 1;
 
-    /** How many frames one step passes on from a feed at most. */
+    /** Maximum number of frames read from each feed per duty cycle. */
     public int fragmentLimit = 64;
 
-    /** How long connecting to a member's archive, or an answer from it, may take. */
+    /** Timeout for connecting to a member's archive, and for each of its responses. */
     public long connectTimeoutNs = TimeUnit.SECONDS.toNanos(3);
 
-    /** How long a member may be silent before it counts as dead; it is asked for its position meanwhile. */
+    /** Time without a response to position requests after which a member is considered dead. */
     public long silenceTimeoutNs = TimeUnit.SECONDS.toNanos(2);
 
     void conclude() {

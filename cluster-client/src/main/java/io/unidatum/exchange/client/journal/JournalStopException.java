@@ -1,6 +1,6 @@
 package io.unidatum.exchange.client.journal;
 
-/** Reading cannot go on. */
+/** Signals a fault that permanently stops a reader. */
 final class JournalStopException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

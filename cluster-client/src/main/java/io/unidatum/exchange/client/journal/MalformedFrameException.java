@@ -1,6 +1,6 @@
 package io.unidatum.exchange.client.journal;
 
-/** Bytes that are no journal frame. */
+/** Thrown when a journal frame or snapshot message is invalid. */
 final class MalformedFrameException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -16,13 +16,13 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
 /**
- * Reads the journal of one member: connects to its archive, finds the recording and the place to begin, replays from
- * there and follows. One attempt: once lost it stays lost, and {@link #problem()} says why. Single-threaded, never
- * blocks.
+ * Reads one member's journal: connects to its archive, locates the recording and start position, and follows a replay
+ * from there. A feed never reconnects; once it is lost, {@link #problem()} gives the reason. Single-threaded and
+ * non-blocking.
  */
 final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
     private static final long BEHIND_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(20);
-    private static final int ASKS_PER_SILENCE = 4;
+    private static final int PROBES_PER_TIMEOUT = 4;
     private static final long CATCH_UP_LENGTH = 1024 * 1024;
 
     private enum State {
@@ -60,7 +60,7 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
     private long replaySessionId = Aeron.NULL_VALUE;
     private int invalidPositions;
     private Image image;
-    private long lastAnswerNs;
+    private long lastResponseNs;
     private long lastPollNs;
     private long nowNs;
     private boolean isHeld;
@@ -95,7 +95,7 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
         return state == State.LOST;
     }
 
-    /** Whether it has a lot to read yet, or is about to find out. */
+    /** Whether the feed has a large backlog, or is connected but has not started its replay yet. */
     boolean isCatchingUp() {
         return switch (state) {
             case CONNECTING, BEHIND, LOST -> false;
@@ -104,30 +104,30 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
         };
     }
 
-    /** Keeps it from reading once it is connected, for as long as another one reads the same. */
-    void hold(final boolean isToWait) {
-        isHeld = isToWait;
+    /** Delays the start of reading after connecting, while another feed is catching up. */
+    void hold(final boolean shouldWait) {
+        isHeld = shouldWait;
     }
 
-    /** Whether it was lost because the recording begins behind the point to start from. */
+    /** Whether the feed was lost because the recording begins after the start point. */
     boolean isTrimmed() {
         return isTrimmed;
     }
 
-    /** Why it was lost, or what it waits for; empty if all is well. */
+    /** The reason that the feed is lost or waiting; empty while healthy. */
     String problem() {
         return problem;
     }
 
-    /** How far the member's recording went when it was last asked, NULL_VALUE if not known. */
+    /** The member's last reported recording position; NULL_VALUE if unknown. */
     long recordedPosition() {
         return recordedPosition;
     }
 
     /**
-     * One step.
+     * Runs one duty cycle.
      *
-     * @throws JournalStopException if the reader must not go on.
+     * @throws JournalStopException if the reader must stop.
      */
     int poll(final long now) {
         nowNs = now;
@@ -145,14 +145,14 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
             throw stop;
         }
         if (state != State.FOLLOWING && state != State.LOST && nowNs - deadlineNs > 0) {
-            lose(problem.isEmpty() ? "no answer from the archive at " + member.archiveControl() : problem);
+            lose(problem.isEmpty() ? "no response from the archive at " + member.archiveControl() : problem);
         }
         return work;
     }
 
     @Override
-    public void onRecording(final long answeredId, final RecordingDescriptorDecoder recording) {
-        if (state == State.LISTING && answeredId == correlationId) {
+    public void onRecording(final long requestId, final RecordingDescriptorDecoder recording) {
+        if (state == State.LISTING && requestId == correlationId) {
             recordingId = recording.recordingId();
             startPosition = recording.startPosition();
             layoutProblem = recording.initialTermId() == JournalLayout.INITIAL_TERM_ID
@@ -165,8 +165,8 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
 
     @Override
     public void onResponse(
-            final long answeredId, final long relevantId, final ControlResponseCode code, final String message) {
-        if (answeredId != correlationId) {
+            final long requestId, final long relevantId, final ControlResponseCode code, final String message) {
+        if (requestId != correlationId) {
             return;
         }
         correlationId = Aeron.NULL_VALUE;
@@ -175,7 +175,7 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
             case SIZING -> onRecordedPosition(code, relevantId, message);
             case REPLAY_REQUESTED -> onReplayResponse(code, relevantId, message);
             case FOLLOWING -> {
-                lastAnswerNs = nowNs;
+                lastResponseNs = nowNs;
                 if (code == ControlResponseCode.OK) {
                     recordedPosition = relevantId;
                 }
@@ -203,7 +203,8 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
                 if (session.isConnected() && isHeld) {
                     deadlineNs = nowNs + ctx.connectTimeoutNs;
                 } else if (session.isConnected()) {
-                    // Kept while this member catches up: the other feed moves on, and would stay ahead for ever.
+                    // Fix the start point now. A lagging member might never reach one that the other feed keeps
+                    // advancing.
                     begin.set(merge.delivered());
                     enter(State.LISTING);
                 }
@@ -250,7 +251,7 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
 
     private void onRecordedPosition(final ControlResponseCode code, final long position, final String message) {
         if (code != ControlResponseCode.OK) {
-            lose("its archive does not say how far the journal goes: " + code + " " + message);
+            lose("its archive did not return the recorded position: " + code + " " + message);
             return;
         }
         recordedPosition = position;
@@ -302,17 +303,17 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
             image = null;
             if (search == null) {
                 chain.set(begin);
-                lastAnswerNs = nowNs;
+                lastResponseNs = nowNs;
                 lastPollNs = nowNs;
             }
             enter(search == null ? State.FOLLOWING : State.PROBING);
         } else if (relevantId != ArchiveException.INVALID_POSITION) {
             lose("its archive refuses to replay: " + message);
         } else if (replayPosition == recordedPosition) {
-            // Nobody records at present, and there is nothing more to read.
+            // The recording is stopped, and there is nothing more to read.
             waitForMore();
         } else if (++invalidPositions == 1) {
-            // The recording may have been cut at either end since it was looked at.
+            // The recording may have been purged or truncated since it was listed.
             enter(State.LISTING);
         } else {
             stop = new JournalStopException(
@@ -367,21 +368,21 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
             lose("its replay has ended: the node stopped or cannot be reached");
             return 1;
         }
-        askRecordedPosition();
+        checkLiveness();
         return work;
     }
 
-    /** The answers show that the archive is alive, also when there is nothing to read. */
-    private void askRecordedPosition() {
-        final long intervalNs = ctx.silenceTimeoutNs / ASKS_PER_SILENCE;
+    /** Requests the recorded position periodically, as a liveness check that also works while the journal is idle. */
+    private void checkLiveness() {
+        final long intervalNs = ctx.silenceTimeoutNs / PROBES_PER_TIMEOUT;
         if (nowNs - lastPollNs > intervalNs) {
-            // Not polled for long: the silence was this side's.
-            lastAnswerNs = nowNs;
+            // This thread stalled, so do not count the elapsed time against the archive.
+            lastResponseNs = nowNs;
         }
         lastPollNs = nowNs;
-        if (nowNs - lastAnswerNs > ctx.silenceTimeoutNs) {
-            lose("its archive has been silent for too long");
-        } else if (correlationId == Aeron.NULL_VALUE && nowNs - lastAnswerNs > intervalNs) {
+        if (nowNs - lastResponseNs > ctx.silenceTimeoutNs) {
+            lose("its archive has stopped responding");
+        } else if (correlationId == Aeron.NULL_VALUE && nowNs - lastResponseNs > intervalNs) {
             correlationId = session.requestRecordedPosition(recordingId);
         }
     }
@@ -406,7 +407,7 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
         deadlineNs = nowNs + ctx.connectTimeoutNs;
     }
 
-    /** Gives this member up. */
+    /** Marks the feed as lost. */
     void lose(final String reason) {
         problem = reason;
         state = State.LOST;

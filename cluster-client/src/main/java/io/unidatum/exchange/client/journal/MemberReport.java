@@ -14,7 +14,7 @@ record MemberReport(
         long recordedPosition,
         boolean journalLive,
         long factsAgeMs) {
-    /** Well below the interval between two surveys, so that each survey sees newer facts than the one before. */
+    /** Maximum age of a usable report. It is well below the survey interval, so each survey sees a new sample. */
     private static final long MAX_AGE_MS = 500;
 
     /** Whether the member has recently been a leader or a follower in the given term. */
@@ -26,7 +26,7 @@ record MemberReport(
         return "LEADER".equals(role) && isActiveIn(term);
     }
 
-    /** Whether it has executed all that it knows to be committed, and is not waiting for its disk within a command. */
+    /** Whether the member has executed its committed log and recorded its journal, so is not blocked mid-command. */
     boolean isSettled() {
         return servicePosition >= commitPosition && recordedPosition >= journalPosition;
     }

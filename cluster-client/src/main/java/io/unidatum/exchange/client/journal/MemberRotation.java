@@ -4,8 +4,8 @@ import io.unidatum.exchange.protocol.MemberEndpoints;
 import java.util.List;
 
 /**
- * Chooses which member to read from next: one that no feed uses, among those the one whose last failure is longest ago,
- * so that a dead one does not cost time again and again. Single-threaded.
+ * Chooses the next member to read from. Among the members that no feed is using, it picks the one that failed least
+ * recently, so that a dead member is retried last. Single-threaded.
  */
 final class MemberRotation {
     private final List<MemberEndpoints> members;
@@ -44,7 +44,7 @@ final class MemberRotation {
         retryNs = minRetryNs;
     }
 
-    /** Notes a failure, and returns whether the member's problem is a different one than before. */
+    /** Records a failure, and returns whether the problem differs from the member's previous one. */
     boolean onLost(
             final MemberEndpoints member, final String problem, final boolean trimmed, final boolean wasFollowing) {
         final int index = members.indexOf(member);
@@ -71,7 +71,7 @@ final class MemberRotation {
         return true;
     }
 
-    /** What is wrong with each member, in words. */
+    /** Describes each member's latest problem. */
     String problems() {
         final StringBuilder text = new StringBuilder();
         for (int i = 0; i < problems.length; i++) {

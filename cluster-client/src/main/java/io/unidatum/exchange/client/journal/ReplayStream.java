@@ -5,7 +5,7 @@ import io.aeron.Image;
 import io.aeron.Subscription;
 import org.agrona.CloseHelper;
 
-/** Where replays arrive: a subscription on a port of its own, opened without blocking. Single-threaded. */
+/** A replay subscription on an ephemeral port, opened without blocking. Single-threaded. */
 final class ReplayStream implements AutoCloseable {
     static final int STREAM_ID = 2002;
 
@@ -33,7 +33,7 @@ final class ReplayStream implements AutoCloseable {
         return channel;
     }
 
-    /** The image of a replay; null until it is there. */
+    /** The image of a replay; null until it is available. */
     Image image(final long replaySessionId) {
         return subscription.imageBySessionId((int) replaySessionId);
     }

@@ -19,9 +19,8 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
- * One member's archive as a source of service snapshots. Connects without blocking, then waits for each answer in
- * place. The recordings of the service's snapshot stream hold Aeron's own messages first; only the exchange's are
- * passed on.
+ * Reads service snapshots from one member's archive. Connecting is non-blocking, but each later request blocks for its
+ * response. A snapshot recording starts with Aeron's own messages, which are skipped.
  */
 final class SnapshotArchive implements ArchiveSession.Listener, AutoCloseable {
     private static final int FRAGMENT_LIMIT = 256;
@@ -38,11 +37,11 @@ final class SnapshotArchive implements ArchiveSession.Listener, AutoCloseable {
     private final ArchiveSession session;
     private final ReplayStream stream;
     private long correlationId = Aeron.NULL_VALUE;
-    private boolean isAnswered;
-    private ControlResponseCode answerCode;
-    private long answerId;
-    private String answerMessage;
-    private RuntimeException damage;
+    private boolean hasResponse;
+    private ControlResponseCode responseCode;
+    private long responseId;
+    private String responseMessage;
+    private RuntimeException failure;
 
     SnapshotArchive(final StateImageContext ctx, final MemberEndpoints member, final Aeron aeron) {
         this.ctx = ctx;
@@ -67,45 +66,45 @@ final class SnapshotArchive implements ArchiveSession.Listener, AutoCloseable {
     /** The complete snapshots, newest first. */
     Deque<Recording> recordings() {
         recordings.clear();
-        await("to list its snapshots", () -> ask(session.requestRecordings(snapshotStreamId())));
-        await("to list its snapshots", () -> isAnswered);
+        await("the snapshot list", () -> trackRequest(session.requestRecordings(snapshotStreamId())));
+        await("the snapshot list", () -> hasResponse);
         return recordings;
     }
 
     /**
      * Reads a recording.
      *
-     * @param isHeaderEnough true to stop behind the snapshot's header.
-     * @return null, or what is wrong with the recording.
+     * @param headerOnly true to stop after the snapshot's header.
+     * @return null on success, or a description of the problem.
      */
-    String read(final Recording recording, final SnapshotReader reader, final boolean isHeaderEnough) {
-        await("a port to replay to", () -> stream.channel() != null);
+    String read(final Recording recording, final SnapshotReader reader, final boolean headerOnly) {
+        await("a replay port", () -> stream.channel() != null);
         final long length = recording.stopPosition() - recording.startPosition();
         await(
-                "to ask for a replay",
-                () -> ask(session.requestReplay(
+                "the replay request to be sent",
+                () -> trackRequest(session.requestReplay(
                         recording.recordingId(),
                         recording.startPosition(),
                         length,
                         stream.channel(),
                         ReplayStream.STREAM_ID)));
-        await("to replay a snapshot", () -> isAnswered);
-        if (answerCode != ControlResponseCode.OK) {
-            return "its archive refuses to replay: " + answerMessage;
+        await("the replay response", () -> hasResponse);
+        if (responseCode != ControlResponseCode.OK) {
+            return "its archive refuses to replay: " + responseMessage;
         }
-        final long replaySessionId = answerId;
+        final long replaySessionId = responseId;
         await("a replay to arrive", () -> stream.image(replaySessionId) != null);
         try {
-            return read(stream.image(replaySessionId), recording.stopPosition(), reader, isHeaderEnough);
+            return read(stream.image(replaySessionId), recording.stopPosition(), reader, headerOnly);
         } finally {
             session.stopReplay(replaySessionId);
         }
     }
 
     @Override
-    public void onRecording(final long answeredId, final RecordingDescriptorDecoder recording) {
+    public void onRecording(final long requestId, final RecordingDescriptorDecoder recording) {
         final long stopPosition = recording.stopPosition();
-        if (answeredId == correlationId
+        if (requestId == correlationId
                 && stopPosition != AeronArchive.NULL_POSITION
                 && stopPosition > recording.startPosition()) {
             recordings.addFirst(new Recording(recording.recordingId(), recording.startPosition(), stopPosition));
@@ -114,12 +113,12 @@ final class SnapshotArchive implements ArchiveSession.Listener, AutoCloseable {
 
     @Override
     public void onResponse(
-            final long answeredId, final long relevantId, final ControlResponseCode code, final String message) {
-        if (answeredId == correlationId) {
-            isAnswered = true;
-            answerCode = code;
-            answerId = relevantId;
-            answerMessage = message;
+            final long requestId, final long relevantId, final ControlResponseCode code, final String message) {
+        if (requestId == correlationId) {
+            hasResponse = true;
+            responseCode = code;
+            responseId = relevantId;
+            responseMessage = message;
         }
     }
 
@@ -133,19 +132,19 @@ final class SnapshotArchive implements ArchiveSession.Listener, AutoCloseable {
     }
 
     private String read(
-            final Image image, final long stopPosition, final SnapshotReader reader, final boolean isHeaderEnough) {
-        damage = null;
+            final Image image, final long stopPosition, final SnapshotReader reader, final boolean headerOnly) {
+        failure = null;
         final FragmentAssembler assembler = new FragmentAssembler((buffer, offset, length, fragmentHeader) -> {
-            if (damage == null && isOfExchange(buffer, offset, length)) {
+            if (failure == null && isExchangeMessage(buffer, offset, length)) {
                 try {
                     reader.onMessage(buffer, offset, length);
                 } catch (final RuntimeException ex) {
-                    damage = ex;
+                    failure = ex;
                 }
             }
         });
         long stuckAtNs = System.nanoTime() + ctx.timeoutNs;
-        while (!isRead(reader, isHeaderEnough)) {
+        while (!isRead(reader, headerOnly)) {
             final boolean isOver = image.position() >= stopPosition || image.isClosed();
             aeron.conductorAgentInvoker().invoke();
             session.poll();
@@ -154,25 +153,25 @@ final class SnapshotArchive implements ArchiveSession.Listener, AutoCloseable {
             } else if (isOver) {
                 break;
             } else if (System.nanoTime() - stuckAtNs > 0) {
-                throw tooLong("to continue a snapshot's replay");
+                throw timedOut("more snapshot data");
             } else {
                 idle.idle();
             }
         }
-        if (damage instanceof MalformedFrameException) {
-            return damage.getMessage();
+        if (failure instanceof MalformedFrameException) {
+            return failure.getMessage();
         }
-        if (damage != null) {
-            throw new JournalStopException(JournalFault.Kind.HANDLER, "the handler failed: " + damage, damage);
+        if (failure != null) {
+            throw new JournalStopException(JournalFault.Kind.HANDLER, "the handler failed: " + failure, failure);
         }
-        return isRead(reader, isHeaderEnough) ? null : "the snapshot has no end";
+        return isRead(reader, headerOnly) ? null : "the snapshot has no end";
     }
 
-    private boolean isRead(final SnapshotReader reader, final boolean isHeaderEnough) {
-        return damage != null || reader.isComplete() || isHeaderEnough && reader.point() != null;
+    private boolean isRead(final SnapshotReader reader, final boolean headerOnly) {
+        return failure != null || reader.isComplete() || headerOnly && reader.point() != null;
     }
 
-    private boolean isOfExchange(final DirectBuffer buffer, final int offset, final int length) {
+    private boolean isExchangeMessage(final DirectBuffer buffer, final int offset, final int length) {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH) {
             return false;
         }
@@ -180,9 +179,9 @@ final class SnapshotArchive implements ArchiveSession.Listener, AutoCloseable {
         return header.schemaId() == SnapshotHeaderDecoder.SCHEMA_ID;
     }
 
-    private boolean ask(final long newCorrelationId) {
+    private boolean trackRequest(final long newCorrelationId) {
         correlationId = newCorrelationId;
-        isAnswered = false;
+        hasResponse = false;
         return newCorrelationId != Aeron.NULL_VALUE;
     }
 
@@ -192,14 +191,14 @@ final class SnapshotArchive implements ArchiveSession.Listener, AutoCloseable {
             aeron.conductorAgentInvoker().invoke();
             session.poll();
             if (System.nanoTime() - deadlineNs > 0) {
-                throw tooLong(what);
+                throw timedOut(what);
             }
             idle.idle();
         }
     }
 
-    private IllegalStateException tooLong(final String what) {
+    private IllegalStateException timedOut(final String what) {
         return new IllegalStateException(
-                "member " + member.memberId() + " took too long " + what + " at " + member.archiveControl());
+                "member " + member.memberId() + " timed out waiting for " + what + " at " + member.archiveControl());
     }
 }

@@ -8,7 +8,7 @@ import io.unidatum.exchange.sbe.snapshot.SnapshotEndDecoder;
 import io.unidatum.exchange.sbe.snapshot.SnapshotHeaderDecoder;
 import org.agrona.DirectBuffer;
 
-/** Checks the messages of one snapshot as they come and passes them on. Knows nothing of Aeron; single use. */
+/** Validates the messages of one snapshot and forwards them to a handler. Independent of Aeron; not reusable. */
 final class SnapshotReader {
     private final SnapshotMessageHandler handler;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -24,20 +24,20 @@ final class SnapshotReader {
         this.handler = handler;
     }
 
-    /** The point at which the journal continues after the snapshot; null until the snapshot's header has come. */
+    /** The point at which the journal continues after the snapshot; null until the snapshot's header is read. */
     JournalPoint point() {
         return point;
     }
 
-    /** Whether the end has come and the count and the checksum are right. */
+    /** Whether the end marker has been read and its message count and checksum match. */
     boolean isComplete() {
         return isComplete;
     }
 
     /**
-     * Takes the next message.
+     * Processes the next message.
      *
-     * @throws MalformedFrameException if the snapshot is damaged, or of a version that this build does not know.
+     * @throws MalformedFrameException if the snapshot is damaged, or of a version that this build does not support.
      */
     void onMessage(final DirectBuffer buffer, final int offset, final int length) {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH) {

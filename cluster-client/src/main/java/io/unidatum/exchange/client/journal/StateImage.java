@@ -17,14 +17,14 @@ import org.slf4j.LoggerFactory;
 /** Finds and reads the newest complete snapshot of the exchange's state in the members' archives. */
 public final class StateImage {
     private static final Logger LOG = LoggerFactory.getLogger(StateImage.class);
-    private static final SnapshotMessageHandler NOBODY = (templateId, buffer, offset, blockLength, version) -> {};
+    private static final SnapshotMessageHandler NO_OP_HANDLER = (templateId, buffer, offset, blockLength, version) -> {};
 
-    /** How much longer the other members are waited for once one has answered. */
-    private static final long LATECOMERS_NS = TimeUnit.SECONDS.toNanos(1);
+    /** Time to wait for the other members after the first one has connected. */
+    private static final long CONNECT_GRACE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private StateImage() {}
 
-    /** A member's archive with the snapshots in it that have not been looked at, the newest of the rest looked into. */
+    /** A member's archive, its remaining candidate snapshots, and the sequence of the newest candidate. */
     private static final class Source {
         private final SnapshotArchive archive;
         private final Deque<SnapshotArchive.Recording> recordings;
@@ -39,7 +39,7 @@ public final class StateImage {
         void findNewest() {
             newestSequence = -1;
             while (!recordings.isEmpty()) {
-                final SnapshotReader reader = new SnapshotReader(NOBODY);
+                final SnapshotReader reader = new SnapshotReader(NO_OP_HANDLER);
                 final String damage = archive.read(recordings.peekFirst(), reader, true);
                 if (damage == null) {
                     newestSequence = reader.point().sequence();
@@ -60,13 +60,13 @@ public final class StateImage {
     }
 
     /**
-     * Loads the newest snapshot that any reachable member has. It is read twice: its order, count and checksum are
-     * checked before the handler sees any of it; a damaged one is passed over for the next. Blocks the caller.
+     * Loads the newest snapshot from any reachable member, blocking the caller. The snapshot is read twice so that its
+     * message order, count and checksum are verified before the handler sees it. Corrupt snapshots are skipped.
      *
-     * @return where the journal goes on behind the image; empty if there is no complete snapshot: then the handler was
-     *     not called; begin at {@link JournalPoint#START}.
-     * @throws IllegalStateException if no member's archive could be asked, or the last one failed halfway.
-     * @throws RuntimeException if the handler threw it.
+     * @return the point at which the journal continues after the image. If there is no complete snapshot, the result is
+     *     empty, the handler was not called, and reading should begin at {@link JournalPoint#START}.
+     * @throws IllegalStateException if no archive is reachable, or the last one fails during the load.
+     * @throws RuntimeException if the handler throws.
      */
     public static Optional<JournalPoint> load(final StateImageContext ctx, final SnapshotMessageHandler handler) {
         ctx.conclude();
@@ -116,7 +116,7 @@ public final class StateImage {
                 return Optional.empty();
             }
             try {
-                String damage = newest.archive.read(newest.recordings.peekFirst(), new SnapshotReader(NOBODY), false);
+                String damage = newest.archive.read(newest.recordings.peekFirst(), new SnapshotReader(NO_OP_HANDLER), false);
                 final SnapshotReader reader = new SnapshotReader(handler);
                 if (damage == null) {
                     damage = newest.archive.read(newest.recordings.peekFirst(), reader, false);
@@ -164,7 +164,7 @@ public final class StateImage {
                     if (archive.isConnected()) {
                         waiting.remove(i);
                         connected.add(archive);
-                        deadlineNs = Math.min(deadlineNs, System.nanoTime() + LATECOMERS_NS);
+                        deadlineNs = Math.min(deadlineNs, System.nanoTime() + CONNECT_GRACE_NS);
                     }
                 } catch (final RuntimeException ex) {
                     waiting.remove(i);

@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-/** Where {@link StateImage} looks for snapshots. Not thread safe. */
+/** Configuration for loading a {@link StateImage}. Not thread safe. */
 public final class StateImageContext {
     /** The members whose archives may be read. */
     public List<MemberEndpoints> members;
 
-    /** The folder of the media driver to use. */
+    /** The directory of the media driver to use. */
     public String aeronDirectoryName;
 
-    /** The name or address of this machine that archives answer and replay to. */
+    /** The local host name or address to which archives send responses and replays. */
     public String replayHost = "127.0.0.1";
 
-    /** How long a member may take to answer, and how long a replay may stand still, until the next is tried. */
+    /** Timeout for a response or a stalled replay, after which the next member is tried. */
     public long timeoutNs = TimeUnit.SECONDS.toNanos(5);
 
     void conclude() {

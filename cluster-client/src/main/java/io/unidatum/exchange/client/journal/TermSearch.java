@@ -3,9 +3,8 @@ package io.unidatum.exchange.client.journal;
 import io.unidatum.exchange.protocol.JournalLayout;
 
 /**
- * Finds from where to read to come to a sequence, when its position is not known. Every term begins with a frame, so
- * the recording's start and each term's start are places to look at; a binary search over them needs few looks. Single
- * use.
+ * Finds a replay position for a sequence whose position is unknown. The start of the recording and of every term is a
+ * frame boundary, so a binary search over these positions finds the right term in a few probes. Not reusable.
  */
 final class TermSearch {
     private final long startPosition;
@@ -25,12 +24,12 @@ final class TermSearch {
                 : (int) ((recordedPosition - 1 - firstTermStart) / JournalLayout.TERM_LENGTH) + 1;
     }
 
-    /** The position to look at next, where a frame begins; the first one is the recording's start. */
+    /** The frame position to probe next, initially the start of the recording. */
     long probePosition() {
         return positionOf(probe);
     }
 
-    /** Says what stands at {@link #probePosition()}. */
+    /** Narrows the search with the first sequence of the frame at {@link #probePosition()}. */
     void onFirstSequence(final long firstSequence) {
         isStartKnown = true;
         if (firstSequence <= wantedSequence) {
@@ -41,12 +40,12 @@ final class TermSearch {
         probe = (low + high + 1) >>> 1;
     }
 
-    /** Whether the recording begins after the wanted sequence, and so does not contain it, or no longer does. */
+    /** Whether the recording begins after the wanted sequence. */
     boolean isTooLate() {
         return high < 0;
     }
 
-    /** Whether there is nothing left to look at, so that {@link #probePosition()} is where to read from. */
+    /** Whether the search is complete, in which case {@link #probePosition()} is the result. */
     boolean isDone() {
         return isStartKnown && low >= high;
     }

@@ -12,7 +12,7 @@ import io.unidatum.exchange.sbe.event.SpendingChangedDecoder;
 import io.unidatum.exchange.sbe.event.SpendingLimitChangedDecoder;
 import io.unidatum.exchange.sbe.event.SubAccountChangedDecoder;
 
-/** What happens to accounts without an order or funds: status, limits, keys, connections, dead-man timers. */
+/** Applies account events to the view: status, limits, API keys, connections and dead-man timers. */
 final class AccountEvents {
     private final ViewChanges changes;
 

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** An account with its balances, orders and fills. Changes with the journal; read it on the view's thread. */
+/** An account with its balances, orders and fills. Mutable; read it only on the view's thread. */
 public final class AccountView {
     private static final int MAX_ENDED_WITHDRAWALS = 100;
 
@@ -62,7 +62,7 @@ public final class AccountView {
         return accountSequence;
     }
 
-    /** The status, which says whether the account may trade. */
+    /** The status, which determines whether the account may trade. */
     public AccountStatus status() {
         return status;
     }
@@ -72,7 +72,7 @@ public final class AccountView {
         return status == AccountStatus.ACTIVE && master.status == AccountStatus.ACTIVE;
     }
 
-    /** The tier that an operator gave the firm. */
+    /** The fee tier that an operator assigned to the firm. */
     public int feeTier() {
         return master.feeTier;
     }
@@ -82,7 +82,7 @@ public final class AccountView {
         return master.earnedTier;
     }
 
-    /** What the firm traded in the 30 days before a {@linkplain TradingVolume#day day}, in the volume asset. */
+    /** The firm's volume in the 30 days before a {@linkplain TradingVolume#day day}, in the volume asset. */
     public long volumeBefore(final long day) {
         return master.volume == null ? 0 : master.volume.before(day);
     }
@@ -116,22 +116,22 @@ public final class AccountView {
         return master.withSubAccounts();
     }
 
-    /** The market-maker protections that are on, by instrument id; unmodifiable. */
+    /** The enabled market-maker protections, by instrument id; unmodifiable. */
     public Map<Integer, ProtectionView> protections() {
         return Collections.unmodifiableMap(protections);
     }
 
-    /** The most orders that the account may have open; 0 if the exchange's own limit applies. */
+    /** Maximum number of open orders; 0 if the exchange-wide limit applies. */
     public long maxOpenOrders() {
         return maxOpenOrders;
     }
 
-    /** The most orders that the account may place and amend in a second; 0 for no limit. */
+    /** Maximum number of new orders and amendments per second; 0 for no limit. */
     public long maxOrdersPerSecond() {
         return maxOrdersPerSecond;
     }
 
-    /** Its balance of an asset; null if it never had any. */
+    /** Returns the balance of an asset, or null if the account never held it. */
     public BalanceView balance(final int assetId) {
         return balances.get(assetId);
     }
@@ -146,22 +146,22 @@ public final class AccountView {
         return Collections.unmodifiableCollection(positions.values());
     }
 
-    /** Its position in an instrument; null if it never traded there. */
+    /** Returns the position in an instrument, or null if the account never traded it. */
     public PositionView position(final int instrumentId) {
         return positions.get(instrumentId);
     }
 
-    /** The risk limits that apply wherever the account has none of its own for an instrument. */
+    /** The account's default risk limits, which apply to instruments without an override. */
     public LimitsView limits() {
         return accountLimits;
     }
 
-    /** The account's own limits for single instruments, by instrument id; unmodifiable. */
+    /** The per-instrument limit overrides, by instrument id; unmodifiable. */
     public Map<Integer, LimitsView> instrumentLimits() {
         return Collections.unmodifiableMap(limits);
     }
 
-    /** The limits that hold for it in an instrument: those for the instrument, or else the account's. */
+    /** Returns the effective limits for an instrument: its override, or else the account's defaults. */
     public LimitsView limits(final int instrumentId) {
         return limits.getOrDefault(instrumentId, accountLimits);
     }
@@ -171,7 +171,7 @@ public final class AccountView {
         return Collections.unmodifiableCollection(connections.values());
     }
 
-    /** How long the dead-man timer runs, in ns; 0 if it is off. */
+    /** The dead-man timeout in ns; 0 if the timer is off. */
     public long deadManTimeout() {
         return deadManTimeout;
     }
@@ -197,15 +197,14 @@ public final class AccountView {
     }
 
     /**
-     * Closed orders that the view does not have: those from before its state image, and those that had to give way.
-     *
-     * @return highest id that one of them can have; 0 if the view has all orders of this account.
+     * Returns an upper bound on the ids of closed orders that the view lacks, because they predate its state image or
+     * were evicted. Returns 0 if the view has all of the account's orders.
      */
     public long forgottenOrderId() {
         return forgottenOrderId;
     }
 
-    /** The global sequence of an event: whoever has it and all before it has everything that the view has forgotten. */
+    /** An upper bound on the global sequence of any event of the closed orders that the view lacks. */
     public long forgottenSequence() {
         return forgottenSequence;
     }
@@ -228,7 +227,7 @@ public final class AccountView {
         return Collections.unmodifiableCollection(openWithdrawals.values());
     }
 
-    /** One of its withdrawals, open or among the last that ended; null if it is not known, or no longer. */
+    /** Returns an open or recently ended withdrawal, or null if it is unknown or was evicted. */
     public WithdrawalView withdrawal(final long withdrawalId) {
         final WithdrawalView open = openWithdrawals.get(withdrawalId);
         return open != null
@@ -334,7 +333,7 @@ public final class AccountView {
         }
     }
 
-    /** Moves an order to the closed ones. Returns the order that had to make room for it, or null if none had to. */
+    /** Moves an order to the closed list. Returns the order evicted to make room, or null if there is none. */
     OrderView close(final OrderView order, final int maxClosedOrders) {
         openOrders.remove(order.orderId());
         closedOrders.addFirst(order);

@@ -14,7 +14,7 @@ import io.unidatum.exchange.sbe.event.MarketFeesChangedDecoder;
 import io.unidatum.exchange.sbe.event.PrincipalChangedDecoder;
 import io.unidatum.exchange.sbe.event.VolumeTierChangedDecoder;
 
-/** What operators change: assets, instruments, their status and rules, fee tiers, principals. */
+/** Applies administrative events to the view: assets, instruments, fee tiers and principals. */
 final class AdministrationEvents {
     private final ViewChanges changes;
     private final ViewState state;

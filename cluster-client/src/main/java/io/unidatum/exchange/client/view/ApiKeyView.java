@@ -3,11 +3,11 @@ package io.unidatum.exchange.client.view;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An API key of an account. Its secret is not here.
+ * An account's API key, without its secret.
  *
- * @param generation of its secret.
- * @param expireTime from which on it is not accepted, ns since the epoch; 0: never.
- * @param networks that it is accepted from, separated by commas; empty: all.
+ * @param generation the version of the secret.
+ * @param expireTime the expiry time in ns since the epoch; 0 if the key never expires.
+ * @param networks the allowed source networks, comma-separated; empty allows all.
  */
 public record ApiKeyView(
         long apiKeyId,
@@ -19,7 +19,7 @@ public record ApiKeyView(
         boolean enabled,
         long expireTime,
         String networks) {
-    /** A key without an end that is accepted from everywhere. */
+    /** Creates a key with no expiry time or network restriction. */
     public ApiKeyView(
             final long apiKeyId,
             final long account,
@@ -31,7 +31,7 @@ public record ApiKeyView(
         this(apiKeyId, account, generation, mayRead, mayTrade, mayWithdraw, enabled, 0, "");
     }
 
-    /** Whether it is switched on and has not expired at a time, in ms since the epoch. */
+    /** Whether the key is enabled and unexpired at the given time, in ms since the epoch. */
     public boolean isValidAt(final long timeMs) {
         return enabled && (expireTime == 0 || timeMs < TimeUnit.NANOSECONDS.toMillis(expireTime));
     }

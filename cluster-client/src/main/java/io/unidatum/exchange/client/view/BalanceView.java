@@ -1,6 +1,6 @@
 package io.unidatum.exchange.client.view;
 
-/** What an account has of an asset. Changes with the journal; read it on the view's thread. */
+/** An account's balance of one asset. Mutable; read it only on the view's thread. */
 public final class BalanceView {
     private final long account;
     private final int assetId;
@@ -21,12 +21,12 @@ public final class BalanceView {
         return assetId;
     }
 
-    /** What the account may use, in units of 10<sup>-8</sup>. */
+    /** The available amount, in units of 10<sup>-8</sup>. */
     public long available() {
         return available;
     }
 
-    /** What the account's open orders and withdrawals hold, in units of 10<sup>-8</sup>. */
+    /** The amount held for open orders and withdrawals, in units of 10<sup>-8</sup>. */
     public long held() {
         return held;
     }

@@ -3,10 +3,10 @@ package io.unidatum.exchange.client.view;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 
 /**
- * A logical connection whose orders are cancelled when it is gone.
+ * A logical connection, whose orders are cancelled when it ends.
  *
- * @param deadline cluster time of the cancel, ns; 0 unless it is lost.
- * @param sequence global sequence of the event that changed it last; the image's if it came with one.
+ * @param deadline the cluster time in ns at which the orders are cancelled; 0 unless the connection is lost.
+ * @param sequence the global sequence of its last change, or of the state image that it was loaded from.
  */
 public record ConnectionView(
         long account,

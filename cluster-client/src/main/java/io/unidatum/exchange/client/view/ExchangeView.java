@@ -10,11 +10,11 @@ import java.util.Map;
 import org.agrona.DirectBuffer;
 
 /**
- * The exchange as a reader of the journal knows it: assets, instruments, accounts, keys, balances, open orders, and a
- * bounded history of closed orders and fills. Fill it from a state image, then from the journal behind it.
+ * A read model of the exchange: assets, instruments, accounts, keys, balances, open orders, and a bounded history of
+ * closed orders and fills. Load it from a state image, then apply the journal from that point.
  *
- * <p>Not thread safe, and neither is what it gives out: use it on the thread that steps the journal reader, or hold one
- * lock around the reader's steps and every use of the view.
+ * <p>Neither the view nor the objects it returns are thread safe. Use them on the journal reader's thread, or guard
+ * both the reader's duty cycle and every access with the same lock.
  */
 public final class ExchangeView implements JournalHandler, SnapshotMessageHandler {
     private final ViewState state;
@@ -22,19 +22,17 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
     private final ViewEvents events;
     private boolean betweenCommands = true;
 
-    /**
-     * Makes an empty view with the default limits: 1,000 closed orders and 1,000 fills an account, 200 fills an order.
-     */
+    /** Creates an empty view that retains 1,000 closed orders and 1,000 fills per account, and 200 fills per order. */
     public ExchangeView() {
         this(1_000, 1_000, 200);
     }
 
     /**
-     * Makes an empty view.
+     * Creates an empty view.
      *
-     * @param maxClosedOrders kept of each account.
-     * @param maxFills kept of each account.
-     * @param maxFillsPerOrder kept of each order; totals are right beyond it.
+     * @param maxClosedOrders closed orders retained per account.
+     * @param maxFills fills retained per account.
+     * @param maxFillsPerOrder fills retained per order; the order's totals still include every fill.
      */
     public ExchangeView(final int maxClosedOrders, final int maxFills, final int maxFillsPerOrder) {
         state = new ViewState(maxClosedOrders, maxFills, maxFillsPerOrder);
@@ -42,7 +40,7 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
         events = new ViewEvents(state);
     }
 
-    /** Sets who is told of changes. Several listeners are composed by the caller. */
+    /** Sets the change listener. To notify several listeners, compose them into one. */
     public ExchangeView listener(final ExchangeViewListener newListener) {
         events.listener(newListener);
         return this;
@@ -90,24 +88,24 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
     }
 
     /**
-     * Whether all that the last command did is in the view. The events of a large one fill several frames, and what
-     * stands between two of them never was the state of the exchange.
+     * Whether all events of the last command have been applied. A large command spans several frames, and the view is
+     * not consistent between them.
      */
     public boolean isBetweenCommands() {
         return betweenCommands;
     }
 
-    /** The global sequence of the event that the listener is being told of; between events, that of the last one. */
+    /** The global sequence of the event being applied, or of the last event when called between events. */
     public long eventSequence() {
         return events.sequence();
     }
 
-    /** The template id, in the schema of events, of the event that {@link #eventSequence()} belongs to. */
+    /** The SBE template id of the event identified by {@link #eventSequence()}. */
     public int eventTemplateId() {
         return events.templateId();
     }
 
-    /** The cluster time, in ns, of the command whose event the view took in last. */
+    /** The cluster time of the last applied event, in ns. */
     public long time() {
         return state.time;
     }
@@ -117,7 +115,7 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
         return state.encodingVersion;
     }
 
-    /** Whether the genesis command has been given. */
+    /** Whether the genesis command has been executed. */
     public boolean isInitialised() {
         return state.isInitialised;
     }
@@ -127,12 +125,12 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
         return state.clusterName;
     }
 
-    /** Null if there is no such asset. */
+    /** Returns the asset with this id, or null if there is none. */
     public AssetView asset(final int assetId) {
         return state.assets.get(assetId);
     }
 
-    /** By a name such as {@code DEC}; null if there is no such asset. */
+    /** Looks up an asset by name, such as {@code DEC}. Returns null if there is none. */
     public AssetView asset(final String name) {
         return state.assetsByName.get(name);
     }
@@ -142,17 +140,17 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
         return Collections.unmodifiableCollection(state.assets.values());
     }
 
-    /** Null if nothing was ever set: there are no withdrawals of the asset then. */
+    /** Returns an asset's withdrawal rules, or null if none were set, in which case withdrawals are disabled. */
     public WithdrawalRulesView withdrawalRules(final int assetId) {
         return state.withdrawalRules.get(assetId);
     }
 
-    /** Null if there is no such instrument. */
+    /** Returns the instrument with this id, or null if there is none. */
     public InstrumentView instrument(final int instrumentId) {
         return state.instruments.get(instrumentId);
     }
 
-    /** By a symbol such as {@code DEC/USD}; null if there is no such instrument. */
+    /** Looks up an instrument by symbol, such as {@code DEC/USD}. Returns null if there is none. */
     public InstrumentView instrument(final String symbol) {
         return state.instrumentsBySymbol.get(symbol);
     }
@@ -162,7 +160,7 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
         return Collections.unmodifiableCollection(state.instruments.values());
     }
 
-    /** Null if there is no such account. */
+    /** Returns the account with this id, or null if there is none. */
     public AccountView account(final long account) {
         return state.account(account);
     }
@@ -172,7 +170,7 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
         return Collections.unmodifiableCollection(state.sortedAccounts.values());
     }
 
-    /** Null if there is no such key. */
+    /** Returns the API key with this id, or null if there is none. */
     public ApiKeyView apiKey(final long apiKeyId) {
         return state.apiKeys.get(apiKeyId);
     }
@@ -188,7 +186,7 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
         return limits == null ? List.of() : List.copyOf(limits.values());
     }
 
-    /** Null if there is no such tier. */
+    /** Returns the fee tier with this number, or null if there is none. */
     public FeeTierView feeTier(final int feeTier) {
         return state.feeTiers.get(feeTier);
     }
@@ -198,12 +196,12 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
         return Collections.unmodifiableCollection(state.feeTiers.values());
     }
 
-    /** All rates, and the volumes that earn tiers; not to be changed by the caller. */
+    /** The fee rates and volume thresholds. The caller must not modify them. */
     public FeeSchedule fees() {
         return state.fees;
     }
 
-    /** What an account's new orders pay in an instrument; with id 0, wherever a market has no rates of its own. */
+    /** Returns the fee rates for an account's new orders in an instrument. Instrument id 0 gives the default rates. */
     public FeeSchedule.Rates rates(final AccountView account, final int instrumentId) {
         return state.fees.exists(account.feeTier())
                 ? new FeeSchedule.Rates(
@@ -212,7 +210,7 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
                 : new FeeSchedule.Rates(0, 0);
     }
 
-    /** By its public key in 64 lower-case hex digits; null if the key never had a role. */
+    /** Looks up a principal by public key (64 lower-case hex digits). Returns null if the key never had a role. */
     public PrincipalView principal(final String publicKeyHex) {
         return state.principals.get(publicKeyHex);
     }
@@ -222,14 +220,14 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
         return Collections.unmodifiableCollection(state.principals.values());
     }
 
-    /** An order, open or among the closed ones that are kept; null if it is not known, or no longer. */
+    /** Returns an open or recently closed order, or null if it is unknown or was evicted. */
     public OrderView order(final long orderId) {
         return state.orders.get(orderId);
     }
 
     /**
-     * Adds to an order what the state image that it came with does not tell. Does nothing if the order is not known any
-     * more, or has been told of before.
+     * Backfills the history of an order that was loaded from a state image. Has no effect if the order was evicted or
+     * has already been backfilled.
      */
     public void restore(final OrderPast past) {
         final OrderView order = state.orders.get(past.orderId());
@@ -238,7 +236,7 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
         }
     }
 
-    /** The open order with a client's id, else the one that closed last among those kept; null if there is none. */
+    /** Returns the account's newest retained order with this client order id, open or closed; null if there is none. */
     public OrderView order(final long account, final String clientOrderId) {
         final AccountView owner = state.account(account);
         return owner == null ? null : owner.orderByClientId(clientOrderId);

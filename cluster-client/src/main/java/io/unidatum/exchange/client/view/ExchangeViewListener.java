@@ -1,8 +1,8 @@
 package io.unidatum.exchange.client.view;
 
 /**
- * Is told of what the journal changed, on the view's thread, after the view has changed. Not called for what comes with
- * a state image. Must not call the view's reader.
+ * Receives each change after it has been applied to the view, on the view's thread. It is not called while a state
+ * image loads. Implementations must not call the view's journal reader.
  */
 public interface ExchangeViewListener {
     /** An order was accepted, triggered, filled, amended, reduced or closed. */
@@ -12,34 +12,34 @@ public interface ExchangeViewListener {
     default void onFill(final OrderView order, final FillView fill) {}
 
     /**
-     * The exchange took open quantity off an order that stays open; {@link #onOrder} follows.
+     * The exchange reduced an order that stays open; {@link #onOrder} follows.
      *
-     * @param quantity that was taken off, in units of 10<sup>-8</sup> base.
+     * @param quantity the reduction, in units of 10<sup>-8</sup> base.
      */
     default void onReduced(final OrderView order, final long quantity) {}
 
-    /** A balance changed. The fee account's too. */
+    /** A balance changed. This is also called for the fee account. */
     default void onBalance(final BalanceView balance) {}
 
-    /** A deposit was credited; {@link #onBalance} came before. */
+    /** A deposit was credited. Called after {@link #onBalance}. */
     default void onDeposit(final DepositView deposit) {}
 
-    /** A withdrawal was asked for, or has ended; {@link #onBalance} came before. */
+    /** A withdrawal was requested or has ended. Called after {@link #onBalance}. */
     default void onWithdrawal(final WithdrawalView withdrawal) {}
 
     /** An account was created, or its status, tier or limits changed. */
     default void onAccount(final AccountView account) {}
 
-    /** One side of a transfer, the debit first; {@link #onBalance} came before. */
+    /** Reports one side of a transfer, debit first. Called after {@link #onBalance}. */
     default void onTransfer(final TransferView transfer) {}
 
-    /** A sub-account was renamed, or created: then {@link #onAccount} came before. */
+    /** A sub-account was created or renamed. On creation, this is called after {@link #onAccount}. */
     default void onSubAccount(final AccountView subAccount) {}
 
-    /** A market-maker protection was set, or has fired: then the cancels of its quotes follow. */
+    /** Market-maker protection was set or triggered. If it triggered, the quote cancellations follow. */
     default void onProtection(final ProtectionView protection) {}
 
-    /** An account's dead-man timer was set or switched off, or has run out. */
+    /** An account's dead-man timer was set, was disabled, or expired. */
     default void onDeadManTimer(final AccountView account) {}
 
     /** A logical connection was opened, taken over, lost or closed. */
@@ -52,13 +52,13 @@ public interface ExchangeViewListener {
     default void onInstrument(final InstrumentView instrument) {}
 
     /**
-     * Everything up to this sequence is in the view.
+     * Called when all events up to this sequence have been applied.
      *
      * @param lastSequence of a journal frame's last event.
      * @param lastOfCommand true if the command that caused it has no further events.
      */
     default void onFrameEnd(final long lastSequence, final boolean lastOfCommand) {}
 
-    /** The exchange was restored or taken over here, and skips the sequences that lost events may have had. */
+    /** Called where a restore or site takeover skipped sequence numbers that lost events may have used. */
     default void onGap(final long nextSequence) {}
 }

@@ -9,7 +9,7 @@ import io.unidatum.exchange.sbe.snapshot.VolumeDayStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.VolumeTierStateDecoder;
 import org.agrona.DirectBuffer;
 
-/** The parts of a state image that have firms' fees and volumes, and makers' protections. */
+/** Loads firms' fees, volumes and dead-man timers, and market-maker protections, from a state image. */
 final class FirmImage {
     private final ViewState state;
     private final VolumeTierStateDecoder tier = new VolumeTierStateDecoder();
@@ -65,7 +65,7 @@ final class FirmImage {
                                 .account())
                         .deadManCoversFirm(true);
             default -> {
-                // Deposits and remembered requests are of no interest to readers.
+                // The view does not need deposit ids or cached request outcomes.
             }
         }
     }

@@ -8,7 +8,7 @@ import io.unidatum.exchange.sbe.event.WithdrawalEndedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedDecoder;
 
-/** Deposits, adjustments, transfers, withdrawals and their rules. */
+/** Applies deposits, adjustments, transfers, withdrawals and withdrawal rules to the view. */
 final class FundEvents {
     private static final long HOUSE_ACCOUNT = 2;
 

@@ -4,7 +4,7 @@ import io.unidatum.exchange.protocol.Hash256;
 import io.unidatum.exchange.sbe.common.Hash256Decoder;
 import java.util.HexFormat;
 
-/** The text of 32-byte values. */
+/** Formats 32-byte hashes and keys as hex. */
 final class Hashes {
     private Hashes() {}
 

@@ -2,7 +2,7 @@ package io.unidatum.exchange.client.view;
 
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 
-/** An instrument. Changes with the journal; read it on the view's thread. */
+/** An instrument. Mutable; read it only on the view's thread. */
 public final class InstrumentView {
     private final int instrumentId;
     private final String symbol;
@@ -55,7 +55,7 @@ public final class InstrumentView {
         return baseAsset;
     }
 
-    /** The id of the asset that is paid with. */
+    /** The id of the asset in which prices are quoted. */
     public int quoteAsset() {
         return quoteAsset;
     }
@@ -75,32 +75,32 @@ public final class InstrumentView {
         return maxOrderQuantity;
     }
 
-    /** How far from the best price market orders may trade, in parts per million. */
+    /** Maximum distance from the best price at which market orders may trade, in parts per million. */
     public int protectionBand() {
         return protectionBand;
     }
 
-    /** How far from the last price a trade halts the instrument, in parts per million; 0 if there is no collar. */
+    /** The deviation from the last price that halts trading, in parts per million; 0 if there is no collar. */
     public int collar() {
         return collar;
     }
 
-    /** How long a halt by the collar lasts, in ns; 0 if it lasts until an operator ends it. */
+    /** Duration of a collar halt in ns; 0 if an operator must end it. */
     public long haltDuration() {
         return haltDuration;
     }
 
-    /** How long the auction after a timed halt lasts, in ns; 0 if trading resumes without one. */
+    /** Duration of the auction after a timed halt in ns; 0 if trading resumes without one. */
     public long auctionDuration() {
         return auctionDuration;
     }
 
-    /** The cluster time, in ns, at which the status changes by itself; 0 if it changes only when told to. */
+    /** The cluster time of the next scheduled status change in ns; 0 if none is scheduled. */
     public long statusUntil() {
         return statusUntil;
     }
 
-    /** The status, which says whether the instrument trades. */
+    /** The status, which determines whether the instrument trades. */
     public InstrumentStatus status() {
         return status;
     }

@@ -13,8 +13,8 @@ import io.unidatum.exchange.sbe.event.OrderTermsDecoder;
 import io.unidatum.exchange.sbe.event.OrderTriggeredDecoder;
 
 /**
- * What happens to orders but for their fills. Rested and refilled quantities are the displayed ones: what is open of an
- * order is known from its acceptance, its fills, reductions and amendments.
+ * Applies order events other than fills to the view. Rest and refill events carry only the displayed quantity, so the
+ * open quantity is derived from acceptance, fills, reductions and amendments.
  */
 final class OrderEvents {
     private final ViewChanges changes;
@@ -81,8 +81,8 @@ final class OrderEvents {
                             ? new OrderListing(terms.listId(), terms.listType(), terms.listSize(), terms.clientListId())
                             : OrderListing.NONE));
             if (order.specialTerms().list().isExit(order.orderId())) {
-                // An exit that spends what its entry brought in counts against no limit, and events do not tell which
-                // do.
+                // An exit that spends its entry's proceeds is exempt from spending limits. Events do not identify the
+                // exempt exits, so treat the key as unknown.
                 order.chargedKey(0);
             }
             touched(order);

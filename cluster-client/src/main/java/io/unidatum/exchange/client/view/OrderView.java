@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** An order, open or closed. Changes with the journal while it is open; read it on the view's thread. */
+/** An open or closed order. Mutable while open; read it only on the view's thread. */
 public final class OrderView {
     private final long orderId;
     private final long account;
@@ -107,7 +107,7 @@ public final class OrderView {
     }
 
     /**
-     * Its limit price, or the protection price if it is a market order or becomes one once triggered.
+     * The order's limit price, or the protection price if it is a market order or becomes one once triggered.
      *
      * @return 10<sup>-8</sup> quote per base.
      */
@@ -149,12 +149,11 @@ public final class OrderView {
         return status;
     }
 
-    /** Why the order was cancelled; NULL_VAL if it was not. */
+    /** The cancel reason; NULL_VAL if the order was not cancelled. */
     public CancelReason cancelReason() {
         return cancelReason;
     }
 
-    /** What the order does instead of trading with an order of its own account. */
     public SelfTradePrevention selfTradePrevention() {
         return selfTradePrevention;
     }
@@ -187,17 +186,19 @@ public final class OrderView {
         return waiting;
     }
 
-    /** Whether the order still waits for its entry to fill; stays true if the order is closed before that. */
+    /**
+     * Whether the order still waits for its list's entry order to fill; stays true if the order is closed before that.
+     */
     public boolean isPending() {
         return pending;
     }
 
-    /** Whether the order's last event woke it up. */
+    /** Whether the order's last event activated it from the pending state. */
     public boolean hasJustWoken() {
         return wokenSequence != 0 && wokenSequence == lastSequence;
     }
 
-    /** Whether the order is rejected, and so is an amendment, rather than triggered at once. */
+    /** Whether the order, or an amendment to it, is rejected if it would trigger immediately. */
     public boolean rejectIfTriggered() {
         return rejectIfTriggered;
     }
@@ -218,8 +219,8 @@ public final class OrderView {
     }
 
     /**
-     * Its fills, oldest first: those that the view saw happen or {@linkplain ExchangeView#restore was told of}, up to
-     * the view's limit an order.
+     * Returns the fills that the view observed or {@linkplain ExchangeView#restore backfilled}, oldest first, up to the
+     * per-order limit.
      *
      * @return an unmodifiable view of the list.
      */

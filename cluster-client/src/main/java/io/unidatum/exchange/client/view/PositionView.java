@@ -2,7 +2,7 @@ package io.unidatum.exchange.client.view;
 
 import io.unidatum.exchange.protocol.Position;
 
-/** An account's position in an instrument. Changes with the journal; read it on the view's thread. */
+/** An account's position in an instrument. Mutable; read it only on the view's thread. */
 public final class PositionView {
     private final int instrumentId;
     private final Position position = new Position();
@@ -15,7 +15,7 @@ public final class PositionView {
         return instrumentId;
     }
 
-    /** The position's quantity, cost and what it has realised; not to be changed by the caller. */
+    /** The quantity, cost and realised profit. The caller must not modify them. */
     public Position position() {
         return position;
     }

@@ -31,7 +31,7 @@ public final class RestingOrders {
         }
     }
 
-    /** Puts an order at the back of its level, wherever it stood. */
+    /** Adds or moves an order to the back of its level. */
     void rest(final OrderView order, final long displayed) {
         remove(order);
         order.displayed(displayed);
@@ -40,7 +40,7 @@ public final class RestingOrders {
                 .add(order);
     }
 
-    /** Takes an order out, if it is in the book. Its price must be what it was. */
+    /** Removes an order if it is in the book. Call this before changing the order's price. */
     void remove(final OrderView order) {
         if (order.displayed() != 0) {
             final NavigableMap<Long, LinkedHashSet<OrderView>> levels = levels(order.side());
@@ -53,7 +53,7 @@ public final class RestingOrders {
         }
     }
 
-    /** Takes a trade off what is displayed. An iceberg of which nothing is left comes back when it is refilled. */
+    /** Deducts a fill from the displayed quantity. An exhausted iceberg is removed until its refill event. */
     void traded(final OrderView order, final long quantity) {
         if (order.displayed() > quantity) {
             order.displayed(order.displayed() - quantity);

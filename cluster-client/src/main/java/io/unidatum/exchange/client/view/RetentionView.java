@@ -23,8 +23,8 @@ import java.util.TreeSet;
 import org.agrona.DirectBuffer;
 
 /**
- * The journal's retention as a reader of the journal knows it: its consumers and how far they are, the floor, and which
- * nodes are short of room. Fill it from a state image, then from the journal behind it. Not thread safe.
+ * A read model of journal retention: consumer positions, the retention floor, and the nodes that are low on disk space.
+ * Load it from a state image, then apply the journal from that point. Not thread safe.
  */
 public final class RetentionView implements JournalHandler, SnapshotMessageHandler, EventListener {
     /** The last event that a consumer has acknowledged. */
@@ -42,40 +42,40 @@ public final class RetentionView implements JournalHandler, SnapshotMessageHandl
     private long marginNs = ProtocolLimits.DEFAULT_RETENTION_MARGIN_NS;
     private int scarceMembers = ProtocolLimits.DEFAULT_SCARCE_MEMBERS;
 
-    /** Makes a view of an exchange of which nothing is known yet. */
+    /** Creates an empty view. */
     public RetentionView() {}
 
-    /** What each registered consumer has acknowledged, by the consumer's name. */
+    /** The acknowledged point of each registered consumer, by name. */
     public Map<String, Point> consumers() {
         return Collections.unmodifiableMap(consumers);
     }
 
-    /** The ids of the nodes that are short of room. */
+    /** The ids of the nodes that are low on disk space. */
     public Set<Integer> scarce() {
         return Collections.unmodifiableSet(scarce);
     }
 
-    /** The point up to which nobody needs the journal any more, as of the last acknowledgement. */
+    /** The point up to which the journal is no longer needed, as of the last acknowledgement. */
     public Point floor() {
         return floor;
     }
 
-    /** The point up to which the journal is known. */
+    /** The point up to which this view has read the journal. */
     public Point end() {
         return end;
     }
 
-    /** How long the journal is kept in any case, in ns. */
+    /** Minimum journal retention in ns. */
     public long marginNs() {
         return marginNs;
     }
 
-    /** How many nodes must be short of room for order entry to be suspended; at least 1. */
+    /** Number of nodes that must be low on disk space for order entry to be suspended; at least 1. */
     public int scarceMembers() {
         return scarceMembers;
     }
 
-    /** Whether nothing may be opened or enlarged at present. */
+    /** Whether new orders and order increases are currently rejected for lack of disk space. */
     public boolean isOrderEntrySuspended() {
         return scarce.size() >= scarceMembers;
     }
@@ -107,7 +107,7 @@ public final class RetentionView implements JournalHandler, SnapshotMessageHandl
                 space(spaceState.memberId(), spaceState.state());
             }
             default -> {
-                // The rest of the state is of no interest here.
+                // Other messages do not affect retention.
             }
         }
     }

@@ -7,7 +7,7 @@ import io.unidatum.exchange.sbe.common.TradeKind;
 import io.unidatum.exchange.sbe.event.AuctionUncrossedDecoder;
 import io.unidatum.exchange.sbe.event.TradeDecoder;
 
-/** Trades: fills of both orders, both accounts' balances and positions, the last price. */
+/** Applies trades to the view, updating both orders, both accounts' balances and positions, and the last price. */
 final class TradeEvents {
     private final ViewChanges changes;
     private final ViewState state;

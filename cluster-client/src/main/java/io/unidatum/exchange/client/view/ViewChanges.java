@@ -2,7 +2,7 @@ package io.unidatum.exchange.client.view;
 
 import io.unidatum.exchange.sbe.common.Side;
 
-/** What the parts that bring the view forward share: the state, who is told, and the event's place and time. */
+/** Context shared by the view's event handlers: the state, the listener, and the current event's sequence and time. */
 final class ViewChanges {
     final ViewState state;
     ExchangeViewListener listener = new ExchangeViewListener() {};
@@ -14,8 +14,8 @@ final class ViewChanges {
     }
 
     /**
-     * Takes in a book event's sequence, where 0 says that no book was touched. Returns the instrument, or null if it is
-     * unknown.
+     * Records an event's instrument sequence, unless it is 0, which means that the book did not change. Returns the
+     * instrument, or null if it is unknown.
      */
     InstrumentView bookChanged(final long instrumentId, final long instrumentSequence) {
         final InstrumentView view = state.instruments.get((int) instrumentId);
@@ -31,7 +31,7 @@ final class ViewChanges {
         return view;
     }
 
-    /** Sets the balance that an order of this side holds of. */
+    /** Sets the balance of the asset that an order holds: quote for a buy, base for a sell. */
     void setHeldAsset(
             final long accountId, final long instrumentId, final Side side, final long available, final long held) {
         final InstrumentView view = state.instruments.get((int) instrumentId);

@@ -38,9 +38,7 @@ import io.unidatum.exchange.sbe.event.WithdrawalRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedDecoder;
 import org.agrona.DirectBuffer;
 
-/**
- * Brings the view forward by one event. Events carry balances as they are afterwards, so there is little to compute.
- */
+/** Applies journal events to the view. Events carry the resulting balances, so there is little to compute. */
 final class ViewEvents implements EventListener {
     private final EventReader reader = new EventReader();
     private final ViewChanges changes;
@@ -87,7 +85,7 @@ final class ViewEvents implements EventListener {
         changes.sequence = sequence;
         changes.time = time;
         this.templateId = templateId;
-        // An event of a later version is nobody's: it is passed over.
+        // Unknown events from later versions are ignored.
         reader.read(templateId, buffer, offset, blockLength, version, this);
     }
 

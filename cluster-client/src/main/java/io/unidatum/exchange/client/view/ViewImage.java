@@ -24,7 +24,7 @@ import io.unidatum.exchange.sbe.snapshot.SpendingLimitStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.WithdrawalRulesStateDecoder;
 import org.agrona.DirectBuffer;
 
-/** Fills the view from a state image of any version; what an older one does not have is as if it were not given. */
+/** Loads the view from a state image of any version. Fields missing from older versions are treated as unset. */
 final class ViewImage {
     private static final long NO_UINT64 = OrderStateDecoder.linkedOrderIdNullValue();
 
@@ -65,7 +65,7 @@ final class ViewImage {
             onHeader();
             return;
         }
-        // A snapshot of version 1 says nothing in the fields of schema version 1, whatever stands there.
+        // Version 1 snapshots do not populate the fields added in schema version 1, so decode them as version 0.
         final int version = snapshotVersion < 2 ? 0 : schemaVersion;
         switch (templateId) {
             case FeeTierStateDecoder.TEMPLATE_ID -> {
@@ -160,13 +160,13 @@ final class ViewImage {
                 instrument.lotSize(),
                 instrument.maxOrderQuantity(),
                 instrument.protectionBand());
-        view.status(instrument.status(), given(instrument.statusUntil()));
+        view.status(instrument.status(), zeroIfNull(instrument.statusUntil()));
         view.rules(
                 instrument.maxOrderQuantity(),
                 instrument.protectionBand(),
-                given(instrument.collar()),
-                given(instrument.haltDurationNs()),
-                given(instrument.auctionDurationNs()));
+                zeroIfNull(instrument.collar()),
+                zeroIfNull(instrument.haltDurationNs()),
+                zeroIfNull(instrument.auctionDurationNs()));
         view.instrumentSequence(instrument.instrumentSequence());
         view.lastPrice(instrument.lastPrice());
         state.put(view);
@@ -181,11 +181,11 @@ final class ViewImage {
         view.limits(
                 0,
                 new LimitsView(
-                        given(account.maxOrderQuantity()),
-                        given(account.maxOrderNotional()),
-                        given(account.maxPosition())));
-        view.deadManTimer(given(account.deadManTimeout()), given(account.deadManDeadline()));
-        if (given(account.masterAccount()) != 0) {
+                        zeroIfNull(account.maxOrderQuantity()),
+                        zeroIfNull(account.maxOrderNotional()),
+                        zeroIfNull(account.maxPosition())));
+        view.deadManTimer(zeroIfNull(account.deadManTimeout()), zeroIfNull(account.deadManDeadline()));
+        if (zeroIfNull(account.masterAccount()) != 0) {
             view.subAccountOf(state.accountOf(account.masterAccount()), account.name());
         }
     }
@@ -201,7 +201,7 @@ final class ViewImage {
                         apiKey.permissions().trade(),
                         apiKey.permissions().withdraw(),
                         apiKey.enabled() == BooleanType.TRUE,
-                        given(apiKey.expireTime()),
+                        zeroIfNull(apiKey.expireTime()),
                         apiKey.networks()));
     }
 
@@ -228,13 +228,13 @@ final class ViewImage {
                 order.quantity() - order.leaves(), order.makerNotional() + order.takerNotional(), order.fee());
         view.flags(order.selfTradePrevention(), order.flags());
         view.specialTerms(new SpecialTerms(
-                given(order.stopPrice()),
-                given(order.displayQuantity()),
-                given(order.expireTime()),
+                zeroIfNull(order.stopPrice()),
+                zeroIfNull(order.displayQuantity()),
+                zeroIfNull(order.expireTime()),
                 0,
-                given(order.trailingOffset()),
-                given(order.trailingRate()),
-                given(order.linkedOrderId())));
+                zeroIfNull(order.trailingOffset()),
+                zeroIfNull(order.trailingRate()),
+                zeroIfNull(order.linkedOrderId())));
         if (order.place() == OrderPlace.BOOK
                 || order.flags().interrupted()
                 || order.flags().standby()) {
@@ -243,7 +243,7 @@ final class ViewImage {
         view.touched(state.time, state.sequence);
         state.open(view);
         if (order.place() == OrderPlace.BOOK || order.place() == OrderPlace.NULL_VAL) {
-            final long visible = given(order.visible());
+            final long visible = zeroIfNull(order.visible());
             state.restingOrders(view).rest(view, visible == 0 ? view.leaves() : visible);
         }
     }
@@ -295,11 +295,11 @@ final class ViewImage {
     }
 
     /** Returns 0 for a field that reads as null because messages of version 0 do not have it. */
-    private static long given(final long value) {
+    private static long zeroIfNull(final long value) {
         return value == Long.MIN_VALUE || value == NO_UINT64 ? 0 : value;
     }
 
-    private static int given(final int value) {
+    private static int zeroIfNull(final int value) {
         return value == Integer.MIN_VALUE ? 0 : value;
     }
 }

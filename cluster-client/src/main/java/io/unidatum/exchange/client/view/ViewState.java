@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.collections.Long2ObjectHashMap;
 
-/** What the view holds. Changed by {@link ViewImage} and {@link ViewEvents}, read through {@link ExchangeView}. */
+/** The view's data. Changed by {@link ViewImage} and {@link ViewEvents}, read through {@link ExchangeView}. */
 final class ViewState {
     final int maxClosedOrders;
     final int maxFills;
@@ -30,7 +30,7 @@ final class ViewState {
     long sequence;
     long time;
 
-    /** Last event that is in the image. */
+    /** Sequence of the last event included in the state image. */
     long imageSequence;
 
     ViewState(final int maxClosedOrders, final int maxFills, final int maxFillsPerOrder) {
@@ -61,7 +61,7 @@ final class ViewState {
         imageSequence = 0;
     }
 
-    /** Positions count from the switch to encoding version 2 on, because no state before it holds any. */
+    /** Positions are tracked only from encoding version 2, because earlier state does not contain them. */
     boolean countsPositions() {
         return encodingVersion >= 2;
     }

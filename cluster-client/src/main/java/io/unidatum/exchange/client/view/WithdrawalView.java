@@ -3,11 +3,11 @@ package io.unidatum.exchange.client.view;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
 
 /**
- * A withdrawal as its last event left it. Amounts are units of 10<sup>-8</sup> of the asset.
+ * A withdrawal as of its last event. Amounts are units of 10<sup>-8</sup> of the asset.
  *
  * @param transactionId on chain, 64 hex digits; empty unless it is completed.
  * @param reason why it failed; empty otherwise.
- * @param requestedTime cluster time, ns; 0 if it was asked for before the view began.
+ * @param requestedTime cluster time, ns; 0 if it was requested before the view began.
  * @param endedTime cluster time, ns; 0 while it is held.
  * @param sequence of its last event.
  */

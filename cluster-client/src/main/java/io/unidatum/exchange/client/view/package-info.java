@@ -1,7 +1,7 @@
 /**
- * A read model of the exchange, kept up to date by the journal: who has what, what is open, what was filled. Start with
+ * A read model of the exchange, kept up to date from the journal: balances, open orders and fills. Start with
  * {@link io.unidatum.exchange.client.view.ExchangeView}.
  *
- * <p>Uses the codecs and the interfaces of {@code client.journal}; nothing of Aeron.
+ * <p>Uses the codecs and the interfaces of {@code client.journal}; does not depend on Aeron.
  */
 package io.unidatum.exchange.client.view;
