@@ -24,31 +24,31 @@ final class BookSide {
         return size;
     }
 
-    /** Price of the level that is {@code depth} levels behind the best one. */
+    /** Price of the level at {@code depth}, where 0 is the best level. */
     long price(final int depth) {
         return sign * keys[size - 1 - depth];
     }
 
-    /** Total open quantity of the level that is {@code depth} levels behind the best one. */
+    /** Displayed quantity of the level at {@code depth}, where 0 is the best level. */
     long quantity(final int depth) {
         return quantities[size - 1 - depth];
     }
 
-    /** Orders on the level that is {@code depth} levels behind the best one. */
+    /** Number of orders in the level at {@code depth}, where 0 is the best level. */
     int orderCount(final int depth) {
         return orderCounts[size - 1 - depth];
     }
 
-    /** How many levels the price's level is behind the best one; negative if there is no such level. */
+    /** Returns the depth of the level at a price, where 0 is the best level; negative if there is no such level. */
     int depthOf(final long price) {
         final int index = Arrays.binarySearch(keys, 0, size, sign * price);
         return index < 0 ? -1 : size - 1 - index;
     }
 
     /**
-     * Changes a level, which appears with its first order and goes with its last.
+     * Updates a level, creating it for its first order and removing it after its last.
      *
-     * @throws IllegalStateException if an order or a quantity is taken that was not there.
+     * @throws IllegalStateException if the resulting quantity and order count are negative or inconsistent.
      */
     void change(final long price, final long quantityChange, final int orderChange) {
         final long key = sign * price;

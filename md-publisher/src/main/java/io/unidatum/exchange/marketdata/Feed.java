@@ -12,24 +12,25 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * The SBE feed: says what the markets do as soon as it can. When nobody takes it off fast enough, updates run together
- * rather than wait or get lost, so that their sequences have no gap; trades beyond the kept ones are left out.
+ * Publishes market changes on the SBE feed. Under back pressure, book updates are conflated instead of queued or
+ * dropped, so their sequence ranges stay contiguous. Trades wait in each market's bounded history, and are dropped only
+ * if it overflows.
  *
- * <p>Silent until {@link #goLive}: what is read of the past is no news. Not thread safe.
+ * <p>Nothing is published before {@link #goLive}, so replayed history does not appear as live data. Not thread safe.
  */
 final class Feed implements MarketListener {
     private static final int RESENT_TRADES = 50;
-    /** A receiver that was deaf for less time than this misses no trade, unless there were more than are kept. */
+    /** A resync resends trades up to this age, so a shorter outage loses none unless the trade history overflows. */
     private static final long RESENT_NS = TimeUnit.SECONDS.toNanos(10);
 
     private static final int OFFER_ATTEMPTS = 3;
     private static final int NONE = -1;
     private static final long[] RESYNC_DELAYS_NS = {TimeUnit.MILLISECONDS.toNanos(100), TimeUnit.SECONDS.toNanos(1)};
-    // A little more often than promised, so that a delay does not break the promise.
+    // Slightly shorter than the guaranteed interval, to allow for delays.
     static final long SNAPSHOT_ROUND_NS = FeedLayout.SNAPSHOT_INTERVAL_NS * 9 / 10;
     /**
-     * Aeron drops everything for a receiver that is more than half a term behind the fastest one, so the term is long.
-     * What waits for the fastest one stays short: behind that, updates run together.
+     * The term is long because Aeron drops all data for a receiver that lags the fastest one by more than half a term.
+     * The publication window stays small, so that updates are conflated before a long backlog builds up.
      */
     private static final int TERM_LENGTH = 8 * 1024 * 1024;
 
@@ -71,7 +72,7 @@ final class Feed implements MarketListener {
         return uri.toString();
     }
 
-    /** Begins to speak: with everything there is, soon. */
+    /** Starts publishing and schedules a full resync. */
     void goLive(final long nowNs) {
         live = true;
         resync(nowNs);
@@ -80,7 +81,7 @@ final class Feed implements MarketListener {
         heartbeatDueNs = nowNs;
     }
 
-    /** Falls silent again: the journal is read anew from another point. */
+    /** Stops publishing and clears all state before the journal is reread from another point. */
     void reset() {
         live = false;
         orders.reset();
@@ -91,7 +92,7 @@ final class Feed implements MarketListener {
         nextResync = NONE;
     }
 
-    /** Receivers that were seen last. */
+    /** The last observed number of receivers. */
     int receivers() {
         return receivers;
     }
@@ -99,10 +100,10 @@ final class Feed implements MarketListener {
     @Override
     public void onTrade(final Market market, final LastTrade trade) {
         final Sent sent = sent(market);
-        if (!live || (!sent.tradesWait && offer(encoder.trade(market, trade)))) {
+        if (!live || (!sent.hasPendingTrades && offer(encoder.trade(market, trade)))) {
             sent.tradesTo = trade.instrumentSequence();
         } else {
-            sent.tradesWait = true;
+            sent.hasPendingTrades = true;
         }
     }
 
@@ -121,9 +122,9 @@ final class Feed implements MarketListener {
             return false;
         }
         final Sent sent = sent(market);
-        if (sent.tradesLeftOut || market.touchedLevels() > FeedEncoder.MAX_UPDATE_LEVELS) {
-            // Without this update receivers see that something is missing, and wait for what is sent again.
-            sent.tradesLeftOut = false;
+        if (sent.tradesDropped || market.touchedLevels() > FeedEncoder.MAX_UPDATE_LEVELS) {
+            // Skip this update. Receivers detect the sequence gap and wait for the resync.
+            sent.tradesDropped = false;
             if (resyncsDueNs.isEmpty()) {
                 resyncsDueNs.add(lastWorkNs);
             }
@@ -132,7 +133,7 @@ final class Feed implements MarketListener {
         return offer(encoder.update(market));
     }
 
-    /** Sends what is due by the clock, with the last event that the markets hold; returns the messages sent. */
+    /** Sends the periodic messages that are due, given the last applied event, and returns a work count. */
     int doWork(final long nowNs, final Markets markets, final long journalSequence, final long journalTime) {
         lastWorkNs = nowNs;
         if (!live) {
@@ -184,32 +185,32 @@ final class Feed implements MarketListener {
     }
 
     private void resync(final long nowNs) {
-        // More than once: a receiver that was just seen may not have its image of the feed yet.
+        // Resync more than once, because a newly detected receiver may not have its Aeron image yet.
         resyncsDueNs.clear();
         for (final long delayNs : RESYNC_DELAYS_NS) {
             resyncsDueNs.add(nowNs + delayNs);
         }
     }
 
-    /** One market a step, and again if there was no room: together they can be more than the feed takes at once. */
+    /** Resyncs one market per call, retrying on back pressure. All markets together could exceed the window. */
     private int resyncNext(final Markets markets, final long journalTime) {
         if (nextResync >= markets.all().size()) {
             nextResync = NONE;
             return 0;
         }
         final Market market = markets.all().get(nextResync);
-        if (sendAgain(market, journalTime - RESENT_NS)) {
+        if (resend(market, journalTime - RESENT_NS)) {
             nextResync++;
         }
         return 1;
     }
 
-    private boolean sendAgain(final Market market, final long youngerThan) {
+    private boolean resend(final Market market, final long youngerThan) {
         if (!offer(encoder.snapshot(market))) {
             return false;
         }
         sendTicker(market);
-        final List<LastTrade> newestFirst = market.tradesAfter(0, Market.KEPT_TRADES);
+        final List<LastTrade> newestFirst = market.tradesAfter(0, Market.MAX_RECENT_TRADES);
         int count = Math.min(RESENT_TRADES, newestFirst.size());
         while (count < newestFirst.size() && newestFirst.get(count).time() > youngerThan) {
             count++;
@@ -222,13 +223,13 @@ final class Feed implements MarketListener {
             // Receivers assume that trades continue from here without a gap, so new ones must queue behind the rest.
             final Sent sent = sent(market);
             sent.tradesTo = oldest.instrumentSequence();
-            sent.tradesWait = true;
+            sent.hasPendingTrades = true;
             resending = market;
         }
         return true;
     }
 
-    /** Returns false while back pressure holds up repeated trades, which no snapshot may overtake. */
+    /** Returns false while resent trades are back pressured. Snapshots must not overtake them. */
     private boolean finishResending() {
         if (resending != null && sendWaitingTrades(resending)) {
             resending = null;
@@ -259,14 +260,14 @@ final class Feed implements MarketListener {
 
     private boolean sendWaitingTrades(final Market market) {
         final Sent sent = sent(market);
-        if (sent.tradesWait) {
-            final List<LastTrade> newestFirst = market.tradesAfter(sent.tradesTo, Market.KEPT_TRADES);
-            if (newestFirst.size() == Market.KEPT_TRADES) {
+        if (sent.hasPendingTrades) {
+            final List<LastTrade> newestFirst = market.tradesAfter(sent.tradesTo, Market.MAX_RECENT_TRADES);
+            if (newestFirst.size() == Market.MAX_RECENT_TRADES) {
                 // Older trades may be gone. The jump in the book's sequence shows receivers where the gap is.
                 if (!offer(encoder.snapshot(market))) {
                     return false;
                 }
-                sent.tradesLeftOut = true;
+                sent.tradesDropped = true;
             }
             for (int i = newestFirst.size() - 1; i >= 0; i--) {
                 final LastTrade trade = newestFirst.get(i);
@@ -275,7 +276,7 @@ final class Feed implements MarketListener {
                 }
                 sent.tradesTo = trade.instrumentSequence();
             }
-            sent.tradesWait = false;
+            sent.hasPendingTrades = false;
         }
         return true;
     }
@@ -284,7 +285,7 @@ final class Feed implements MarketListener {
         return offer(publication, encoder.buffer(), length);
     }
 
-    /** Returns false if the message was not taken though somebody is there to take it. */
+    /** Offers a message. Returns false if it must be retried; having no receivers counts as success. */
     static boolean offer(final Publication publication, final DirectBuffer message, final int length) {
         for (int attempt = 0; attempt < OFFER_ATTEMPTS; attempt++) {
             final long result = publication.offer(message, 0, length);
@@ -307,8 +308,8 @@ final class Feed implements MarketListener {
 
     private static final class Sent {
         private long tradesTo;
-        private boolean tradesWait;
-        private boolean tradesLeftOut;
+        private boolean hasPendingTrades;
+        private boolean tradesDropped;
         private long tickerSequence = -1;
         private long tickerMinute;
     }

@@ -14,9 +14,9 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Writes the feed's messages, each over the one before. Not thread safe. */
+/** Encodes feed messages into a single reused buffer. Not thread safe. */
 final class FeedEncoder {
-    /** Levels that fit into one update. */
+    /** Maximum number of levels in one update. */
     static final int MAX_UPDATE_LEVELS = 4_000;
 
     private static final Side[] SIDES = {Side.BUY, Side.SELL};
@@ -31,12 +31,12 @@ final class FeedEncoder {
     private final TickerEncoder ticker = new TickerEncoder();
     private final FeedHeartbeatEncoder heartbeat = new FeedHeartbeatEncoder();
 
-    /** Holds the last message from offset 0 on. */
+    /** The buffer that holds the last encoded message at offset 0. */
     DirectBuffer buffer() {
         return buffer;
     }
 
-    /** {@return the message's length} */
+    /** Encodes a book snapshot and returns its length. */
     int snapshot(final Market market) {
         final BookSide bids = market.bids();
         final BookSide asks = market.asks();
@@ -97,7 +97,7 @@ final class FeedEncoder {
         return MessageHeaderEncoder.ENCODED_LENGTH + orders.encodedLength();
     }
 
-    /** Encodes the orders that show something else than was published, and returns the message's length. */
+    /** Encodes the orders that changed since they were last published, and returns the message's length. */
     int orderUpdate(final Market market, final long previousSequence) {
         final OrderBookEncoder.OrdersEncoder group = orders(
                         market, BooleanType.FALSE, previousSequence, market.sequence(), market.time())
@@ -113,7 +113,7 @@ final class FeedEncoder {
         return MessageHeaderEncoder.ENCODED_LENGTH + orders.encodedLength();
     }
 
-    /** {@return the message's length} */
+    /** Encodes a trade report and returns its length. */
     int trade(final Market market, final LastTrade report) {
         trade.wrapAndApplyHeader(buffer, 0, header)
                 .instrumentId(market.instrumentId())
@@ -127,7 +127,7 @@ final class FeedEncoder {
         return MessageHeaderEncoder.ENCODED_LENGTH + trade.encodedLength();
     }
 
-    /** {@return the message's length} */
+    /** Encodes a ticker and returns its length. */
     int ticker(final Market market) {
         final TickerSummary summary = TickerSummary.of(market);
         ticker.wrapAndApplyHeader(buffer, 0, header)
@@ -151,7 +151,7 @@ final class FeedEncoder {
         return MessageHeaderEncoder.ENCODED_LENGTH + ticker.encodedLength();
     }
 
-    /** {@return the message's length} */
+    /** Encodes a heartbeat and returns its length. */
     int heartbeat(final long journalSequence, final long time) {
         heartbeat
                 .wrapAndApplyHeader(buffer, 0, header)

@@ -8,9 +8,9 @@ import io.unidatum.exchange.sbe.snapshot.SnapshotHeaderDecoder;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 
-/** Makes markets out of a state image's instruments and orders. Not thread safe. */
+/** Builds markets from a state image's instruments and orders. Not thread safe. */
 final class ImageLoader implements SnapshotMessageHandler {
-    /** Snapshots before this version hold nothing but what is in the books, displayed whole. */
+    /** Snapshots before this version contain only fully displayed resting orders. */
     private static final int WITH_PLACES = 2;
 
     private final SnapshotHeaderDecoder header = new SnapshotHeaderDecoder();
@@ -26,7 +26,7 @@ final class ImageLoader implements SnapshotMessageHandler {
         this.markets = emptyMarkets.get();
     }
 
-    /** The markets of the image that came last; without instruments if none came. */
+    /** The markets from the most recent image; empty if no image was loaded. */
     Markets markets() {
         return markets;
     }
@@ -61,7 +61,7 @@ final class ImageLoader implements SnapshotMessageHandler {
                 onOrder();
             }
             default -> {
-                // Accounts, balances and requests are nothing the public sees.
+                // Accounts, balances and requests are not public data.
             }
         }
     }
@@ -71,14 +71,14 @@ final class ImageLoader implements SnapshotMessageHandler {
     }
 
     private void onOrder() {
-        final boolean saysWhere = snapshotVersion >= WITH_PLACES;
-        if (!saysWhere || order.place() == OrderPlace.BOOK) {
+        final boolean hasPlace = snapshotVersion >= WITH_PLACES;
+        if (!hasPlace || order.place() == OrderPlace.BOOK) {
             markets.restore(
                     order.instrumentId(),
                     order.side(),
                     order.orderId(),
                     order.price(),
-                    saysWhere ? order.visible() : order.leaves());
+                    hasPlace ? order.visible() : order.leaves());
         }
     }
 }

@@ -8,12 +8,9 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 
-/**
- * What the public knows of one instrument: its book by price level, its last trades, its last 24 hours. Not thread
- * safe.
- */
+/** The public data of one instrument: its book, recent trades and 24-hour statistics. Not thread safe. */
 final class Market {
-    static final int KEPT_TRADES = 1_000;
+    static final int MAX_RECENT_TRADES = 1_000;
 
     private final long instrumentId;
     private final String symbol;
@@ -23,7 +20,7 @@ final class Market {
     private final OrderQueue askOrders = new OrderQueue(asks);
     private final TouchedLevels touchedBids = new TouchedLevels();
     private final TouchedLevels touchedAsks = new TouchedLevels();
-    private final Deque<LastTrade> trades = new ArrayDeque<>(KEPT_TRADES);
+    private final Deque<LastTrade> trades = new ArrayDeque<>(MAX_RECENT_TRADES);
     private final TradeWindow window = new TradeWindow();
     private InstrumentStatus status = InstrumentStatus.OPEN;
     private long statusUntil;
@@ -52,7 +49,7 @@ final class Market {
         return status;
     }
 
-    /** Cluster time (ns) at which the status changes by itself; 0: when told. */
+    /** The cluster time of the next scheduled status change in ns; 0 if none is scheduled. */
     long statusUntil() {
         return statusUntil;
     }
@@ -87,8 +84,9 @@ final class Market {
     }
 
     /**
-     * The public id of the next order of a state image. Other orders have the sequence of the event by which they
-     * joined. An image lacks that, but has its orders in queue order, and fewer of them than there were events.
+     * Assigns a public id to an order loaded from a state image. The id is normally the sequence of the event that
+     * added the order, which images do not store. A counter preserves priority because images list orders in queue
+     * order, and cannot collide with later ids because the orders cannot outnumber the past events.
      */
     long nextRestoredId() {
         return ++restoredOrders;
@@ -104,7 +102,7 @@ final class Market {
         return touchedAsks;
     }
 
-    /** The trades behind an instrument sequence that are still kept, newest first. */
+    /** Returns the retained trades after an instrument sequence, newest first. */
     List<LastTrade> tradesAfter(final long instrumentSequence, final int limit) {
         final List<LastTrade> found = new ArrayList<>();
         final Iterator<LastTrade> newestFirst = trades.descendingIterator();
@@ -127,12 +125,12 @@ final class Market {
         return sequence;
     }
 
-    /** Sequence of the last book event before those that were not flushed yet. */
+    /** Sequence of the last flushed book event. */
     long flushedSequence() {
         return flushedSequence;
     }
 
-    /** Levels that the next flush covers. */
+    /** Number of levels changed since the last flush. */
     int touchedLevels() {
         return touchedBids.size() + touchedAsks.size();
     }
@@ -150,12 +148,12 @@ final class Market {
         return lastQuantity;
     }
 
-    /** There are book events that were not flushed. */
+    /** Whether there are unflushed book events. */
     boolean isTouched() {
         return sequence != flushedSequence;
     }
 
-    /** Counts a book event. {@link #flush} starts the next run of events. */
+    /** Advances the sequence and time for a book event. Throws if there is a sequence gap. */
     void onBookEvent(final long instrumentSequence, final long eventTime) {
         if (instrumentSequence != sequence + 1) {
             throw new IllegalStateException("the journal has a gap: instrument " + symbol + " is at " + sequence
@@ -170,30 +168,30 @@ final class Market {
         (side == Side.BUY ? touchedBids : touchedAsks).add(price);
     }
 
-    /** Forgets which levels were touched: what has happened so far is published. */
+    /** Marks all changes so far as published. */
     void flush() {
         touchedBids.clear();
         touchedAsks.clear();
         flushedSequence = sequence;
     }
 
-    /** Oldest minute with a trade since this was asked last; {@link Long#MAX_VALUE} if there was none. */
+    /** Returns the oldest minute that has had a trade since the last call, or {@link Long#MAX_VALUE} if none has. */
     long takeChangedMinute() {
         final long minute = changedMinute;
         changedMinute = Long.MAX_VALUE;
         return minute;
     }
 
-    /** Adds a trade to the last ones and to the window. */
+    /** Adds a trade to the recent trades and to the 24-hour window. */
     void addTrade(final LastTrade trade, final long notional) {
         window.onTrade(trade.time(), trade.price(), trade.quantity(), notional);
         changedMinute = Math.min(changedMinute, TradeWindow.minuteOf(trade.time()));
         keepTrade(trade);
     }
 
-    /** Adds a trade to the last ones only. */
+    /** Adds a trade to the recent trades without updating the window. */
     void keepTrade(final LastTrade trade) {
-        if (trades.size() == KEPT_TRADES) {
+        if (trades.size() == MAX_RECENT_TRADES) {
             trades.pollFirst();
         }
         trades.addLast(trade);
@@ -201,7 +199,7 @@ final class Market {
         lastQuantity = trade.quantity();
     }
 
-    /** Takes the place that a state image gives. */
+    /** Restores the status, sequence and last price from a state image. */
     void restore(
             final InstrumentStatus imageStatus,
             final long imageStatusUntil,

@@ -12,7 +12,7 @@ import org.agrona.concurrent.Agent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The publisher's duty cycle: reads the journal, keeps the markets, sends the feed, gives Redis its images. */
+/** The publisher's duty cycle: applies the journal to the markets, publishes the feed, and prepares Redis updates. */
 final class MarketDataAgent implements Agent, JournalHandler {
     private static final Logger LOG = LoggerFactory.getLogger(MarketDataAgent.class);
     private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -32,7 +32,7 @@ final class MarketDataAgent implements Agent, JournalHandler {
     private volatile long publishedSequence;
     private volatile int receivers;
     private Markets markets;
-    private JournalPoint kept;
+    private JournalPoint saved;
     private JournalPoint point = JournalPoint.START;
     private long time;
     private long checkDueNs;
@@ -56,28 +56,28 @@ final class MarketDataAgent implements Agent, JournalHandler {
         this.redisDueNs = checkDueNs;
     }
 
-    /** How far the publisher is. Any thread. */
+    /** The publisher's lifecycle state. Thread safe. */
     PublisherState state() {
         return state;
     }
 
-    /** What is wrong, for an operator; empty if nothing is. Any thread. */
+    /** A human-readable description of the current problem; empty while healthy. Thread safe. */
     String problem() {
         return problem;
     }
 
-    /** How the journal's reader stands; null if there is none yet. Any thread. */
+    /** The journal reader's status; null before the reader is created. Thread safe. */
     JournalReaderStatus readerStatus() {
         final JournalReader current = reader;
         return current == null ? null : current.status();
     }
 
-    /** Last event that the markets hold. Any thread. */
+    /** Sequence of the last event applied to the markets. Thread safe. */
     long sequence() {
         return publishedSequence;
     }
 
-    /** Receivers of the feed that were seen last. Any thread. */
+    /** The last observed number of feed receivers. Thread safe. */
     int receivers() {
         return receivers;
     }
@@ -97,7 +97,7 @@ final class MarketDataAgent implements Agent, JournalHandler {
                 case FAILED -> 0;
             };
         } catch (final RuntimeException ex) {
-            // As when the process stood still for so long that the driver gave the feed up.
+            // For example, the driver closes the feed's publication if the process stalls for too long.
             LOG.error("market data failed", ex);
             fail(String.valueOf(ex.getMessage()));
             return 0;
@@ -126,19 +126,19 @@ final class MarketDataAgent implements Agent, JournalHandler {
     public void onFrameEnd(
             final long lastSequence, final long position, final long chainHash, final boolean lastOfCommand) {
         point = new JournalPoint(lastSequence, position, chainHash);
-        if (kept != null && lastSequence >= kept.sequence()) {
-            if (lastSequence != kept.sequence() || chainHash != kept.chainHash()) {
+        if (saved != null && lastSequence >= saved.sequence()) {
+            if (lastSequence != saved.sequence() || chainHash != saved.chainHash()) {
                 throw new IllegalStateException("the data in Redis is from another journal");
             }
-            kept = null;
+            saved = null;
         }
         markets.onFrameEnd(lastOfCommand);
     }
 
     private int begin(final long nowNs) {
-        final Beginning beginning;
+        final InitialState initial;
         try {
-            beginning = startPoints.load();
+            initial = startPoints.load();
         } catch (final RuntimeException ex) {
             problem = "the cluster's state cannot be read: " + ex.getMessage();
             checkDueNs = System.nanoTime() + RETRY_INTERVAL_NS;
@@ -146,14 +146,14 @@ final class MarketDataAgent implements Agent, JournalHandler {
         }
         LOG.info(
                 "market data begins from={} next_sequence={}",
-                beginning.description(),
-                beginning.startAfter().sequence() + 1);
+                initial.description(),
+                initial.startAfter().sequence() + 1);
         feed.reset();
         imager.reset();
-        markets = beginning.markets();
-        point = beginning.startAfter();
-        // A point that the journal starts behind was part of the image.
-        kept = beginning.kept() == null || beginning.kept().sequence() <= point.sequence() ? null : beginning.kept();
+        markets = initial.markets();
+        point = initial.startAfter();
+        // Only a saved point after the start point is verified during replay; the image covers earlier ones.
+        saved = initial.saved() == null || initial.saved().sequence() <= point.sequence() ? null : initial.saved();
         final JournalAccess journal = new JournalAccess(context.members, aeronDirectoryName, context.ownHost);
         reader = new JournalReader(journal.readerContext(point, this));
         problem = "";
@@ -176,7 +176,7 @@ final class MarketDataAgent implements Agent, JournalHandler {
             }
             work += feed.doWork(nowNs, markets, point.sequence(), time);
             receivers = feed.receivers();
-            work += giveRedis(nowNs);
+            work += supplyRedisImage(nowNs);
         }
         return work;
     }
@@ -185,7 +185,7 @@ final class MarketDataAgent implements Agent, JournalHandler {
         try {
             return reader.doWork();
         } catch (final RuntimeException ex) {
-            // The reader has stopped and says why in its status, which is looked at next.
+            // The reader has stopped. Schedule an immediate check of its status, which contains the fault.
             LOG.warn("market data cannot use the journal cause=\"{}\"", ex.getMessage());
             checkDueNs = System.nanoTime();
             return 0;
@@ -201,12 +201,13 @@ final class MarketDataAgent implements Agent, JournalHandler {
         }
         final boolean caughtUp = status.connected() && status.lagBytes() >= 0 && status.lagBytes() <= LIVE_LAG_BYTES;
         if (state == PublisherState.CATCHING_UP && caughtUp) {
-            if (kept != null && status.lagBytes() == 0) {
+            if (saved != null && status.lagBytes() == 0) {
                 onFault("the data in Redis is ahead of the journal");
                 return;
             }
-            if (kept != null || point.sequence() < markets.booksKnownTo()) {
-                // Books are those of the image already, so trades of before it would pass for published.
+            if (saved != null || point.sequence() < markets.booksKnownTo()) {
+                // The books are already at the image's sequence, so going live now would imply that earlier trades had
+                // been published.
                 return;
             }
             LOG.info("market data is live sequence={} journal_members={}", point.sequence(), status.memberIds());
@@ -241,14 +242,14 @@ final class MarketDataAgent implements Agent, JournalHandler {
         }
     }
 
-    private int giveRedis(final long nowNs) {
+    private int supplyRedisImage(final long nowNs) {
         final Request request = mailbox.request();
         if (request == Request.NONE
                 || (request == Request.CHANGES && nowNs - redisDueNs < 0 && !imager.hasChanges(markets))) {
             return 0;
         }
         redisDueNs = nowNs + SECOND_NS;
-        mailbox.give(imager.image(markets, request == Request.ALL, point, time));
+        mailbox.supply(imager.image(markets, request == Request.ALL, point, time));
         return 1;
     }
 

@@ -9,18 +9,18 @@ import java.util.function.Consumer;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.SystemEpochNanoClock;
 
-/** What a {@link MarketDataPublisher} needs to know. Not thread safe; not to be changed after the launch. */
+/** Configuration for a {@link MarketDataPublisher}. Not thread safe; do not modify it after launch. */
 public final class MarketDataContext extends ComponentContext {
     private static final int MAX_DEPTH = FeedLayout.MAX_SNAPSHOT_LEVELS;
 
     @Setting(name = "MARKET_DATA_PORT", text = "UDP port of the market data feed, which gateways subscribe to")
     public int feedPort = FeedLayout.DEFAULT_PORT;
 
-    /** For tests 0, for any free port. */
+    /** Tests use 0 to bind an ephemeral port. */
     @Setting(name = "MARKET_DATA_STATUS_PORT", text = "Port on which the publisher serves /health and /metrics")
     public int statusPort = 9051;
 
-    /** Redis is written to once a second at least, which shows that the writer lives. */
+    /** The active publisher writes to Redis at least once per second, which serves as its heartbeat. */
     @Setting(
             name = "MARKET_DATA_TAKEOVER_MS",
             min = 1_500,
@@ -29,31 +29,31 @@ public final class MarketDataContext extends ComponentContext {
                     + "affect the feed")
     public int takeOverMs = 2_000;
 
-    /** A server or sentinels, which may be down at any time. */
+    /** The Redis server or sentinels. The publisher tolerates their being unavailable. */
     public RedisAddress redis = RedisAddress.of("127.0.0.1", 6379);
 
     /** The number of levels on each side of the books in Redis. */
     public int redisBookDepth = 50;
 
-    /** How often Redis gets what has changed. */
+    /** Interval between writes of changed data to Redis. */
     public int redisIntervalMs = 100;
 
-    /** How often the feed gets a ticker that has changed. */
+    /** Interval at which changed tickers are published on the feed. */
     public int tickerIntervalMs = 250;
 
-    /** What conflation and the tickers' rolling window go by. No number of the journal depends on it. */
+    /** The clock for conflation and the tickers' rolling window. Values from the journal do not depend on it. */
     public EpochNanoClock clock = SystemEpochNanoClock.INSTANCE;
 
     /**
-     * Is told once, on the publisher's thread and with a reason for an operator, that the publisher has stopped and
-     * cannot go on: only a new one can. Must not close the publisher.
+     * Called once, on the publisher's thread, with a human-readable reason when the publisher fails permanently and
+     * must be restarted. The handler must not close the publisher.
      */
     public Consumer<String> failureHandler = reason -> {};
 
     /**
-     * Checks what is no setting of its own.
+     * Validates the configuration.
      *
-     * @throws IllegalArgumentException that says what is wrong.
+     * @throws IllegalArgumentException if a value is invalid.
      */
     void conclude() {
         checkSettings();

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Follows the event journal and publishes market data: the SBE feed over Aeron, and Redis. Serves {@code /health}.
  *
- * <p>Launching and closing are for one thread; the rest of the interface is thread safe.
+ * <p>Launch and close it from one thread; the other methods are thread safe.
  */
 public final class MarketDataPublisher implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MarketDataPublisher.class);
@@ -83,7 +83,7 @@ public final class MarketDataPublisher implements AutoCloseable {
         return statusServer.port();
     }
 
-    /** The facts that {@code /health} tells, by name, without the component's name. */
+    /** Returns the fields of the {@code /health} response, except for the component name. */
     public Map<String, Object> health() {
         final JournalReaderStatus reader = agent.readerStatus();
         final PublisherState state = agent.state();

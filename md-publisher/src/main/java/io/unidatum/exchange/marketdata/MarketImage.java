@@ -4,14 +4,14 @@ import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import java.util.List;
 
 /**
- * What Redis gets of one market. Immutable, for another thread than the one that keeps the market.
+ * An immutable copy of one market's data, passed to the Redis writer thread.
  *
- * @param statusUntil cluster time at which the status changes by itself, ns; 0: when told.
- * @param sequence of the last book event in it.
- * @param time cluster time of that event, ns.
- * @param newTrades since the last image, or all that are listed; oldest first.
- * @param minutes that changed since the last image, or all of the window.
- * @param newestMinute of the window, counted from 1970.
+ * @param statusUntil cluster time of the next scheduled status change in ns; 0 if none is scheduled.
+ * @param sequence of the last book event included.
+ * @param time cluster time of that event in ns.
+ * @param newTrades the trades since the last image, or the whole list in a full image; oldest first.
+ * @param minutes the minutes changed since the last image, or the whole window in a full image.
+ * @param newestMinute the window's newest minute, counted from 1970.
  */
 record MarketImage(
         String symbol,

@@ -1,14 +1,14 @@
 package io.unidatum.exchange.marketdata;
 
-/** Hears what the journal does to the markets, on the thread that reads it. */
+/** Receives market changes on the journal reader's thread. */
 interface MarketListener {
-    /** A trade has happened. The book does not know of the rest of its command yet. */
+    /** Called for each trade. The book does not yet reflect the later events of the same command. */
     void onTrade(Market market, LastTrade trade);
 
     /**
-     * The market has changed by everything behind its flushed sequence, to the end of a command.
+     * Called when a market has changes after its flushed sequence, normally at the end of a command.
      *
-     * @return true if that was taken; false to be asked again, with what has changed by then.
+     * @return true if the changes were consumed; false to be called again later with the accumulated changes.
      */
     boolean onBookChange(Market market);
 }

@@ -24,20 +24,22 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * All markets, as the journal's events leave them. Books and trades may start at different events: each passes over
- * what it holds already. Not thread safe.
+ * Maintains all markets from journal events. Books and trades may be restored to different sequences, so each skips the
+ * events that it already includes. Not thread safe.
  */
 final class Markets implements EventListener {
-    /** Changes after which those of one command are published frame by frame, so that no message grows too long. */
+    /** Number of changes that forces a flush at the end of a frame, even mid-command, to bound the message size. */
     private static final int MAX_CHANGES = 1_000;
 
-    /** By order id. Trades of an auction name neither an order's price nor how much of it is displayed. */
+    /**
+     * Resting orders by id. Needed because auction trades carry neither an order's price nor its displayed quantity.
+     */
     private final Long2ObjectHashMap<RestingOrder> orders = new Long2ObjectHashMap<>();
 
     private final Long2ObjectHashMap<Market> byId = new Long2ObjectHashMap<>();
     private final List<Market> inOrder = new ArrayList<>();
     private final List<Market> touched = new ArrayList<>();
-    private final Map<String, SavedTrades.KeptMarket> savedBySymbol = new HashMap<>();
+    private final Map<String, SavedTrades.SavedMarket> savedBySymbol = new HashMap<>();
     private final MarketListener listener;
     private final EventReader reader = new EventReader();
     private long sequence;
@@ -55,7 +57,7 @@ final class Markets implements EventListener {
         return inOrder;
     }
 
-    /** A market that an image or an event has named. */
+    /** Returns a market. Throws if neither the state image nor the journal has created it. */
     Market market(final long instrumentId) {
         final Market market = byId.get(instrumentId);
         if (market == null) {
@@ -73,7 +75,9 @@ final class Markets implements EventListener {
         return market;
     }
 
-    /** Restores saved trades. A market that is newer than the state image gets its own when the journal creates it. */
+    /**
+     * Restores saved trades. For a market newer than the state image, this is deferred until the journal creates it.
+     */
     void restoreTrades(final SavedTrades saved) {
         tradesKnownTo = saved.point().sequence();
         savedBySymbol.putAll(saved.markets());
@@ -81,7 +85,7 @@ final class Markets implements EventListener {
     }
 
     private void restoreTradesOf(final Market market) {
-        final SavedTrades.KeptMarket saved = savedBySymbol.remove(market.symbol());
+        final SavedTrades.SavedMarket saved = savedBySymbol.remove(market.symbol());
         if (saved != null) {
             saved.minutes().forEach(market.window()::restore);
             for (int i = saved.trades().size() - 1; i >= 0; i--) {
@@ -90,7 +94,7 @@ final class Markets implements EventListener {
         }
     }
 
-    /** Puts an order into its book as a state image has it. */
+    /** Adds an order from a state image to its book. */
     void restore(final long instrumentId, final Side side, final long orderId, final long price, final long displayed) {
         final Market market = market(instrumentId);
         checkNew(orderId, price, displayed);
@@ -98,17 +102,17 @@ final class Markets implements EventListener {
         orders.put(orderId, market.orders(side).add(market.nextRestoredId(), price, displayed));
     }
 
-    /** Says that the books hold all events up to a sequence. */
+    /** Records that the books already include all events up to a sequence. */
     void booksKnownTo(final long sequence) {
         booksKnownTo = sequence;
     }
 
-    /** The sequence of the last event that the books held before any was applied. */
+    /** The sequence to which the books were restored. */
     long booksKnownTo() {
         return booksKnownTo;
     }
 
-    /** Says that trades and windows hold all events up to a sequence. */
+    /** Records that the trades and windows already include all events up to a sequence. */
     void tradesKnownTo(final long sequence) {
         tradesKnownTo = sequence;
     }
@@ -163,7 +167,7 @@ final class Markets implements EventListener {
         add(instrumentCreated.instrumentId(), instrumentCreated.symbol());
     }
 
-    /** Ends a frame: what a whole command changed is given to the listener. */
+    /** Flushes changes to the listener at the end of a command, or earlier if there are too many. */
     void onFrameEnd(final boolean lastOfCommand) {
         if (!lastOfCommand && changes < MAX_CHANGES) {
             return;
@@ -172,7 +176,7 @@ final class Markets implements EventListener {
         flush();
     }
 
-    /** Gives the listener what it has not taken yet; returns true if there is nothing left. */
+    /** Offers unflushed changes to the listener. Returns true if it consumed them all. */
     boolean flush() {
         int kept = 0;
         for (int i = 0; i < touched.size(); i++) {
@@ -240,7 +244,7 @@ final class Markets implements EventListener {
     @Override
     public void onOrderAmended(final OrderAmendedDecoder orderAmended) {
         if (orderAmended.instrumentSequence() == 0) {
-            // It waits for its trigger and is in no book.
+            // The order is waiting for its trigger and is not in the book.
             return;
         }
         final Market market = begin(orderAmended.instrumentId(), orderAmended.instrumentSequence(), time);
@@ -278,7 +282,7 @@ final class Markets implements EventListener {
         }
     }
 
-    /** Takes a part of what an order displays off its level; the order leaves the level with the last of it. */
+    /** Reduces an order's displayed quantity, and removes the order from its level when that reaches 0. */
     private void take(final Market market, final Side side, final long orderId, final long quantity) {
         final RestingOrder order = orders.get(orderId);
         final long displayed = order == null ? 0 : order.quantity;
@@ -294,7 +298,7 @@ final class Markets implements EventListener {
         changes++;
     }
 
-    /** An auction's fill: what it exceeds the displayed part by was hidden. */
+    /** Applies an auction fill. Any excess over the displayed quantity came from the hidden part. */
     private void takeUpTo(final Market market, final Side side, final long orderId, final long quantity) {
         final RestingOrder order = orders.get(orderId);
         take(market, side, orderId, order == null ? quantity : Math.min(quantity, order.quantity));

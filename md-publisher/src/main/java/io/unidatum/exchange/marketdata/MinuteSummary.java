@@ -3,7 +3,7 @@ package io.unidatum.exchange.marketdata;
 /**
  * An instrument's trades within one minute.
  *
- * @param minute counted from 1970, of the journal's time.
+ * @param minute minutes since 1970, in cluster time.
  * @param open price of the first trade.
  * @param close price of the last trade.
  * @param volume base quantity.

@@ -7,19 +7,19 @@ import java.util.List;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * The books order by order, on a stream of their own: nothing is encoded while nobody receives it, and its receivers
- * cannot hold up the other stream. An event that changes nothing displayed, such as the reduction of an iceberg's
- * hidden part, leaves no trace here. Not thread safe.
+ * Publishes order-by-order (level 3) books. They use a separate stream, so nothing is encoded without a subscriber and
+ * slow subscribers cannot delay the main feed. Events with no visible effect, such as reducing an iceberg's hidden
+ * quantity, are not published. Not thread safe.
  */
 final class OrderFeed {
-    /** Changes that wait for room in the publication. Beyond that they are dropped, and a snapshot closes the gap. */
+    /** Maximum number of changes held under back pressure. Above it they are dropped, and a snapshot fills the gap. */
     private static final int MAX_WAITING = 4 * FeedLayout.MAX_ORDERS;
 
     private final FeedEncoder encoder = new FeedEncoder();
     private final Long2ObjectHashMap<Sent> sentById = new Long2ObjectHashMap<>();
     private final Publication publication;
-    private boolean isReceived;
-    private boolean changesWait;
+    private boolean hasReceivers;
+    private boolean hasPendingChanges;
     private int nextSnapshot;
     private long snapshotDueNs;
     private long heartbeatDueNs;
@@ -28,22 +28,22 @@ final class OrderFeed {
         this.publication = publication;
     }
 
-    /** Forgets what was sent: the journal is read anew from another point. */
+    /** Clears the publication state before the journal is reread from another point. */
     void reset() {
-        isReceived = false;
+        hasReceivers = false;
         sentById.clear();
     }
 
-    /** Sends what has changed; returns false if that has to wait. */
+    /** Publishes a market's changes. Returns false if back pressure defers them. */
     boolean publish(final Market market) {
         final Sent sent = sentById.computeIfAbsent(market.instrumentId(), id -> new Sent());
         final OrderQueue bids = market.bidOrders();
         final OrderQueue asks = market.askOrders();
         if (sent.status != market.status() || bids.changes() + asks.changes() > 0) {
-            if (isReceived
+            if (hasReceivers
                     && !offer(encoder.orderUpdate(market, sent.sequence))
                     && bids.touched().size() + asks.touched().size() <= MAX_WAITING) {
-                changesWait = true;
+                hasPendingChanges = true;
                 return false;
             }
             sent.status = market.status();
@@ -55,24 +55,24 @@ final class OrderFeed {
         return true;
     }
 
-    /** Sends what waits and what is due by the clock. Until the first call nothing is sent. */
+    /** Sends deferred changes and any due heartbeat or snapshot. Nothing is published before the first call. */
     void doWork(final long nowNs, final List<Market> markets, final long journalSequence, final long journalTime) {
-        if (!isReceived) {
+        if (!hasReceivers) {
             snapshotDueNs = nowNs;
             heartbeatDueNs = nowNs;
         }
-        isReceived = publication.isConnected();
-        if (changesWait) {
-            changesWait = false;
+        hasReceivers = publication.isConnected();
+        if (hasPendingChanges) {
+            hasPendingChanges = false;
             for (int i = 0; i < markets.size(); i++) {
                 publish(markets.get(i));
             }
         }
-        if (isReceived && nowNs - heartbeatDueNs >= 0) {
+        if (hasReceivers && nowNs - heartbeatDueNs >= 0) {
             heartbeatDueNs = nowNs + FeedLayout.HEARTBEAT_INTERVAL_NS;
             offer(encoder.heartbeat(journalSequence, journalTime));
         }
-        if (isReceived && nowNs - snapshotDueNs >= 0 && !markets.isEmpty()) {
+        if (hasReceivers && nowNs - snapshotDueNs >= 0 && !markets.isEmpty()) {
             snapshotDueNs = nowNs + Feed.SNAPSHOT_ROUND_NS / markets.size();
             nextSnapshot = (nextSnapshot + 1) % markets.size();
             final Market market = markets.get(nextSnapshot);

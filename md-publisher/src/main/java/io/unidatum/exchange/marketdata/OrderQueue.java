@@ -6,15 +6,14 @@ import java.util.List;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * One side's orders in the order in which they trade. The first {@link FeedLayout#MAX_ORDERS} are the window that is
- * published. No operation walks the queue, so its length costs no time. Steady state does not allocate. Not thread
- * safe.
+ * One side's orders in price-time priority. The first {@link FeedLayout#MAX_ORDERS} form the published window. No
+ * operation traverses the queue. Does not allocate in steady state. Not thread safe.
  */
 final class OrderQueue {
     private final Long2ObjectHashMap<RestingOrder> lastByPrice = new Long2ObjectHashMap<>();
     private final List<RestingOrder> touched = new ArrayList<>();
 
-    /** Stands before the best order, so that every order has a previous one. */
+    /** Sentinel before the best order, so that every order has a predecessor. */
     private final RestingOrder head = new RestingOrder();
 
     private final BookSide levels;
@@ -36,12 +35,12 @@ final class OrderQueue {
         return windowSize;
     }
 
-    /** The orders that may show something else than was published. */
+    /** The orders whose visible quantity may differ from the published one. */
     List<RestingOrder> touched() {
         return touched;
     }
 
-    /** Puts an order at the back of its price level, which {@code levels} must have by now. */
+    /** Appends an order to its price level, which must already exist in {@code levels}. */
     RestingOrder add(final long publicId, final long price, final long quantity) {
         final RestingOrder order = free == null ? new RestingOrder() : free;
         free = order.next;
@@ -64,7 +63,7 @@ final class OrderQueue {
         return order;
     }
 
-    /** Takes quantity off an order. With the last of it the order leaves the queue, and must not be used again. */
+    /** Reduces an order's quantity. At 0 the order is removed and recycled, so the caller must not use it again. */
     void take(final RestingOrder order, final long quantity) {
         order.quantity -= quantity;
         if (order.isInWindow) {
@@ -92,7 +91,7 @@ final class OrderQueue {
         }
     }
 
-    /** The number of orders that show something else than was published. */
+    /** The number of orders whose visible quantity differs from the published one. */
     int changes() {
         int count = 0;
         for (int i = 0; i < touched.size(); i++) {
@@ -101,7 +100,7 @@ final class OrderQueue {
         return count;
     }
 
-    /** Takes the window as it is now for published. */
+    /** Marks the current window as published. */
     void flush() {
         for (int i = 0; i < touched.size(); i++) {
             final RestingOrder order = touched.get(i);

@@ -5,7 +5,7 @@ import io.unidatum.exchange.runtime.Metrics;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** The publisher's metrics: the facts of {@code /health}. */
+/** Exposes the publisher's {@code /health} fields as metrics. */
 final class PublisherMetrics {
     private PublisherMetrics() {}
 

@@ -1,13 +1,13 @@
 package io.unidatum.exchange.marketdata;
 
-/** How far a publisher is. */
+/** The lifecycle states of a publisher. */
 enum PublisherState {
-    /** Looks for something to begin with. */
+    /** The publisher is loading its initial state. */
     BEGINNING,
-    /** Reads what has happened and publishes nothing yet. */
+    /** The publisher is replaying the journal and does not publish yet. */
     CATCHING_UP,
-    /** Publishes. */
+    /** The publisher has caught up and is publishing. */
     LIVE,
-    /** Has stopped for good. */
+    /** The publisher has stopped permanently. */
     FAILED
 }

@@ -4,7 +4,7 @@ import io.aeron.AeronCounters;
 import java.util.function.IntSupplier;
 import org.agrona.concurrent.status.CountersReader;
 
-/** How many receivers the feed's channel has, as the media driver counts them. Not thread safe. */
+/** Reads the number of receivers on the feed's channel from the media driver's counters. Not thread safe. */
 final class ReceiverCount implements IntSupplier {
     private static final int UNKNOWN = -1;
 

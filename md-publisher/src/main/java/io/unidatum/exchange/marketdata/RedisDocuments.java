@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The JSON and the hash values that stand in Redis, as {@code docs/redis.md} describes them. Amounts are decimal text,
- * times ISO 8601 in UTC with microseconds, what there is not is null. Thread safe.
+ * Encodes and parses the JSON documents and hash values in Redis; see {@code docs/redis.md}. Amounts are decimal
+ * strings, times are ISO 8601 in UTC with microseconds, and missing values are null. Thread safe.
  */
 final class RedisDocuments {
     private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -78,9 +78,9 @@ final class RedisDocuments {
     }
 
     /**
-     * Reads what {@link #trade} wrote.
+     * Parses the output of {@link #trade}.
      *
-     * @throws IllegalArgumentException if it is not that.
+     * @throws IllegalArgumentException if the input is malformed.
      */
     static LastTrade parseTrade(final String json) {
         try {
@@ -116,9 +116,9 @@ final class RedisDocuments {
     }
 
     /**
-     * Reads what {@link #minute} wrote.
+     * Parses the output of {@link #minute}.
      *
-     * @throws IllegalArgumentException if it is not that.
+     * @throws IllegalArgumentException if the input is malformed.
      */
     static MinuteSummary parseMinute(final String field, final String value) {
         final String[] parts = value.split(",", -1);

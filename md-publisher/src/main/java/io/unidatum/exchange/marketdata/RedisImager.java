@@ -6,9 +6,9 @@ import java.util.Collections;
 import java.util.List;
 import org.agrona.collections.Long2LongHashMap;
 
-/** Copies what Redis has not got yet out of the markets. Belongs to the thread that keeps them. */
+/** Builds {@link RedisImage}s from the markets. Confined to the thread that owns the markets. */
 final class RedisImager {
-    /** Trades that Redis lists for each market. */
+    /** Number of recent trades stored in Redis per market. */
     static final int LISTED_TRADES = 100;
 
     private static final long NEVER = -1;
@@ -21,13 +21,13 @@ final class RedisImager {
         this.bookDepth = bookDepth;
     }
 
-    /** Forgets what was copied: the markets are made anew. */
+    /** Resets change tracking when the markets are rebuilt. */
     void reset() {
         imagedSequence.clear();
         imagedMinute.clear();
     }
 
-    /** There is something that no image holds yet. */
+    /** Whether any market has changed since the last image. */
     boolean hasChanges(final Markets markets) {
         for (final Market market : markets.all()) {
             if (isChanged(market)) {

@@ -6,15 +6,15 @@ import io.unidatum.exchange.client.journal.JournalPoint;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Names of the keys and channels in Redis, and the status that says how far they are. See {@code docs/redis.md}. */
+/** Redis key and channel names, and the format of the status hash. See {@code docs/redis.md}. */
 final class RedisKeys {
-    /** Hash that says how far the keys reflect the journal. */
+    /** The hash that records the journal point of the stored data. */
     static final String STATUS = "md:status";
 
-    /** Channel of the same. */
+    /** The channel on which status updates are published. */
     static final String STATUS_CHANNEL = "md.status";
 
-    /** Key that names the publisher that may write, and expires when that has not written for a while. */
+    /** The lease key. It identifies the active writer and expires if that publisher stops writing. */
     static final String WRITER = "md:writer";
 
     private RedisKeys() {}
@@ -67,9 +67,9 @@ final class RedisKeys {
     }
 
     /**
-     * Reads the journal's point back.
+     * Parses the journal point in the status hash.
      *
-     * @throws IllegalArgumentException if there is none.
+     * @throws IllegalArgumentException if it is missing or malformed.
      */
     static JournalPoint parsePoint(final Map<String, String> status) {
         final String sequence = status.get("sequence");

@@ -7,9 +7,9 @@ import java.util.HexFormat;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Which of several publishers writes to Redis: the one that {@link RedisKeys#WRITER} names, until that key expires.
- * Each write checks and extends it in the script that writes. So a publisher that was paused, replaced, and wakes in
- * the midst of a write writes nothing. Each connection has a name of its own. Not thread safe.
+ * The lease that makes one publisher the Redis writer. The holder's id is stored in the expiring key
+ * {@link RedisKeys#WRITER}. Each write checks and renews the lease within the same atomic script, which fences out a
+ * publisher that was replaced while it was paused. Each connection has its own random id. Not thread safe.
  */
 final class RedisLease {
     private static final int NAME_BYTES = 12;
@@ -31,10 +31,11 @@ final class RedisLease {
     }
 
     /**
-     * Takes the lease if it is free, and what is written would not step back; or if its holder stands still although
-     * there is more to write, as one does that is cut off from the cluster.
+     * Tries to acquire the lease. A publisher that is behind Redis may take a free lease only after the stored sequence
+     * has been unchanged for a lease period. A publisher that has been ahead of an unchanged sequence for that long may
+     * also take a held lease, because the holder may be cut off from the cluster.
      *
-     * @param sequence last journal event that the asking publisher has.
+     * @param sequence the last journal event that this publisher has applied.
      */
     boolean take(final long sequence, final long nowNs) {
         final String holder = RedisStore.await(commands.get(RedisKeys.WRITER));
@@ -47,12 +48,12 @@ final class RedisLease {
             order = Long.compare(sequence, written);
             sinceNs = nowNs;
         }
-        final boolean standsStill = nowNs - sinceNs > TimeUnit.MILLISECONDS.toNanos(lengthMs);
-        if (order < 0 && !standsStill) {
+        final boolean isStalled = nowNs - sinceNs > TimeUnit.MILLISECONDS.toNanos(lengthMs);
+        if (order < 0 && !isStalled) {
             return false;
         }
         final SetArgs terms = SetArgs.Builder.px(lengthMs);
-        final boolean replaces = order > 0 && standsStill;
+        final boolean replaces = order > 0 && isStalled;
         return "OK".equals(RedisStore.await(commands.set(RedisKeys.WRITER, name, replaces ? terms : terms.nx())));
     }
 
@@ -61,7 +62,7 @@ final class RedisLease {
         return new RedisScript(name, lengthMs);
     }
 
-    /** Lets another publisher have it at once. */
+    /** Releases the lease so that another publisher can take over immediately. */
     void release() {
         script().add("DEL", RedisKeys.WRITER).run(commands);
     }
@@ -71,7 +72,7 @@ final class RedisLease {
         try {
             return text == null ? -1 : Long.parseLong(text);
         } catch (final NumberFormatException ex) {
-            // Somebody else's: it is written anew.
+            // The value is corrupt and will be rewritten.
             return -1;
         }
     }

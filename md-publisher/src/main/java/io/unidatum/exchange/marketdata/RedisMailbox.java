@@ -5,42 +5,42 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Passes images from the thread that keeps the markets to the one that writes to Redis, which asks for each: so there
- * is never more than one on the way, and what happens in between runs together in the next. Thread safe.
+ * Passes images from the market data thread to the Redis writer thread. The writer requests each image, so at most one
+ * is pending and intervening changes are conflated into the next. Thread safe.
  */
 final class RedisMailbox {
-    /** What the writer asks for. */
+    /** The kind of image that the writer needs. */
     enum Request {
-        /** Nothing: it is busy, or Redis is away. */
+        /** No image is needed, for example because the writer is busy or Redis is down. */
         NONE,
-        /** What has changed since the last image. */
+        /** The changes since the last image. */
         CHANGES,
-        /** Everything there is. */
+        /** A complete image. */
         ALL
     }
 
     private final BlockingQueue<RedisImage> images = new ArrayBlockingQueue<>(1);
     private volatile Request request = Request.NONE;
 
-    /** What the writer asks for now. */
+    /** The writer's outstanding request. */
     Request request() {
         return request;
     }
 
-    /** Asks for an image. One that was given for an earlier request is void. */
-    void ask(final Request wanted) {
+    /** Requests an image and discards any that was supplied for an earlier request. */
+    void requestImage(final Request wanted) {
         request = Request.NONE;
         images.clear();
         request = wanted;
     }
 
-    /** Answers the request. */
-    void give(final RedisImage image) {
+    /** Supplies the requested image. */
+    void supply(final RedisImage image) {
         request = Request.NONE;
         images.offer(image);
     }
 
-    /** Waits for the answer; null if none came in time. */
+    /** Waits for an image. Returns null on timeout. */
     RedisImage take(final long timeoutMs) throws InterruptedException {
         return images.poll(timeoutMs, TimeUnit.MILLISECONDS);
     }

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Commands that Redis carries out in one go, and only while the lease is the sender's. They are one request, so that
- * nothing of it is left to be sent by a process that was paused and wakes. Not thread safe.
+ * Commands that Redis executes atomically, and only if the sender holds the lease. They form a single request, so a
+ * paused process cannot resume with the second half of a stale write. Not thread safe.
  */
 final class RedisScript {
-    /** Each command comes as the number of its words and the words. */
+    /** ARGV holds the holder's id, the lease duration, and then each command prefixed by its number of arguments. */
     private static final String TEXT = """
         if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end
         redis.call('PEXPIRE', KEYS[1], ARGV[2])
@@ -26,7 +26,7 @@ final class RedisScript {
 
     private final List<String> arguments = new ArrayList<>();
 
-    /** Begins a script that makes the lease last so long from now on. */
+    /** Begins a script that renews the holder's lease for {@code leaseMs}. */
     RedisScript(final String holder, final long leaseMs) {
         arguments.add(holder);
         arguments.add(Long.toString(leaseMs));
@@ -58,10 +58,10 @@ final class RedisScript {
     }
 
     /**
-     * Has it carried out.
+     * Executes the script.
      *
-     * @return false if the lease is not the sender's: nothing was done.
-     * @throws io.lettuce.core.RedisException if it may not have been done.
+     * @return false if the sender does not hold the lease, in which case nothing was executed.
+     * @throws io.lettuce.core.RedisException if the script failed or its outcome is unknown.
      */
     boolean run(final RedisAsyncCommands<String, String> commands) {
         final Long done = RedisStore.await(commands.eval(

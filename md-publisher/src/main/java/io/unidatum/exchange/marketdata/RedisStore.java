@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One connection to Redis. Each image is written by one script, so that a reader never sees half of it. After any
- * exception the connection is of no use: close it and make another. Not thread safe.
+ * exception the connection is unusable and must be closed and replaced. Not thread safe.
  */
 final class RedisStore implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -40,7 +40,7 @@ final class RedisStore implements AutoCloseable {
     private final RedisAsyncCommands<String, String> commands;
     private final RedisLease lease;
 
-    /** Whether Redis holds an earlier write. If so, no trade of a market that it lacks has been announced. */
+    /** Whether Redis has been written before. If so, a market that it lacks has had no trades published yet. */
     private boolean hasEarlierWrite;
 
     private RedisStore(
@@ -56,9 +56,9 @@ final class RedisStore implements AutoCloseable {
     }
 
     /**
-     * Connects.
+     * Connects to Redis.
      *
-     * @throws RedisException if it cannot be had in two seconds.
+     * @throws RedisException if the connection fails or takes longer than two seconds.
      */
     static RedisStore connect(final MarketDataContext context) {
         final ClientResources resources = DefaultClientResources.builder()
@@ -81,10 +81,10 @@ final class RedisStore implements AutoCloseable {
     }
 
     /**
-     * Reads back what a publisher kept here.
+     * Loads the trades that a publisher saved.
      *
-     * @return it, or nothing if there is nothing of use.
-     * @throws RedisException if Redis does not answer.
+     * @return the trades, or empty if they are missing or corrupt.
+     * @throws RedisException if Redis does not respond.
      */
     Optional<SavedTrades> load() {
         final Map<String, String> status = await(commands.hgetall(RedisKeys.STATUS));
@@ -101,13 +101,13 @@ final class RedisStore implements AutoCloseable {
         final TransactionResult result = await(commands.exec());
         try {
             final JournalPoint point = RedisKeys.parsePoint(result.get(0));
-            final Map<String, SavedTrades.KeptMarket> markets = new HashMap<>();
+            final Map<String, SavedTrades.SavedMarket> markets = new HashMap<>();
             for (int i = 0; i < symbols.length; i++) {
                 final Map<String, String> minutes = result.get(1 + 2 * i);
                 final List<String> trades = result.get(2 + 2 * i);
                 markets.put(
                         symbols[i],
-                        new SavedTrades.KeptMarket(
+                        new SavedTrades.SavedMarket(
                                 trades.stream().map(RedisDocuments::parseTrade).toList(),
                                 minutes.entrySet().stream()
                                         .map(entry -> RedisDocuments.parseMinute(entry.getKey(), entry.getValue()))
@@ -120,11 +120,11 @@ final class RedisStore implements AutoCloseable {
     }
 
     /**
-     * Asks to be the one that writes. The first image it writes must be a complete one.
+     * Tries to become the active writer. The first image written afterwards must be complete.
      *
-     * @param sequence last journal event that the publisher has.
-     * @return false while another publisher writes.
-     * @throws RedisException if Redis does not answer.
+     * @param sequence the last journal event that this publisher has applied.
+     * @return false if the lease was not acquired.
+     * @throws RedisException if Redis does not respond.
      */
     boolean lead(final long sequence, final long nowNs) {
         if (!lease.take(sequence, nowNs)) {
@@ -142,21 +142,21 @@ final class RedisStore implements AutoCloseable {
         return true;
     }
 
-    /** Lets another publisher write at once, if this one has been the one that does. Never fails. */
+    /** Releases the lease if this publisher holds it. Redis errors are ignored, because the lease expires anyway. */
     void yield() {
         try {
             lease.release();
         } catch (final RedisException ex) {
-            LOG.debug("the lease in Redis ends by itself", ex);
+            LOG.debug("could not release the Redis lease; it will expire", ex);
         }
     }
 
     /**
-     * Writes an image and tells subscribers, the trades included that a publisher before this one has not told of.
+     * Writes an image and publishes it to subscribers, including trades that the previous writer did not publish.
      *
-     * @param nowNs time of day, ns since 1970.
-     * @return false if another publisher writes now: nothing was written.
-     * @throws RedisException if it may not have been written.
+     * @param nowNs wall-clock time in ns since 1970.
+     * @return false if the lease was lost, in which case nothing was written.
+     * @throws RedisException if the write failed or its outcome is unknown.
      */
     boolean write(final RedisImage image, final long nowNs) {
         final RedisScript script = lease.script();
@@ -177,7 +177,7 @@ final class RedisStore implements AutoCloseable {
     }
 
     /**
-     * Makes sure that Redis answers.
+     * Checks that Redis responds.
      *
      * @throws RedisException if it does not.
      */
@@ -208,9 +208,9 @@ final class RedisStore implements AutoCloseable {
             script.add("LPUSH", RedisKeys.trades(symbol), trades)
                     .add("LTRIM", RedisKeys.trades(symbol), "0", Integer.toString(RedisImager.LISTED_TRADES - 1));
         }
-        final List<LastTrade> news = news(market);
-        if (!news.isEmpty()) {
-            script.add("PUBLISH", RedisKeys.tradesChannel(symbol), RedisDocuments.trades(symbol, news));
+        final List<LastTrade> unpublishedTrades = unpublishedTrades(market);
+        if (!unpublishedTrades.isEmpty()) {
+            script.add("PUBLISH", RedisKeys.tradesChannel(symbol), RedisDocuments.trades(symbol, unpublishedTrades));
         }
         if (!market.minutes().isEmpty()) {
             final Map<String, String> minutes = new HashMap<>();
@@ -226,8 +226,8 @@ final class RedisStore implements AutoCloseable {
         }
     }
 
-    /** The trades that subscribers were not told of; none where it is not known what they were told. */
-    private List<LastTrade> news(final MarketImage market) {
+    /** Returns the trades not yet published to subscribers, or none if the publication history is unknown. */
+    private List<LastTrade> unpublishedTrades(final MarketImage market) {
         final long before = publishedTo.getOrDefault(market.symbol(), hasEarlierWrite ? 0 : Long.MAX_VALUE);
         return market.newTrades().stream()
                 .filter(trade -> trade.instrumentSequence() > before)
@@ -240,10 +240,10 @@ final class RedisStore implements AutoCloseable {
             return newest == null ? 0 : RedisDocuments.parseTrade(newest).instrumentSequence();
         } catch (final RedisException | IllegalArgumentException ex) {
             if (ex instanceof RedisException && !String.valueOf(ex.getMessage()).contains("WRONGTYPE")) {
-                // Continuing after a timeout, for example, would skip the trades that nobody has announced yet.
+                // Continuing after a timeout, for example, would skip trades that have not been published yet.
                 throw ex;
             }
-            // Somebody else has spoilt it: it is written anew.
+            // The list is corrupt and will be rewritten.
             return Long.MAX_VALUE;
         }
     }
@@ -256,7 +256,7 @@ final class RedisStore implements AutoCloseable {
                 .toList();
     }
 
-    /** Waits for an answer, for a bounded time. */
+    /** Waits for a response, for at most {@link #TIMEOUT}. */
     static <T> T await(final RedisFuture<T> future) {
         try {
             return future.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
@@ -266,7 +266,7 @@ final class RedisStore implements AutoCloseable {
         } catch (final ExecutionException ex) {
             throw new RedisException(ex.getCause());
         } catch (final TimeoutException ex) {
-            throw new RedisException("Redis does not answer", ex);
+            throw new RedisException("Redis did not respond in time", ex);
         }
     }
 

@@ -9,9 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps Redis up to date on a thread of its own, while no other publisher does. When Redis goes away it tries again
- * with growing pauses, and writes everything anew after its return; now and then it does so in any case, should
- * somebody have erased the keys.
+ * Updates Redis on a dedicated thread while this publisher holds the lease. If Redis becomes unavailable, the writer
+ * reconnects with exponential back-off and then rewrites all data. It also does so periodically, in case keys were
+ * deleted externally.
  */
 final class RedisWriter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RedisWriter.class);
@@ -30,7 +30,7 @@ final class RedisWriter implements AutoCloseable {
     private volatile boolean active;
     private volatile boolean closed;
 
-    /** The supplier gives the last journal event that the markets hold; -1 while they are not up to date. */
+    /** Creates a writer. {@code sequence} supplies the last applied event, or -1 while the markets are not live. */
     RedisWriter(final MarketDataContext context, final RedisMailbox mailbox, final LongSupplier sequence) {
         this.context = context;
         this.mailbox = mailbox;
@@ -43,12 +43,12 @@ final class RedisWriter implements AutoCloseable {
         thread.start();
     }
 
-    /** Redis answered when it was last asked. */
+    /** Whether the last request to Redis succeeded. */
     boolean isUp() {
         return up;
     }
 
-    /** This publisher is the one that writes. */
+    /** Whether this publisher is the active writer. */
     boolean isActive() {
         return active;
     }
@@ -69,7 +69,7 @@ final class RedisWriter implements AutoCloseable {
                 up = true;
                 first = true;
                 pauseMs = MIN_PAUSE_MS;
-                writeInTurn(store);
+                writeWhileLeading(store);
             } catch (final InterruptedException ex) {
                 break;
             } catch (final RuntimeException ex) {
@@ -84,7 +84,7 @@ final class RedisWriter implements AutoCloseable {
             }
             up = false;
             active = false;
-            mailbox.ask(Request.NONE);
+            mailbox.requestImage(Request.NONE);
             try {
                 Thread.sleep(pauseMs);
             } catch (final InterruptedException ex) {
@@ -95,7 +95,7 @@ final class RedisWriter implements AutoCloseable {
         up = false;
     }
 
-    private void writeInTurn(final RedisStore store) throws InterruptedException {
+    private void writeWhileLeading(final RedisStore store) throws InterruptedException {
         try {
             while (!closed) {
                 final long known = sequence.getAsLong();
@@ -106,26 +106,26 @@ final class RedisWriter implements AutoCloseable {
                     active = true;
                     write(store);
                     active = false;
-                    mailbox.ask(Request.NONE);
+                    mailbox.requestImage(Request.NONE);
                     LOG.info("redis_writer=STANDBY - another publisher writes, or the journal is being read again");
                 }
                 Thread.sleep(STANDBY_PAUSE_MS);
             }
         } finally {
             if (closed) {
-                // Interrupted, it could not wait for the answer.
+                // Clear the interrupt flag, so that releasing the lease can wait for the response.
                 Thread.interrupted();
                 store.yield();
             }
         }
     }
 
-    /** Returns when this publisher is not the one that writes any more. */
+    /** Writes images until this publisher is no longer the active writer. */
     private void write(final RedisStore store) throws InterruptedException {
         Request next = Request.ALL;
         long completeDueNs = System.nanoTime();
         while (!closed) {
-            mailbox.ask(next);
+            mailbox.requestImage(next);
             RedisImage image = mailbox.take(PING_INTERVAL_MS);
             while (image == null || (next == Request.ALL && !image.complete())) {
                 if (image == null) {
@@ -135,8 +135,8 @@ final class RedisWriter implements AutoCloseable {
                     }
                     store.ping();
                 } else {
-                    // Given for the request before this one.
-                    mailbox.ask(next);
+                    // This image belongs to the previous request, so repeat the current one.
+                    mailbox.requestImage(next);
                 }
                 image = mailbox.take(PING_INTERVAL_MS);
             }

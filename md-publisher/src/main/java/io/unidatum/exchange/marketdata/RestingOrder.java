@@ -1,14 +1,14 @@
 package io.unidatum.exchange.marketdata;
 
-/** What an order displays, at its place in an {@link OrderQueue}. Each part of an iceberg is another one. Reused. */
+/** A pooled {@link OrderQueue} entry for an order's displayed quantity. Each iceberg slice gets a new entry. */
 final class RestingOrder {
-    /** Says nothing but when it joined the book, which everybody saw; so ids ascend along a price level. */
+    /** Reveals only when the order joined the book, which is already public. Ids ascend within a price level. */
     long publicId;
 
     long price;
     long quantity;
 
-    /** The quantity that the feed last told; 0 if its receivers do not have the order. */
+    /** The last published quantity; 0 if receivers do not have the order. */
     long published;
 
     boolean isInWindow;

@@ -4,8 +4,8 @@ import io.unidatum.exchange.client.journal.JournalPoint;
 import java.util.List;
 import java.util.Map;
 
-/** The trades that Redis keeps over the publisher's restart. */
-record SavedTrades(JournalPoint point, Map<String, KeptMarket> markets) {
-    /** Trades of one market, newest first, and the minutes of its rolling 24 hours. */
-    record KeptMarket(List<LastTrade> trades, List<MinuteSummary> minutes) {}
+/** Trades saved in Redis, from which a restarted publisher restores its history. */
+record SavedTrades(JournalPoint point, Map<String, SavedMarket> markets) {
+    /** One market's recent trades, newest first, and its per-minute summaries for the last 24 hours. */
+    record SavedMarket(List<LastTrade> trades, List<MinuteSummary> minutes) {}
 }

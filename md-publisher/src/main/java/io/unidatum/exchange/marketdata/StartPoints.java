@@ -10,16 +10,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The ways to begin, best first. Books come from the newest state image, the trades of the last 24 hours from what
- * Redis keeps; what neither knows comes from the journal, from its start if need be. When the journal refutes one way,
- * the next is tried.
+ * Chooses the publisher's starting state. Preferably, books come from the newest state image and the last 24 hours of
+ * trades from Redis. Anything missing is replayed from the journal, from its beginning if necessary. If the replay
+ * fails or contradicts the loaded data, the next strategy is tried.
  */
 final class StartPoints {
     private static final Logger LOG = LoggerFactory.getLogger(StartPoints.class);
 
-    /** How much is trusted. */
-    private enum Trust {
-        IMAGE_AND_KEPT_TRADES,
+    /** The start-up strategies, in order of preference. */
+    private enum Strategy {
+        IMAGE_AND_SAVED_TRADES,
         IMAGE_AND_WHOLE_JOURNAL,
         IMAGE_ONLY
     }
@@ -27,7 +27,7 @@ final class StartPoints {
     private final MarketDataContext context;
     private final StateImageContext imageContext;
     private final MarketListener listener;
-    private Trust trust = Trust.IMAGE_AND_KEPT_TRADES;
+    private Strategy strategy = Strategy.IMAGE_AND_SAVED_TRADES;
 
     StartPoints(final MarketDataContext context, final String aeronDirectoryName, final MarketListener listener) {
         this.context = context;
@@ -35,50 +35,50 @@ final class StartPoints {
         imageContext = new JournalAccess(context.members, aeronDirectoryName, context.ownHost).imageContext();
     }
 
-    /** Goes on to the next way; returns false if there is none. */
+    /** Falls back to the next strategy. Returns false if none is left. */
     boolean next() {
-        if (trust == Trust.IMAGE_ONLY) {
+        if (strategy == Strategy.IMAGE_ONLY) {
             return false;
         }
-        trust = Trust.values()[trust.ordinal() + 1];
+        strategy = Strategy.values()[strategy.ordinal() + 1];
         return true;
     }
 
     /**
-     * Loads what this way begins with. Blocks for some seconds at worst.
+     * Loads the starting state with the current strategy. May block for several seconds.
      *
-     * @throws IllegalStateException if no member of the cluster can be asked for an image.
+     * @throws IllegalStateException if no member's archive is reachable.
      */
-    Beginning load() {
+    InitialState load() {
         final ImageLoader loader = new ImageLoader(() -> new Markets(listener));
         final Optional<JournalPoint> image = StateImage.load(imageContext, loader);
         if (image.isEmpty()) {
-            return new Beginning(new Markets(listener), JournalPoint.START, null, "the journal's start");
+            return new InitialState(new Markets(listener), JournalPoint.START, null, "the journal's start");
         }
         final JournalPoint imagePoint = image.get();
         final Markets markets = loader.markets();
-        final Optional<SavedTrades> kept = trust == Trust.IMAGE_AND_KEPT_TRADES ? keptState() : Optional.empty();
-        if (kept.isPresent()) {
-            final JournalPoint keptPoint = kept.get().point();
-            markets.restoreTrades(kept.get());
-            return new Beginning(
+        final Optional<SavedTrades> saved = strategy == Strategy.IMAGE_AND_SAVED_TRADES ? loadSavedTrades() : Optional.empty();
+        if (saved.isPresent()) {
+            final JournalPoint savedPoint = saved.get().point();
+            markets.restoreTrades(saved.get());
+            return new InitialState(
                     markets,
-                    keptPoint.sequence() < imagePoint.sequence() ? keptPoint : imagePoint,
-                    keptPoint,
-                    "state image at " + imagePoint.sequence() + ", trades kept in Redis at " + keptPoint.sequence());
+                    savedPoint.sequence() < imagePoint.sequence() ? savedPoint : imagePoint,
+                    savedPoint,
+                    "state image at " + imagePoint.sequence() + ", trades kept in Redis at " + savedPoint.sequence());
         }
-        if (trust == Trust.IMAGE_ONLY) {
+        if (strategy == Strategy.IMAGE_ONLY) {
             markets.tradesKnownTo(imagePoint.sequence());
-            return new Beginning(markets, imagePoint, null, "state image at " + imagePoint.sequence() + " alone");
+            return new InitialState(markets, imagePoint, null, "state image at " + imagePoint.sequence() + " alone");
         }
-        return new Beginning(
+        return new InitialState(
                 markets,
                 JournalPoint.START,
                 null,
                 "state image at " + imagePoint.sequence() + ", trades from the journal's start");
     }
 
-    private Optional<SavedTrades> keptState() {
+    private Optional<SavedTrades> loadSavedTrades() {
         try (RedisStore store = RedisStore.connect(context)) {
             return store.load();
         } catch (final RedisException ex) {

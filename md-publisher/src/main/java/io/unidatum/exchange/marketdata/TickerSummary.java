@@ -1,6 +1,6 @@
 package io.unidatum.exchange.marketdata;
 
-/** An instrument at a glance, with its rolling 24 hours; prices and quantities are 0 where there is none. */
+/** An instrument's best prices, last trade and 24-hour statistics. Missing prices and quantities are 0. */
 record TickerSummary(
         long bestBid,
         long bestBidQuantity,

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An instrument's trades of the last 24 hours, summed by the minute of the journal's time: the current minute and the
- * 1,439 before it. Sums that would exceed 64 bits stay at the largest value. Not thread safe.
+ * An instrument's rolling 24-hour trade statistics, in one-minute buckets of cluster time: the current minute and the
+ * 1,439 before it. Sums saturate at {@code Long.MAX_VALUE}. Not thread safe.
  */
 final class TradeWindow {
     static final int MINUTES = 24 * 60;
@@ -24,7 +24,7 @@ final class TradeWindow {
         return Math.floorDiv(timeNs, NANOS_PER_MINUTE);
     }
 
-    /** Adds a trade. One that is older than the window is left out. */
+    /** Adds a trade, unless it is older than the window. */
     void onTrade(final long timeNs, final long price, final long quantity, final long notional) {
         final long minute = minuteOf(timeNs);
         advance(minute);
@@ -38,7 +38,7 @@ final class TradeWindow {
         slot.add(price, quantity, notional);
     }
 
-    /** Puts back a minute that was kept elsewhere. */
+    /** Restores a saved minute. */
     void restore(final MinuteSummary summary) {
         advance(summary.minute());
         if (newest - summary.minute() < MINUTES) {
@@ -46,7 +46,7 @@ final class TradeWindow {
         }
     }
 
-    /** Moves the window's end on to a minute, counted from 1970. */
+    /** Advances the end of the window to the given minute since 1970. */
     void advance(final long minute) {
         if (newest == NONE) {
             newest = minute;

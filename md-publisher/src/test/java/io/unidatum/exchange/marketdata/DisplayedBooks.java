@@ -69,15 +69,15 @@ final class DisplayedBooks {
             }
             case OrderStateDecoder.TEMPLATE_ID -> {
                 final OrderStateDecoder order = new OrderStateDecoder().wrapAndApplyHeader(buffer, offset, header);
-                final boolean saysWhere = snapshotVersion >= WITH_PLACES;
-                if (!saysWhere || order.place() == OrderPlace.BOOK) {
+                final boolean hasPlace = snapshotVersion >= WITH_PLACES;
+                if (!hasPlace || order.place() == OrderPlace.BOOK) {
                     final Book book = books.get(order.instrumentId());
                     book.orders.add(
-                            new Order(order.side(), order.price(), saysWhere ? order.visible() : order.leaves()));
+                            new Order(order.side(), order.price(), hasPlace ? order.visible() : order.leaves()));
                     (order.side() == Side.BUY ? book.bids : book.asks)
                             .merge(
                                     order.price(),
-                                    new ModelExchange.Level(saysWhere ? order.visible() : order.leaves(), 1),
+                                    new ModelExchange.Level(hasPlace ? order.visible() : order.leaves(), 1),
                                     (a, b) -> new ModelExchange.Level(
                                             a.quantity() + b.quantity(), a.orders() + b.orders()));
                 }

@@ -170,7 +170,7 @@ class FeedTest implements JournalHandler {
     void sendsASnapshotWhereItLeavesTradesOut() {
         final Subscription subscription = useNarrowFeed();
         feed.goLive(0);
-        trade(2 * Market.KEPT_TRADES);
+        trade(2 * Market.MAX_RECENT_TRADES);
 
         assertThat(receiveRunsOfTrades(subscription)).hasSize(2).allSatisfy(run -> assertThat(tradeSequences())
                 .containsSequence(run));

@@ -101,7 +101,7 @@ class RedisStoreTest implements MarketListener {
         final SavedTrades kept = store.load().orElseThrow();
 
         assertThat(kept.point()).isEqualTo(POINT);
-        final SavedTrades.KeptMarket keptMarket = kept.markets().get(SYMBOL);
+        final SavedTrades.SavedMarket keptMarket = kept.markets().get(SYMBOL);
         final List<LastTrade> newestFirst = market.tradesAfter(0, 10);
         assertThat(keptMarket.trades()).isEqualTo(newestFirst);
         assertThat(keptMarket.minutes()).containsExactly(market.window().minute(29_833_334));
