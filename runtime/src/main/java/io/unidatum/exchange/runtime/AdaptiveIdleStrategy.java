@@ -4,11 +4,11 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Idles lightly while there was work a moment ago and deeply once it has been quiet, so that a development machine with
- * many duty cycles costs next to nothing at rest and still answers quickly under load.
+ * Parks briefly after recent work and for longer when idle, so that a development machine with many duty cycles uses
+ * little CPU when idle but responds quickly under load.
  *
  * <p>After work it yields a few times, then parks {@code lightParkNs} at a time for {@code lightPeriodNs}, then parks
- * {@code deepParkNs} at a time until there is work again. Not thread safe: one instance a duty cycle.
+ * {@code deepParkNs} at a time until there is work again. Not thread safe: one instance per duty cycle.
  */
 public final class AdaptiveIdleStrategy implements IdleStrategy {
     private static final int YIELDS = 2;
@@ -19,7 +19,7 @@ public final class AdaptiveIdleStrategy implements IdleStrategy {
     private int idles;
     private long idleSinceNs;
 
-    /** Parks 100 µs for 2 ms after work, then 3 ms: at rest the whole exchange takes less than a third of a core. */
+    /** Parks in steps of 100 µs for 2 ms after work, then 3 ms. An idle exchange uses under a third of a core. */
     public AdaptiveIdleStrategy() {
         this(100_000, 2_000_000, 3_000_000);
     }
@@ -27,9 +27,9 @@ public final class AdaptiveIdleStrategy implements IdleStrategy {
     /**
      * Constructs a strategy.
      *
-     * @param lightParkNs park while there was work recently, ns.
-     * @param lightPeriodNs how long after the last work that lasts, ns.
-     * @param deepParkNs park after that, ns.
+     * @param lightParkNs the park duration after recent work.
+     * @param lightPeriodNs the period after work during which the short park duration applies.
+     * @param deepParkNs the park duration after that period.
      */
     public AdaptiveIdleStrategy(final long lightParkNs, final long lightPeriodNs, final long deepParkNs) {
         this.lightParkNs = lightParkNs;

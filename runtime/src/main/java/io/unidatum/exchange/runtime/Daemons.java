@@ -5,7 +5,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** Threads that keep no process alive. */
+/** Creates named daemon threads and pools. */
 public final class Daemons {
     private static final long IDLE_S = 30;
 

@@ -8,11 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/** For files that must outlast a power cut. */
+/** File operations that survive a power failure. */
 public final class DurableFiles {
     private DurableFiles() {}
 
-    /** Writes all of a text in UTF-8, which one write need not do. Does not flush it. */
+    /** Writes a whole string as UTF-8, continuing after partial writes. Does not sync the channel. */
     public static void write(final FileChannel channel, final String text) throws IOException {
         final ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
         while (bytes.hasRemaining()) {
@@ -20,7 +20,7 @@ public final class DurableFiles {
         }
     }
 
-    /** Creates a file, with its folder, or replaces it. */
+    /** Atomically and durably creates or replaces a file, creating parent directories if necessary. */
     public static void replace(final Path file, final byte[] content) throws IOException {
         final Path next = file.toAbsolutePath().resolveSibling(file.getFileName() + ".new");
         Files.createDirectories(next.getParent());
@@ -29,13 +29,13 @@ public final class DurableFiles {
         move(next, file);
     }
 
-    /** Gives a flushed file another name in its folder, in place of a file that has it. */
+    /** Atomically renames a synced file within its directory, replacing any existing file, and syncs the directory. */
     public static void move(final Path from, final Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         flush(to.toAbsolutePath().getParent());
     }
 
-    /** Flushes files or folders: a file that was made, renamed or deleted is so for good only with its folder. */
+    /** Syncs files or directories. A create, rename or delete is durable only once its directory is synced. */
     public static void flush(final Path... paths) throws IOException {
         for (final Path path : paths) {
             try (FileChannel channel = FileChannel.open(path)) {

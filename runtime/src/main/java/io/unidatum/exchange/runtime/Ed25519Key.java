@@ -22,7 +22,7 @@ import java.util.Set;
 
 /**
  * An Ed25519 key pair that identifies a gateway, an adapter or an operator to the cluster, kept in a file that only its
- * owner can read. Immutable; signing is safe from any thread. Never prints its private half.
+ * owner can read. Immutable; signing is safe from any thread. Never prints the private key.
  */
 public final class Ed25519Key {
     private static final String ALGORITHM = "Ed25519";
@@ -50,7 +50,7 @@ public final class Ed25519Key {
     /**
      * Loads a key pair that {@link #save} wrote.
      *
-     * @throws IOException if the file cannot be read or holds no key pair whose halves belong together.
+     * @throws IOException if the file cannot be read or does not contain a matching key pair.
      */
     public static Ed25519Key load(final Path file) throws IOException {
         final Properties properties = new Properties();
@@ -74,7 +74,7 @@ public final class Ed25519Key {
     }
 
     /**
-     * Loads the key pair from a file, or makes one and saves it there first.
+     * Loads the key pair from a file, or generates and saves one if the file does not exist.
      *
      * @throws IOException if the file cannot be read or written.
      */
@@ -88,7 +88,7 @@ public final class Ed25519Key {
     }
 
     /**
-     * Saves the key pair so that only the owner can read it. The file appears whole or not at all.
+     * Saves the key pair so that only the owner can read it. The file is written atomically.
      *
      * @param file to write; its folder is created.
      * @throws IOException if it cannot be written.
@@ -106,7 +106,7 @@ public final class Ed25519Key {
         Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** A copy of the public key's 32 bytes, as they travel. */
+    /** Returns a copy of the raw 32-byte public key. */
     public byte[] publicKey() {
         return publicKey.clone();
     }
@@ -116,7 +116,7 @@ public final class Ed25519Key {
         return HexFormat.of().formatHex(publicKey);
     }
 
-    /** The signature, 64 bytes. */
+    /** Returns the 64-byte signature of a message. */
     public byte[] sign(final byte[] message) {
         try {
             final Signature signature = Signature.getInstance(ALGORITHM);
@@ -128,7 +128,7 @@ public final class Ed25519Key {
         }
     }
 
-    /** Whether a public key of 32 bytes made this signature of a message; false for whatever is malformed. */
+    /** Verifies a signature against a raw 32-byte public key. Returns false for malformed input. */
     public static boolean verify(final byte[] rawPublicKey, final byte[] message, final byte[] signatureBytes) {
         if (rawPublicKey.length != PUBLIC_LENGTH) {
             return false;

@@ -5,8 +5,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Metrics taken from the facts that {@code /health} tells, so that both say the same. The facts are asked for once for
- * all metrics of a scrape. Thread safe.
+ * Exposes fields of the {@code /health} response as metrics, so that the two always agree. The fields are cached
+ * briefly, so that they are fetched once per scrape. Thread safe.
  */
 public final class FactMetrics {
     private static final long FRESH_NS = 200_000_000L;
@@ -18,9 +18,9 @@ public final class FactMetrics {
     private long takenAt;
 
     /**
-     * Constructs with the facts.
+     * Creates the adapter.
      *
-     * @param facts as in {@code /health}; nested maps are reached by dots. Thread safe, quick.
+     * @param facts supplies the {@code /health} fields; must be thread safe and fast.
      */
     public FactMetrics(final Metrics metrics, final Supplier<Map<String, Object>> facts) {
         this(metrics, facts, System::nanoTime);
@@ -33,18 +33,18 @@ public final class FactMetrics {
     }
 
     /**
-     * Adds a number: a number or a text that is one as it is; {@code true} and {@code UP} are 1, any other text is 0;
-     * what is not there is not a number.
+     * Registers a gauge. Numbers and numeric strings are used as they are. {@code true} and {@code UP} map to 1, other
+     * values to 0, and a missing field to NaN.
      *
-     * @param path of the fact, such as {@code decoin.pendingTransfers}.
-     * @param labels names and values in turn.
+     * @param path the field's dotted path, such as {@code decoin.pendingTransfers}.
+     * @param labels alternating names and values.
      */
     public FactMetrics gauge(final String name, final String description, final String path, final String... labels) {
         metrics.gauge(name, description, () -> number(fact(path)), labels);
         return this;
     }
 
-    /** Adds a number that only rises while the process runs; its name ends in {@code _total}. */
+    /** Registers a monotonically increasing field as a counter. The name must end in {@code _total}. */
     public FactMetrics counter(final String name, final String description, final String path) {
         metrics.counter(name, description, () -> {
             final double value = number(fact(path));
@@ -53,10 +53,7 @@ public final class FactMetrics {
         return this;
     }
 
-    /**
-     * Adds a fact that is one of several words: a gauge for each, with the label {@code state}, 1 for the one that
-     * holds.
-     */
+    /** Registers one gauge per value of an enumerated field, labelled {@code state}. The current value's gauge is 1. */
     public FactMetrics states(final String name, final String description, final String path, final String... states) {
         for (final String state : states) {
             metrics.gauge(name, description, () -> state.equals(String.valueOf(fact(path))) ? 1 : 0, "state", state);

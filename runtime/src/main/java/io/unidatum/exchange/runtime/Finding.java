@@ -1,12 +1,12 @@
 package io.unidatum.exchange.runtime;
 
-/** What a trial found. */
+/** The result of one check in a node compatibility trial. */
 public record Finding(Verdict verdict, String what, String detail) {
-    /** Whether the exchange can work with it. */
+    /** The severity of a finding. */
     public enum Verdict {
-        /** As the exchange expects it. */
+        /** The node behaves as expected. */
         OK,
-        /** It works, but whoever runs it must know this. */
+        /** The node works, with a limitation that the operator should know about. */
         BEWARE,
         /** The exchange does not work with this node. */
         FAILED

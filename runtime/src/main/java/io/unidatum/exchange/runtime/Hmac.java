@@ -10,18 +10,18 @@ import javax.crypto.spec.SecretKeySpec;
 public final class Hmac {
     private static final String ALGORITHM = "HmacSHA256";
 
-    /** Finding the provider takes longer than a signature. */
+    /** Cached per thread, because the provider lookup costs more than a signature. */
     private static final ThreadLocal<Mac> MAC = new ThreadLocal<>();
 
     private Hmac() {}
 
-    /** The signature of a text, in hex. */
+    /** Returns the HMAC of a UTF-8 string, in hex. */
     public static String sign(final String secret, final String text) {
         return HexFormat.of()
                 .formatHex(of(secret.getBytes(StandardCharsets.UTF_8), text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** The signature, 32 bytes, of the parts joined without anything between. */
+    /** Returns the 32-byte HMAC of the concatenated parts. */
     public static byte[] of(final byte[] secret, final byte[]... parts) {
         try {
             if (MAC.get() == null) {

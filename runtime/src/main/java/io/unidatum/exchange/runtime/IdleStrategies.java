@@ -6,15 +6,15 @@ import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
-/** The idle strategies that configuration can name. */
+/** The configurable idle strategies. */
 public enum IdleStrategies {
-    /** Next to no CPU at rest; the default. */
+    /** The default, which uses almost no CPU when idle. */
     ADAPTIVE,
-    /** Steady on shared cores: 1 spin, 1 yield, then parks of 1 to 100 µs. */
+    /** Gives steady latency on shared cores: spins once, yields once, then parks for 1 to 100 µs. */
     BACKOFF,
-    /** A core to itself, but gives it up to others. */
+    /** Keeps a core busy, but yields to other threads. */
     YIELD,
-    /** A core to itself: for dedicated, isolated cores only. */
+    /** Busy-spins. Use it only on dedicated, isolated cores. */
     SPIN;
 
     private static final int SPINS = 1;
@@ -22,7 +22,7 @@ public enum IdleStrategies {
     private static final long MIN_PARK_NS = 1_000;
     private static final long MAX_PARK_NS = 100_000;
 
-    /** Makes a fresh strategy: instances are not shared between duty cycles. */
+    /** Returns a strategy for one duty cycle. It must not be shared with another. */
     public IdleStrategy create() {
         return switch (this) {
             case ADAPTIVE -> new AdaptiveIdleStrategy();
@@ -33,9 +33,9 @@ public enum IdleStrategies {
     }
 
     /**
-     * Finds one by its name in configuration.
+     * Looks up a strategy by name, ignoring case.
      *
-     * @throws IllegalArgumentException if there is none of that name.
+     * @throws IllegalArgumentException if the name is unknown.
      */
     public static IdleStrategies of(final String name) {
         return valueOf(name.strip().toUpperCase(Locale.ROOT));

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Addresses and networks that something is allowed from, such as {@code 203.0.113.7,2001:db8::/48}. Immutable.
+ * An allowlist of IP addresses and networks, such as {@code 203.0.113.7,2001:db8::/48}. Immutable.
  *
- * @param all of them; none allow everything.
+ * @param all the allowed networks; an empty list allows every address.
  */
 public record IpNetworks(List<Network> all) {
     private static final Pattern LITERAL = Pattern.compile("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
 
-    /** A network, by an address in it of 4 or 16 bytes. */
+    /** A CIDR block: a 4-byte or 16-byte address and a prefix length. */
     public record Network(byte[] address, int prefix) {
         boolean contains(final byte[] other) {
             if (other.length != address.length) {
@@ -30,10 +30,10 @@ public record IpNetworks(List<Network> all) {
     }
 
     /**
-     * Reads a list.
+     * Parses an allowlist.
      *
-     * @param text separated by commas; empty for everything.
-     * @throws IllegalArgumentException that names the part which is none.
+     * @param text comma-separated entries; an empty string allows every address.
+     * @throws IllegalArgumentException if an entry is invalid; the message names it.
      */
     public static IpNetworks parse(final String text) {
         final List<Network> networks = new ArrayList<>();
@@ -61,9 +61,9 @@ public record IpNetworks(List<Network> all) {
     }
 
     /**
-     * Whether something may come from an address.
+     * Checks whether an address is allowed.
      *
-     * @param address as text; null if it is not known, from where only what is allowed everywhere may come.
+     * @param address an IP literal, or null if unknown. An unknown address is allowed only by an empty list.
      */
     public boolean allow(final String address) {
         if (all.isEmpty()) {
@@ -73,7 +73,7 @@ public record IpNetworks(List<Network> all) {
         return bytes != null && all.stream().anyMatch(network -> network.contains(bytes));
     }
 
-    /** Never asks a name server. An IPv4 address that is written as IPv6 is one of IPv4. */
+    /** Parses an IP literal, or returns null. Host names are rejected. IPv4-mapped IPv6 addresses become IPv4. */
     private static byte[] bytes(final String text) {
         try {
             return LITERAL.matcher(text).matches() ? InetAddress.getByName(text).getAddress() : null;

@@ -11,10 +11,10 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 
-/** Asks the {@link StatusServer} of another process. Blocks for a bounded time; thread safe. */
+/** A blocking client, with a timeout, for the {@link StatusServer} of another process. Thread safe. */
 public final class JsonClient {
     private static final ObjectMapper MAPPER = new ObjectMapper();
-    private static final int SLOWEST_BYTES_PER_MS = 500;
+    private static final int MIN_BYTES_PER_MS = 500;
     private static final int MAX_RESPONSE_BYTES = 64 * 1024 * 1024;
 
     private final Duration timeout;
@@ -26,10 +26,10 @@ public final class JsonClient {
     }
 
     /**
-     * Asks a question.
+     * Sends a GET request.
      *
      * @param endpoint as host:port.
-     * @throws IOException unless the answer is 200; the message says who has answered what.
+     * @throws IOException if the request fails or returns an error; the message names the endpoint and the cause.
      */
     public JsonNode get(final String endpoint, final String path) throws IOException {
         return send(endpoint, request(endpoint, path), timeout);
@@ -52,9 +52,9 @@ public final class JsonClient {
     }
 
     /**
-     * Gives a {@link StatusServer#command command}.
+     * Posts a {@link StatusServer#command command}.
      *
-     * @throws IOException unless the answer is 200; the message says who has answered what.
+     * @throws IOException if the request fails or returns an error; the message names the endpoint and the cause.
      */
     public JsonNode post(final String endpoint, final String path, final String secret, final byte[] body)
             throws IOException {
@@ -63,25 +63,25 @@ public final class JsonClient {
                 request(endpoint, path)
                         .header("Authorization", "Bearer " + secret)
                         .POST(HttpRequest.BodyPublishers.ofByteArray(body)),
-                timeout.plusMillis(body.length / SLOWEST_BYTES_PER_MS));
+                timeout.plusMillis(body.length / MIN_BYTES_PER_MS));
     }
 
     private HttpRequest.Builder request(final String endpoint, final String path) {
         return HttpRequest.newBuilder(URI.create("http://" + endpoint + path));
     }
 
-    private JsonNode send(final String endpoint, final HttpRequest.Builder request, final Duration atMost)
+    private JsonNode send(final String endpoint, final HttpRequest.Builder request, final Duration callTimeout)
             throws IOException {
         final HttpResponse<String> response;
         try {
-            response = http.send(request.timeout(atMost).build());
+            response = http.send(request.timeout(callTimeout).build());
         } catch (final IOException ex) {
             throw new IOException(endpoint + " does not answer (" + ex + ")", ex);
         }
         final JsonNode body = response.body().startsWith("{") ? MAPPER.readTree(response.body()) : MAPPER.missingNode();
-        // A node with a stuck background worker still takes part in the cluster, and its other facts are current.
+        // A node with a stuck background worker still takes part in the cluster, and its report is otherwise current.
         if (response.statusCode() != HttpURLConnection.HTTP_OK && !body.has(Watchdog.STUCK)) {
-            throw new JsonRefusal(endpoint, response.statusCode(), body.path("error"));
+            throw new ErrorResponseException(endpoint, response.statusCode(), body.path("error"));
         }
         return body;
     }

@@ -1,14 +1,14 @@
 package io.unidatum.exchange.runtime;
 
-/** Answers requests below a path of a {@link StatusServer} with JSON, for other processes of the exchange. */
+/** Handles JSON requests from other exchange processes under one path of a {@link StatusServer}. */
 @FunctionalInterface
 public interface JsonEndpoint {
     /**
-     * Answers one request. Called from several threads at once; may block for a bounded time, since the status itself
-     * is served by another thread.
+     * Handles one request. Called concurrently from several threads. It may block for a bounded time, because health
+     * and metrics are served on a separate thread.
      *
-     * @throws Exception whatever it meets: an {@link IllegalArgumentException} is answered 400 with its message,
-     *     anything else 503.
+     * @throws Exception on failure. An {@link IllegalArgumentException} produces a 400 response with its message; any
+     *     other exception produces a 503.
      */
     JsonAnswer answer(JsonRequest request) throws Exception;
 }

@@ -6,8 +6,8 @@ import java.util.Map;
 /**
  * A request to a {@link JsonEndpoint}.
  *
- * @param path what follows the endpoint's own path, without a leading slash; empty for the endpoint itself.
- * @param query parameters by name; the last one of a name counts.
+ * @param path the remainder after the endpoint's own path, without a leading slash; empty for the endpoint itself.
+ * @param query parameters by name; the last value wins if a name is repeated.
  * @param body of a command.
  */
 public record JsonRequest(String path, Map<String, String> query, InputStream body) {
@@ -15,43 +15,43 @@ public record JsonRequest(String path, Map<String, String> query, InputStream bo
         this(path, query, InputStream.nullInputStream());
     }
 
-    /** A parameter as it is; null if it is not there or empty. */
+    /** Returns a query parameter, or null if it is missing or empty. */
     public String text(final String name) {
         final String value = query.get(name);
         return value == null || value.isEmpty() ? null : value;
     }
 
     /**
-     * A whole number.
+     * Parses an optional integer parameter.
      *
-     * @param absent value if it is not there.
-     * @throws IllegalArgumentException if it is no such number.
+     * @param absent the value to return if the parameter is missing.
+     * @throws IllegalArgumentException if the value is not an integer within the range.
      */
-    public long number(final String name, final long absent, final long least, final long most) {
+    public long number(final String name, final long absent, final long min, final long max) {
         final String text = text(name);
         if (text == null) {
             return absent;
         }
         try {
             final long value = Long.parseLong(text);
-            if (value >= least && value <= most) {
+            if (value >= min && value <= max) {
                 return value;
             }
         } catch (final NumberFormatException ex) {
-            // Said below, as for a number out of range.
+            // Reported below with the same message as an out-of-range value.
         }
-        throw new IllegalArgumentException(name + " must be a whole number from " + least + " to " + most);
+        throw new IllegalArgumentException(name + " must be a whole number from " + min + " to " + max);
     }
 
     /**
-     * A whole number that has to be there.
+     * Parses a required integer parameter.
      *
-     * @throws IllegalArgumentException if it is not there or no such number.
+     * @throws IllegalArgumentException if it is missing or is not an integer within the range.
      */
-    public long required(final String name, final long least, final long most) {
+    public long required(final String name, final long min, final long max) {
         if (text(name) == null) {
             throw new IllegalArgumentException("the parameter " + name + " is missing");
         }
-        return number(name, least, least, most);
+        return number(name, min, min, max);
     }
 }

@@ -15,7 +15,7 @@ import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Puts a {@link JsonEndpoint} under a path, on threads of its own. Thread safe. */
+/** Serves a {@link JsonEndpoint} under a path, running requests on an executor. Thread safe. */
 final class JsonRoute implements HttpHandler {
     private static final Logger LOGGER = LoggerFactory.getLogger(JsonRoute.class);
     private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -25,7 +25,7 @@ final class JsonRoute implements HttpHandler {
     private final JsonEndpoint endpoint;
     private final Executor executor;
 
-    /** With a secret it serves POST, to those who show it; with null, GET to everybody. */
+    /** Creates a route for POST requests authenticated by the secret, or for unauthenticated GET if it is null. */
     JsonRoute(final String path, final String secret, final JsonEndpoint endpoint, final Executor executor) {
         this.path = path;
         this.secret = secret;

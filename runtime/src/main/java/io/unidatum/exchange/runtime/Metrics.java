@@ -24,12 +24,12 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
- * A process's metrics, in Prometheus' text form. Holds those of the JVM from the beginning; the process adds its own.
+ * A process's Prometheus metrics registry. JVM metrics are registered automatically.
  *
- * <p>Thread safe. Nothing is pushed: suppliers are asked at each scrape, on the status server's thread, so they must be
- * thread safe, quick and never block. What is measured need not know of it, and does not allocate for it.
+ * <p>Thread safe. Suppliers are called on the status server's thread for each scrape, so they must be thread safe, fast
+ * and non-blocking. The measured code need not depend on this class or allocate for it.
  *
- * <p>Names are written as Prometheus shows them: {@code exchange_ledger_sequence}; counters end in {@code _total}.
+ * <p>Pass names as Prometheus shows them, such as {@code exchange_ledger_sequence}. Counters end in {@code _total}.
  */
 public final class Metrics implements AutoCloseable {
     /** Content type of {@link #scrape()}. */
@@ -37,7 +37,7 @@ public final class Metrics implements AutoCloseable {
 
     private static final String COUNTER_SUFFIX = "_total";
 
-    /** Upper bounds of a latency's buckets: close enough to each other for percentiles, few enough to keep. */
+    /** Upper bounds of the latency histogram buckets, chosen to balance percentile accuracy against storage. */
     private static final Duration[] LATENCY_BUCKETS = IntStream.of(
                     250,
                     500,
@@ -58,15 +58,15 @@ public final class Metrics implements AutoCloseable {
             .mapToObj(micros -> Duration.ofNanos(micros * 1_000L))
             .toArray(Duration[]::new);
 
-    private static final Collection<Consumer<Metrics>> OF_PROCESS = new ConcurrentLinkedQueue<>();
+    private static final Collection<Consumer<Metrics>> PROCESS_SOURCES = new ConcurrentLinkedQueue<>();
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    /** The registry itself would let them be collected, and the counter would stand at 0 from then on. */
+    /** Strong references to the suppliers. The registry holds them weakly, and a collected one stops counting. */
     private final Collection<LongSupplier> counted = new ConcurrentLinkedQueue<>();
 
     private final JvmGcMetrics garbageCollection = new JvmGcMetrics();
 
-    /** Begins with the JVM's metrics. Every metric has the name of the process as its label {@code component}. */
+    /** Creates a registry with the JVM metrics. Every metric has the process name as its {@code component} label. */
     public Metrics(final String component) {
         registry.config().commonTags("component", component);
         garbageCollection.bindTo(registry);
@@ -75,15 +75,15 @@ public final class Metrics implements AutoCloseable {
         new ProcessorMetrics().bindTo(registry);
         new UptimeMetrics().bindTo(registry);
         new FileDescriptorMetrics().bindTo(registry);
-        OF_PROCESS.forEach(source -> source.accept(this));
+        PROCESS_SOURCES.forEach(source -> source.accept(this));
     }
 
     /** Adds metrics that belong to the process, like the JVM's, to every instance that is created from now on. */
     public static void addToProcess(final Consumer<Metrics> source) {
-        OF_PROCESS.add(source);
+        PROCESS_SOURCES.add(source);
     }
 
-    /** Adds a value that goes up and down, asked at each scrape; {@link Double#NaN} if it is not known. */
+    /** Registers a gauge that is sampled on each scrape. Supply {@link Double#NaN} for an unknown value. */
     public Metrics gauge(
             final String name, final String description, final DoubleSupplier value, final String... labels) {
         Gauge.builder(name, value::getAsDouble)
@@ -94,10 +94,10 @@ public final class Metrics implements AutoCloseable {
     }
 
     /**
-     * Adds a number that only rises while the process runs, counted elsewhere.
+     * Registers a counter whose value the caller maintains.
      *
      * @param name as Prometheus shows it, ending in {@code _total}.
-     * @param value asked at each scrape.
+     * @param value sampled on each scrape.
      */
     public Metrics counter(
             final String name, final String description, final LongSupplier value, final String... labels) {
@@ -110,24 +110,24 @@ public final class Metrics implements AutoCloseable {
     }
 
     /**
-     * A number that rises, counted here. The same name and labels give the same counter.
+     * Returns the counter with this name and these labels, creating it if necessary.
      *
      * @param name as Prometheus shows it, ending in {@code _total}.
-     * @param labels names and values in turn; few different ones.
-     * @return a counter, to be kept by who counts often.
+     * @param labels alternating names and values, of low cardinality.
+     * @return the counter, which frequent callers should cache.
      */
     public Counter counter(final String name, final String description, final String... labels) {
         return Counter.builder(base(name)).description(description).tags(labels).register(registry);
     }
 
     /**
-     * A histogram of how long something takes, from 0.25 ms to 10 s, of which percentiles over any time and several
-     * processes can be made. Recording does not allocate. The same name and labels give the same histogram.
+     * Returns the latency histogram with this name and these labels, creating it if necessary. Its fixed buckets, from
+     * 0.25 ms to 10 s, allow percentiles across time ranges and processes. Recording does not allocate.
      *
-     * @param name as Prometheus shows it, ending in {@code _seconds}; it adds {@code _bucket}, {@code _count}, {@code
-     *     _sum} and {@code _max}.
-     * @param labels names and values in turn; few different ones.
-     * @return a timer, to be kept by who records often.
+     * @param name ending in {@code _seconds}; the exported series add {@code _bucket}, {@code _count}, {@code _sum} and
+     *     {@code _max}.
+     * @param labels alternating names and values, of low cardinality.
+     * @return the timer, which frequent callers should cache.
      */
     public Timer latency(final String name, final String description, final String... labels) {
         return Timer.builder(name)
@@ -137,7 +137,7 @@ public final class Metrics implements AutoCloseable {
                 .register(registry);
     }
 
-    /** The histograms that there are now whose names match a regular expression. */
+    /** Returns the registered histograms whose names match a regular expression. */
     public List<Timer> latencies(final String names) {
         return List.copyOf(Search.in(registry).name(name -> name.matches(names)).timers());
     }

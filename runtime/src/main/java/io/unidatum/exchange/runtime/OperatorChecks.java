@@ -16,27 +16,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the operator's own program whether a new customer or a withdrawal is acceptable. What it does not answer within
- * its time waits for the operator. Thread safe.
+ * Calls the operator's screening service to approve new customers and withdrawals. If the call fails or times out, the
+ * case waits for the operator's decision. Thread safe.
  */
 public final class OperatorChecks {
     private static final Logger LOGGER = LoggerFactory.getLogger(OperatorChecks.class);
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    private static final int MAX_ANSWER = 16 * 1024;
-    private static final int MAX_REASON = 64;
+    private static final int MAX_RESPONSE_BYTES = 16 * 1024;
+    private static final int MAX_REASON_LENGTH = 64;
 
     private final URI url;
     private final String secret;
     private final BoundedHttpClient client;
 
-    /** What becomes of it. */
+    /** The screening decision. */
     public enum Decision {
-        /** It is carried out. */
+        /** The request may proceed. */
         ACCEPTED,
-        /** It is not. */
+        /** The request is denied. */
         REFUSED,
-        /** Until the operator decides. */
+        /** The request is held until the operator decides. */
         WAITING;
 
         /** The name as it is stored, in lower case. */
@@ -46,13 +46,13 @@ public final class OperatorChecks {
     }
 
     /**
-     * What the program said.
+     * The screening service's response.
      *
-     * @param reason for whoever asked; at most 64 characters of printable ASCII, empty if none.
+     * @param reason an explanation for the customer, at most 64 printable ASCII characters; empty if there is none.
      */
     public record Answer(Decision decision, String reason) {}
 
-    /** The URL is that of the operator's program; null if nothing is asked, and everything accepted. */
+    /** Creates a client for the service at a URL. A null URL disables screening, so everything is accepted. */
     public OperatorChecks(final URI url, final String secret) {
         this(url, secret, TIMEOUT);
     }
@@ -60,23 +60,23 @@ public final class OperatorChecks {
     OperatorChecks(final URI url, final String secret, final Duration timeout) {
         this.url = url;
         this.secret = secret == null ? "" : secret;
-        client = url == null ? null : new BoundedHttpClient(timeout, MAX_ANSWER);
+        client = url == null ? null : new BoundedHttpClient(timeout, MAX_RESPONSE_BYTES);
         if (url != null && this.secret.isEmpty()) {
             throw new IllegalArgumentException("the operator's checks need a secret to sign requests with");
         }
     }
 
-    /** Checks that accept everything, for an exchange whose operator has none. */
+    /** Returns an instance that accepts everything, for an exchange without a screening service. */
     public static OperatorChecks none() {
         return new OperatorChecks(null, null);
     }
 
-    /** Whether there is a program to ask; if not, everything is accepted. */
+    /** Whether a screening service is configured. If not, everything is accepted. */
     public boolean isOn() {
         return url != null;
     }
 
-    /** Asks with the facts that the program decides by: strings, numbers and booleans. Never fails. */
+    /** Submits a case's attributes (strings, numbers and booleans). A failed call completes with WAITING. */
     public CompletableFuture<Answer> ask(final Map<String, ?> facts) {
         if (url == null) {
             return CompletableFuture.completedFuture(new Answer(Decision.ACCEPTED, ""));
@@ -108,8 +108,8 @@ public final class OperatorChecks {
         try {
             final JsonNode answer = MAPPER.readTree(body);
             final String decision = answer.path("decision").asText();
-            final String said = answer.path("reason").asText().replaceAll("[^ -~]", "?");
-            final String reason = said.length() > MAX_REASON ? said.substring(0, MAX_REASON) : said;
+            final String sanitised = answer.path("reason").asText().replaceAll("[^ -~]", "?");
+            final String reason = sanitised.length() > MAX_REASON_LENGTH ? sanitised.substring(0, MAX_REASON_LENGTH) : sanitised;
             if (status == 200) {
                 switch (decision) {
                     case "accept":

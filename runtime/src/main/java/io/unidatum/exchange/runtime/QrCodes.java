@@ -2,16 +2,16 @@ package io.unidatum.exchange.runtime;
 
 import io.nayuki.qrcodegen.QrCode;
 
-/** Texts for cameras. */
+/** Renders QR codes as SVG paths. */
 public final class QrCodes {
     private static final int QUIET = 4;
 
     private QrCodes() {}
 
     /**
-     * Draws a text.
+     * Encodes text as a QR code.
      *
-     * @return path of an SVG with a unit a square, the quiet zone of 4 around it included; see {@link #size}.
+     * @return SVG path data with one unit per module, offset by a 4-module quiet zone; see {@link #size}.
      */
     public static String path(final String text) {
         final QrCode code = QrCode.encodeText(text, QrCode.Ecc.MEDIUM);
@@ -36,7 +36,7 @@ public final class QrCodes {
         return path.toString();
     }
 
-    /** How many units wide and high the picture of a text is. */
+    /** Returns the side length of a text's QR code in modules, including the quiet zone. */
     public static int size(final String text) {
         return QrCode.encodeText(text, QrCode.Ecc.MEDIUM).size + 2 * QUIET;
     }

@@ -8,12 +8,12 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Where Redis is: a server, or sentinels that know which server is the master now, asked at each connection. Immutable.
+ * The address of a Redis server, or of sentinels that are queried for the current master on each connect. Immutable.
  *
  * @param endpoints HOST:PORT of the server, or of each sentinel.
- * @param master name that the sentinels know the master by; empty: there are none.
+ * @param master the master's name in the sentinels; empty if sentinels are not used.
  * @param password of the server; empty for none.
- * @param caFile PEM file with the certificates that theirs are checked by; empty: those that the JVM trusts.
+ * @param caFile a PEM file of trusted CA certificates; empty for the JVM's trust store.
  */
 public record RedisAddress(List<String> endpoints, String master, String password, boolean tls, String caFile) {
     public RedisAddress {
@@ -32,7 +32,7 @@ public record RedisAddress(List<String> endpoints, String master, String passwor
         return new RedisAddress(endpoints, master, value, tls, caFile);
     }
 
-    /** What a client connects to. */
+    /** Builds the connection URI. */
     public RedisURI uri(final Duration timeout) {
         final RedisURI.Builder uri = RedisURI.builder();
         for (final String endpoint : endpoints) {
@@ -54,7 +54,7 @@ public record RedisAddress(List<String> endpoints, String master, String passwor
         return uri.withSsl(tls).withTimeout(timeout).build();
     }
 
-    /** Options for a client that check certificates; more may be added. */
+    /** Returns a client options builder with the trusted CA certificates set. */
     public ClientOptions.Builder options() {
         final ClientOptions.Builder options = ClientOptions.builder();
         if (!caFile.isEmpty()) {
@@ -66,7 +66,7 @@ public record RedisAddress(List<String> endpoints, String master, String passwor
         return options;
     }
 
-    /** The address for people to read, without the password. */
+    /** Returns a human-readable address without the password. */
     @Override
     public String toString() {
         return String.join(",", endpoints) + (master.isEmpty() ? "" : " (sentinels of " + master + ")");

@@ -3,16 +3,15 @@ package io.unidatum.exchange.runtime;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** SHA-256, which every JDK has. */
+/** SHA-256 helpers that throw no checked exceptions. */
 public final class Sha256 {
     private Sha256() {}
 
-    /** The hash of some bytes. */
     public static byte[] of(final byte[] bytes) {
         return digest().digest(bytes);
     }
 
-    /** A new digest, for one thread. */
+    /** Returns a new digest, which is not thread safe. */
     public static MessageDigest digest() {
         try {
             return MessageDigest.getInstance("SHA-256");

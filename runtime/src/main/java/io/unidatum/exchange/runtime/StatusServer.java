@@ -20,12 +20,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A process's HTTP status: {@code GET /health} answers a JSON object with at least {@code component} and {@code status}
- * ({@code UP}, {@code DEGRADED} or {@code DOWN}); 200 for UP and DEGRADED, 503 for DOWN. {@code GET /metrics} answers
- * its metrics for Prometheus, if it has any. Other paths can be added for other processes of the exchange.
+ * A process's HTTP status server. {@code GET /health} returns a JSON object with at least {@code component} and
+ * {@code status} ({@code UP}, {@code DEGRADED} or {@code DOWN}); 200 for UP and DEGRADED, 503 for DOWN.
+ * {@code GET /metrics} returns its metrics for Prometheus, if it has any. Other paths can be added for other processes
+ * of the exchange.
  *
- * <p>One request for health or metrics is served at a time on a thread of its own; the supplier is called on that
- * thread and must be thread safe and quick. Added paths are served by a few other threads.
+ * <p>Health and metrics requests are served one at a time on a dedicated thread; the supplier is called on that thread
+ * and must be thread safe and quick. Added paths are served by a small separate pool.
  */
 public final class StatusServer implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(StatusServer.class);
@@ -47,7 +48,7 @@ public final class StatusServer implements AutoCloseable {
     /**
      * Starts serving {@code /health}.
      *
-     * @param component name of the process, for the answer and the thread.
+     * @param component name of the process, used in the response and in thread names.
      * @throws IOException if the address cannot be bound.
      */
     public static StatusServer launch(
@@ -57,7 +58,7 @@ public final class StatusServer implements AutoCloseable {
         final ExecutorService executor = Executors.newSingleThreadExecutor(Daemons.named(component + "-status"));
         final ThreadPoolExecutor endpoints = Daemons.pool(component + "-endpoint", ENDPOINT_THREADS, ENDPOINT_QUEUE);
         server.setExecutor(executor);
-        server.createContext("/health", exchange -> answer(exchange, component, health));
+        server.createContext("/health", exchange -> sendHealth(exchange, component, health));
         server.start();
         return new StatusServer(server, executor, endpoints);
     }
@@ -65,7 +66,7 @@ public final class StatusServer implements AutoCloseable {
     /**
      * Starts serving {@code /health} and {@code /metrics}.
      *
-     * @param component name of the process, for the answer and the thread.
+     * @param component name of the process, used in the response and in thread names.
      * @param metrics to serve; not closed by the server.
      * @throws IOException if the address cannot be bound.
      */
@@ -84,13 +85,13 @@ public final class StatusServer implements AutoCloseable {
         return server;
     }
 
-    /** Serves JSON under a further path, such as {@code /internal/deposits}, and under everything below it. */
+    /** Registers a JSON endpoint for GET requests to a path, such as {@code /internal/deposits}, and its subpaths. */
     public StatusServer serve(final String path, final JsonEndpoint endpoint) {
         server.createContext(path, new JsonRoute(path, null, endpoint, endpoints));
         return this;
     }
 
-    /** Takes POST requests under a further path, from those who {@link #hasSecret show the secret}. */
+    /** Registers a JSON endpoint for POST requests, which must {@linkplain #hasSecret carry the secret}. */
     public StatusServer command(final String path, final String secret, final JsonEndpoint endpoint) {
         server.createContext(path, new JsonRoute(path, Objects.requireNonNull(secret), endpoint, endpoints));
         return this;
@@ -105,10 +106,10 @@ public final class StatusServer implements AutoCloseable {
     }
 
     /**
-     * Serves a further path in a way of its own, on the threads that all added paths share.
+     * Registers a raw HTTP handler, which runs on the pool that all added paths share.
      *
      * @param path such as {@code /internal/people}.
-     * @param handler that answers and closes each exchange.
+     * @param handler that responds to and closes each exchange.
      */
     public StatusServer handle(final String path, final HttpHandler handler) {
         server.createContext(path, exchange -> {
@@ -128,7 +129,7 @@ public final class StatusServer implements AutoCloseable {
         return this;
     }
 
-    /** The port that is served, useful when 0 was asked for. */
+    /** The bound port, which is useful if port 0 was configured. */
     public int port() {
         return server.getAddress().getPort();
     }
@@ -149,21 +150,21 @@ public final class StatusServer implements AutoCloseable {
         }
     }
 
-    private static void answer(
+    private static void sendHealth(
             final HttpExchange exchange, final String component, final Supplier<Map<String, Object>> health)
             throws IOException {
-        final Map<String, Object> answer = new LinkedHashMap<>();
-        answer.put("component", component);
+        final Map<String, Object> report = new LinkedHashMap<>();
+        report.put("component", component);
         try {
-            answer.putAll(health.get());
+            report.putAll(health.get());
         } catch (final RuntimeException ex) {
-            answer.put("status", "DOWN");
-            answer.put("error", String.valueOf(ex.getMessage()));
+            report.put("status", "DOWN");
+            report.put("error", String.valueOf(ex.getMessage()));
         }
         send(
                 exchange,
-                "DOWN".equals(answer.get("status")) ? 503 : 200,
+                "DOWN".equals(report.get("status")) ? 503 : 200,
                 "application/json",
-                MAPPER.writeValueAsBytes(answer));
+                MAPPER.writeValueAsBytes(report));
     }
 }

@@ -3,29 +3,31 @@ package io.unidatum.exchange.runtime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Calls what throws checked exceptions, for callers who can do nothing about them. An interrupt always stays set. */
+/** Wraps checked exceptions for callers that cannot handle them. The thread's interrupt status is preserved. */
 public final class Unchecked {
     private Unchecked() {}
 
-    /** Input or output with a result. */
+    /** An I/O operation that returns a result. */
     @FunctionalInterface
     public interface Call<T> {
         T call() throws IOException, InterruptedException;
     }
 
-    /** Input or output without one. */
+    /** An I/O operation with no result. */
     @FunctionalInterface
     public interface Work {
         void run() throws IOException, InterruptedException;
     }
 
-    /** Blocks the thread. */
+    /** An interruptible blocking operation. */
     @FunctionalInterface
     public interface Wait {
         void await() throws InterruptedException;
     }
 
-    /** Fails with an {@link UncheckedIOException}, or with an {@link IllegalStateException} if it is interrupted. */
+    /**
+     * Runs a call, throwing {@link UncheckedIOException} on I/O errors or {@link IllegalStateException} on interrupt.
+     */
     public static <T> T get(final Call<T> call) {
         try {
             return call.call();
@@ -37,7 +39,7 @@ public final class Unchecked {
         }
     }
 
-    /** Fails as {@link #get} does. */
+    /** Runs an operation, wrapping exceptions as {@link #get} does. */
     public static void run(final Work work) {
         get(() -> {
             work.run();

@@ -72,7 +72,7 @@ public final class Watchdog {
         return isStarted && clock.nanoTime() - progressNs > limitNs;
     }
 
-    /** Returns the given health, or a copy that is DOWN and says why if the worker is stuck. */
+    /** Returns the given health report, or a DOWN copy with the reason if the worker is stuck. */
     public Map<String, Object> health(final Map<String, Object> reported) {
         if (!isStuck()) {
             return reported;
@@ -86,7 +86,7 @@ public final class Watchdog {
         return facts;
     }
 
-    /** Turns the health of a whole DOWN if that of one of its parts reports a stuck worker. */
+    /** Marks an aggregate health report as DOWN if one of its parts reports a stuck worker. */
     public static void propagate(final Map<String, Object> part, final Map<String, Object> whole) {
         if (part.containsKey(STUCK)) {
             markStuck(whole, part.get("message"));

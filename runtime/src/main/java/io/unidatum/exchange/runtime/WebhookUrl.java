@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Where a customer may have webhooks sent, as far as the URL shows it. Gateways check it at registration, and the
- * sender again before each delivery.
+ * A customer's webhook URL, validated syntactically without resolving the host. Gateways check it at registration, and
+ * the sender again before each delivery.
  *
  * @param host in lower case.
  * @param target path and query, in ASCII.
@@ -24,10 +24,10 @@ public record WebhookUrl(boolean isTls, String host, int port, String target) {
     private static final Pattern NAME = Pattern.compile("[a-z0-9.-]{1,250}\\.[a-z][a-z0-9-]+");
 
     /**
-     * Reads a URL.
+     * Parses and validates a URL.
      *
-     * @param allowsLocalhost in development, where plain HTTP to the developer's own machine is allowed too.
-     * @throws IllegalArgumentException that tells the customer what is wrong.
+     * @param allowsLocalhost true in development mode, to also allow localhost, even over plain HTTP.
+     * @throws IllegalArgumentException with a customer-facing message if the URL is not allowed.
      */
     public static WebhookUrl parse(final String text, final boolean allowsLocalhost) {
         Checks.check(text.length() <= MAX_LENGTH, "the URL is longer than " + MAX_LENGTH + " characters");
@@ -49,7 +49,7 @@ public record WebhookUrl(boolean isTls, String host, int port, String target) {
         return new WebhookUrl(isTls, host, port, uri.getRawQuery() == null ? path : path + "?" + uri.getRawQuery());
     }
 
-    /** Whether a host is written as this machine. */
+    /** Whether a host is literally {@code localhost} or {@code 127.0.0.1}. */
     public static boolean isLocalhost(final String host) {
         return host.equals("localhost") || host.equals("127.0.0.1");
     }

@@ -20,22 +20,22 @@ import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * One thread for a media driver and the agents that live on it, stepped in turn. It sleeps until a packet arrives, a
- * thread of its group has worked, or a timer may be due: so what passes from one agent to the next costs no switch of
- * threads, and a machine at rest does next to nothing.
+ * Runs a media driver and its client agents in turn on one thread. The thread sleeps until a packet arrives, another
+ * thread in its group has done work, or a timer may be due. Messages pass between the agents without a context switch,
+ * and an idle process uses almost no CPU.
  *
- * <p>Agents are started, stepped and closed on this thread alone, by {@link #call}. One that must wait in the midst of
- * a step does so by {@link #waitInPlace}, which meanwhile steps those that were added before it. Thread safe except for
- * that strategy.
+ * <p>Agents are started, invoked and closed only on this thread, through {@link #call}. An agent that must block inside
+ * its duty cycle uses {@link #waitInPlace}, which keeps invoking the agents added before it. An agent may wait only for
+ * earlier ones, so waits cannot form a cycle. Thread safe, except for that idle strategy.
  */
 public final class DriverLoop implements AutoCloseable {
     /**
-     * Work of one waking, mostly bytes sent and received, from which on more is surely on its way: a short sleep then
-     * lets it travel together, where each packet by itself would wake every process on its way.
+     * Work count per wake-up (mostly bytes sent and received) above which more traffic is expected. A short pause then
+     * batches the packets, each of which would otherwise wake every process on its path.
      */
-    private static final long CROWD_WORK = 3 * 1024;
+    private static final long BATCHING_THRESHOLD = 3 * 1024;
 
-    private static final long CROWD_REST_NS = TimeUnit.MICROSECONDS.toNanos(100);
+    private static final long BATCHING_PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
     private static final int MAX_DRIVER_CYCLES = 16;
 
@@ -50,25 +50,25 @@ public final class DriverLoop implements AutoCloseable {
     private boolean hasEnded;
 
     private DriverLoop(final String name, final ThreadFactory threads, final LongSupplier restNs) {
-        idle = group.add(new SocketIdle(group, () -> Math.max(crowdRestNs(), restNs.getAsLong())));
+        idle = group.add(new SocketIdle(group, () -> Math.max(batchingPauseNs(), restNs.getAsLong())));
         this.thread = threads.newThread(this::run);
         thread.setName(name);
     }
 
     /**
-     * Starts the thread; nothing lives on it yet.
+     * Starts a loop with no agents.
      *
-     * @param threads makes the thread; its handler of uncaught exceptions learns what ends the loop unasked.
+     * @param threads creates the thread, whose uncaught exception handler receives any error that ends the loop.
      */
     public static DriverLoop start(final String name, final ThreadFactory threads) {
         return start(name, threads, () -> 0);
     }
 
     /**
-     * Starts a thread that may take its time.
+     * Starts a loop that pauses after work, so that input accumulates into batches.
      *
-     * @param threads makes the thread; its handler of uncaught exceptions learns what ends the loop unasked.
-     * @param restNs how long it sleeps after work, ns, to take what has come meanwhile in one go; asked each time.
+     * @param threads creates the thread, whose uncaught exception handler receives any error that ends the loop.
+     * @param restNs supplies the pause in ns; evaluated for every pause.
      */
     public static DriverLoop start(final String name, final ThreadFactory threads, final LongSupplier restNs) {
         final DriverLoop loop = new DriverLoop(name, threads, restNs);
@@ -76,7 +76,7 @@ public final class DriverLoop implements AutoCloseable {
         return loop;
     }
 
-    /** The group of threads that work with this one. */
+    /** The wake group that this thread belongs to. */
     public WakeGroup group() {
         return group;
     }
@@ -89,7 +89,8 @@ public final class DriverLoop implements AutoCloseable {
     /**
      * Starts a media driver on this thread.
      *
-     * @param context of the driver; its threading is set here. Endpoints that it supplies must be watched ones.
+     * @param context of the driver; its threading mode is overridden. Custom endpoints must extend
+     *     {@link WatchedReceiveEndpoint} or {@link WatchedSendEndpoint}.
      */
     public MediaDriver launch(final MediaDriver.Context context) {
         final ReceiveChannelEndpointSupplier receivers =
@@ -109,10 +110,10 @@ public final class DriverLoop implements AutoCloseable {
     }
 
     /**
-     * Steps one more agent in each cycle, behind the others: it may wait for them, they may not wait for it. To be
-     * called on this thread.
+     * Appends an agent to the cycle. It may wait for earlier agents, but they must not wait for it. Must be called on
+     * the loop's thread.
      *
-     * @param doWork steps it; gives the work done.
+     * @param doWork runs one duty cycle and returns the work count.
      */
     public void add(final IntSupplier doWork) {
         final Step[] extended = Arrays.copyOf(steps, steps.length + 1);
@@ -120,12 +121,12 @@ public final class DriverLoop implements AutoCloseable {
         steps = extended;
     }
 
-    /** Runs something between two cycles and waits for it. */
+    /** Runs a task between cycles and waits for its result. */
     public <T> T call(final Callable<T> task) {
         return resultOf(submit(task));
     }
 
-    /** Runs something between two cycles. */
+    /** Schedules a task between cycles. Runs it inline if called on the loop's thread or after the loop has ended. */
     public <T> CompletableFuture<T> submit(final Callable<T> task) {
         final CompletableFuture<T> result = new CompletableFuture<>();
         final Runnable run = () -> {
@@ -135,17 +136,13 @@ public final class DriverLoop implements AutoCloseable {
                 result.completeExceptionally(ex);
             }
         };
-        if (Thread.currentThread() == thread || !isTaken(run)) {
+        if (Thread.currentThread() == thread || !enqueue(run)) {
             run.run();
         }
         return result;
     }
 
-    /**
-     * Waits for a result.
-     *
-     * @return that; what the task threw is thrown here.
-     */
+    /** Waits for a task's result, and rethrows any unchecked exception from the task. */
     public static <T> T resultOf(final CompletableFuture<T> future) {
         try {
             return future.join();
@@ -161,7 +158,7 @@ public final class DriverLoop implements AutoCloseable {
     }
 
     /**
-     * Closes an agent between two cycles. One that waits in the midst of a step is told to give up.
+     * Closes an agent between cycles, aborting any wait in {@link #waitInPlace}.
      *
      * @param component to close; null for none.
      */
@@ -177,16 +174,12 @@ public final class DriverLoop implements AutoCloseable {
         });
     }
 
-    /**
-     * For agents of this thread that must wait in the midst of a step.
-     *
-     * @return a strategy that meanwhile steps the agents before them.
-     */
+    /** Returns an idle strategy for an agent that blocks inside its duty cycle. It keeps the earlier agents running. */
     public IdleStrategy waitInPlace() {
         return new WaitInPlace();
     }
 
-    /** Ends the thread; what lived on it must have been closed before. */
+    /** Stops the thread. Close its agents and driver first. */
     @Override
     public void close() {
         isClosing = true;
@@ -204,7 +197,7 @@ public final class DriverLoop implements AutoCloseable {
         }
     }
 
-    private boolean isTaken(final Runnable task) {
+    private boolean enqueue(final Runnable task) {
         synchronized (tasks) {
             if (hasEnded) {
                 return false;
@@ -229,39 +222,39 @@ public final class DriverLoop implements AutoCloseable {
         }
     }
 
-    /** The simulation of {@code drill years} calls this by name, and expects it to end with the wait. */
+    /** Runs one cycle. {@code drill years} calls this method by name and relies on the idle call coming last. */
     private void cycle() {
         final int work = runTasks() + stepAll();
-        idle.letGoOfClosed();
+        idle.deregisterClosed();
         workSinceRest += work;
         idle.idle(work);
     }
 
     /**
-     * A driver takes one packet from each socket a cycle. When many wait it goes on, so that the agents behind it
-     * handle, and an archive writes, many at once. Keep-alives do not count: at rest one passes every few milliseconds,
-     * and would wake all threads of its process, which then stay alert for a while.
+     * Invokes the driver repeatedly while traffic is heavy. The driver reads only one packet per socket per cycle, so
+     * this lets later agents and the archive work in batches. Keep-alives are excluded from the work count: they occur
+     * every few milliseconds even when idle, and would keep all of the process's threads awake.
      */
     private int drain(final AgentInvoker driver) {
         int work = 0;
         for (int cycle = 0; cycle < MAX_DRIVER_CYCLES; cycle++) {
             final int bytes = driver.invoke();
             work += bytes;
-            if (bytes < CROWD_WORK) {
+            if (bytes < BATCHING_THRESHOLD) {
                 break;
             }
         }
         final int keepAliveWork = idle.takeKeepAliveWork();
         if (keepAliveWork > 0) {
-            idle.lookAgain();
+            idle.pollAgain();
         }
         return work - keepAliveWork;
     }
 
-    private long crowdRestNs() {
-        final boolean isCrowd = workSinceRest > CROWD_WORK;
+    private long batchingPauseNs() {
+        final boolean isBusy = workSinceRest > BATCHING_THRESHOLD;
         workSinceRest = 0;
-        return isCrowd ? CROWD_REST_NS : 0;
+        return isBusy ? BATCHING_PAUSE_NS : 0;
     }
 
     private int runTasks() {
@@ -275,8 +268,8 @@ public final class DriverLoop implements AutoCloseable {
     }
 
     /**
-     * Steps the agents in their order. While one waits in the midst of its step, only those before it: the ones behind
-     * it could begin to wait for it.
+     * Invokes the agents in order, stopping at one that is blocked in its duty cycle. A later agent could wait for the
+     * blocked one and deadlock.
      */
     private int stepAll() {
         int work = 0;
@@ -289,7 +282,7 @@ public final class DriverLoop implements AutoCloseable {
         return work;
     }
 
-    /** An agent, and whether it is in the midst of a step. */
+    /** An agent, with a flag that is set while its duty cycle is running. */
     private static final class Step {
         private final IntSupplier agent;
         private boolean isActive;
@@ -321,10 +314,10 @@ public final class DriverLoop implements AutoCloseable {
         @Override
         public void idle() {
             if (isInterrupted || isClosing) {
-                throw new AgentTerminationException("closed while it waited");
+                throw new AgentTerminationException("closed while waiting");
             }
             final int work = stepAll();
-            idle.letGoOfClosed();
+            idle.deregisterClosed();
             if (work > 0) {
                 idle.idle(work);
             } else {

@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
-/** Waits by parking: for threads without sockets of their own. */
+/** An idle strategy that parks, for threads that own no sockets. */
 final class ParkingIdle extends WakingIdle {
     private volatile Thread thread;
 

@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 
 /** Waits for a packet on any of the watched sockets, or a signal. */
 final class SocketIdle extends WakingIdle implements AutoCloseable {
-    private static final Consumer<SelectionKey> LEFT_TO_THE_DRIVER = key -> {};
+    private static final Consumer<SelectionKey> IGNORE_KEY = key -> {};
 
     private final Selector selector;
     private final List<DatagramChannel> watched = new ArrayList<>();
@@ -28,7 +28,7 @@ final class SocketIdle extends WakingIdle implements AutoCloseable {
         }
     }
 
-    /** Ends waits when a packet arrives there. On the waiting thread. */
+    /** Registers a channel so that an incoming packet ends the wait. Call on the owning thread only. */
     void watch(final DatagramChannel channel) {
         try {
             channel.register(selector, SelectionKey.OP_READ);
@@ -39,22 +39,22 @@ final class SocketIdle extends WakingIdle implements AutoCloseable {
     }
 
     /**
-     * Takes note of a packet that only says that its sender lives. The driver counts it as work, but nobody waits for
-     * it. On the waiting thread.
+     * Records keep-alive traffic, which the driver counts as work although no thread needs waking for it. Call on the
+     * owning thread only.
      */
     void onKeepAlive(final int work) {
         keepAliveWork += work;
     }
 
-    /** The work that the driver has done for keep-alives alone since the last call, as the driver counts it. */
+    /** Returns and resets the part of the driver's work count that is due to keep-alives. */
     int takeKeepAliveWork() {
         final int work = keepAliveWork;
         keepAliveWork = 0;
         return work;
     }
 
-    /** A closed socket keeps its port until each selector has let go of it. On the waiting thread, once a cycle. */
-    void letGoOfClosed() {
+    /** Deregisters closed sockets, whose ports stay bound until then. Call once per cycle on the owning thread. */
+    void deregisterClosed() {
         boolean isAnyClosed = false;
         for (int i = watched.size() - 1; i >= 0; i--) {
             if (!watched.get(i).isOpen()) {
@@ -64,7 +64,7 @@ final class SocketIdle extends WakingIdle implements AutoCloseable {
         }
         if (isAnyClosed) {
             try {
-                selector.selectNow(LEFT_TO_THE_DRIVER);
+                selector.selectNow(IGNORE_KEY);
             } catch (final IOException ex) {
                 throw new UncheckedIOException(ex);
             }
@@ -74,7 +74,7 @@ final class SocketIdle extends WakingIdle implements AutoCloseable {
     @Override
     void await(final long timeoutMs) {
         try {
-            selector.select(LEFT_TO_THE_DRIVER, timeoutMs);
+            selector.select(IGNORE_KEY, timeoutMs);
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
         }
@@ -85,7 +85,7 @@ final class SocketIdle extends WakingIdle implements AutoCloseable {
         try {
             selector.wakeup();
         } catch (final ClosedSelectorException ex) {
-            // Its thread has ended.
+            // The owning thread has ended, so there is nothing to wake.
             return;
         }
     }

@@ -6,8 +6,8 @@ import java.util.function.LongSupplier;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * The threads of a process that hand work to each other through shared memory. Each waits by a strategy of this group:
- * whoever has worked wakes those that wait. Thread safe.
+ * A group of threads that pass work to each other through shared memory. Each uses an idle strategy from the group, so
+ * that a thread that has done work wakes the waiting ones. Thread safe.
  */
 public final class WakeGroup {
     private static final long HURRY_NS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -15,38 +15,34 @@ public final class WakeGroup {
     private volatile WakingIdle[] members = {};
     private volatile long hurriedUntilNs = System.nanoTime();
 
-    /**
-     * Makes the strategy of one more thread.
-     *
-     * @return a strategy for that thread alone.
-     */
+    /** Adds a member and returns its idle strategy, which only one thread may use. */
     public IdleStrategy newMember() {
         return newMember(() -> 0);
     }
 
     /**
-     * Makes the strategy of one more thread, which does not answer anybody at once.
+     * Adds a member that pauses after work, so that its input accumulates into batches.
      *
-     * @param restNs how long it sleeps after work, ns, to take what has come meanwhile in one go; asked each time.
-     * @return a strategy for that thread alone.
+     * @param restNs supplies the pause in ns; evaluated for every pause.
+     * @return an idle strategy that only one thread may use.
      */
     public IdleStrategy newMember(final LongSupplier restNs) {
         return add(new ParkingIdle(this, restNs));
     }
 
     /**
-     * Makes the strategy of one more thread, whose work comes with a position that moves. Between two duty cycles it is
-     * woken only if that has moved, or in a {@link #hurry}: anything else it finds when its wait ends, within 10 ms.
+     * Adds a member whose work is signalled by an advancing position. Between duty cycles it is woken only if the
+     * position has changed or during a {@link #hurry}. It finds other work when its wait times out, within 10 ms.
      *
      * @param restNs as for {@link #newMember(LongSupplier)}.
-     * @param position asked by any thread of the group.
-     * @return a strategy for that thread alone.
+     * @param position may be read by any thread in the group.
+     * @return an idle strategy that only one thread may use.
      */
     public IdleStrategy newMember(final LongSupplier restNs, final LongSupplier position) {
         return add(new ParkingIdle(this, restNs).following(position));
     }
 
-    /** Wakes all threads and keeps their waits short for a moment: for steps of which nobody tells them. */
+    /** Wakes all threads and briefly shortens their waits. Use this before work that sends no wake-up signal. */
     public void hurry() {
         hurriedUntilNs = System.nanoTime() + HURRY_NS;
         wakeOthers(null);

@@ -7,17 +7,19 @@ import java.util.function.LongSupplier;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Waits for work instead of looking for it again and again. A thread first says that it is about to wait and looks once
- * more, so that work which arrived in between is never slept through. Timers are the reason that no wait is long.
+ * An idle strategy that blocks until signalled instead of polling. To avoid lost wake-ups, a thread first sets its
+ * waiting flag, runs one more duty cycle, and only then blocks. A producer publishes its work before reading the flag,
+ * so either the extra cycle finds the work or the producer sees the flag. Waits have short timeouts so that timers
+ * still fire.
  *
- * <p>{@link #wake} may be called by any thread, everything else by the waiting one alone.
+ * <p>Any thread may call {@link #wake}; all other methods are confined to the owning thread.
  */
 abstract class WakingIdle implements IdleStrategy {
-    /** How long after the last work waits are short: time-outs within a conversation are of this order. */
+    /** Period after work during which waits stay short, comparable to the timeouts within a message exchange. */
     private static final long RECENT_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private static final long RECENT_WAIT_MS = 1;
-    private static final long CALM_WAIT_MS = 10;
+    private static final long IDLE_WAIT_MS = 10;
 
     private final WakeGroup group;
     private final LongSupplier restNs;
@@ -25,15 +27,15 @@ abstract class WakingIdle implements IdleStrategy {
     private boolean mayOthersWait;
     private long workedNs;
     private volatile boolean isWaiting;
-    private volatile boolean isAmidWork;
+    private volatile boolean isInDutyCycle;
     private LongSupplier progress;
     private volatile long wokenAt;
 
     /**
      * Constructs a strategy.
      *
-     * @param restNs how long the thread sleeps after work, whatever there is to do: who only reads takes what has come
-     *     meanwhile in one go, and leaves the processor to those who trade.
+     * @param restNs supplies a pause after work that signals do not shorten. It lets a background consumer batch its
+     *     input and leave CPU time for trading.
      */
     WakingIdle(final WakeGroup group, final LongSupplier restNs) {
         this.group = group;
@@ -46,16 +48,16 @@ abstract class WakingIdle implements IdleStrategy {
         return this;
     }
 
-    /** Waits until somebody signals, for a time at most. */
+    /** Blocks until signalled or until the timeout expires. */
     abstract void await(long timeoutMs);
 
-    /** Ends a wait, or the next one. */
+    /** Ends the current wait, or the next one if the thread is not waiting. */
     abstract void signal();
 
     @Override
     public final void idle(final int workCount) {
-        if (isAmidWork) {
-            isAmidWork = false;
+        if (isInDutyCycle) {
+            isInDutyCycle = false;
         }
         if (workCount > 0) {
             reset();
@@ -65,10 +67,10 @@ abstract class WakingIdle implements IdleStrategy {
         }
     }
 
-    /** For who waits in the midst of its work: what it has done so far may be what the others wait for. */
+    /** Waits inside a duty cycle. Wakes the other threads first, because they may need the work done so far. */
     @Override
     public final void idle() {
-        isAmidWork = true;
+        isInDutyCycle = true;
         if (mayOthersWait) {
             wakeOthers();
         }
@@ -84,22 +86,22 @@ abstract class WakingIdle implements IdleStrategy {
         mayOthersWait = true;
     }
 
-    /** Has the thread look once more before it waits again; the others need not know. */
-    final void lookAgain() {
+    /** Makes this thread poll once more before it blocks, without waking the others. */
+    final void pollAgain() {
         isWaiting = false;
     }
 
     final void wake() {
-        // What there is to do must be visible before the flag is read: the waiting thread looks in the other order.
+        // The work must be visible before the flag is read. The waiter sets the flag before it checks for work.
         VarHandle.fullFence();
-        if (isWaiting && hasNews()) {
+        if (isWaiting && shouldWake()) {
             isWaiting = false;
             signal();
         }
     }
 
-    private boolean hasNews() {
-        if (progress == null || isAmidWork) {
+    private boolean shouldWake() {
+        if (progress == null || isInDutyCycle) {
             return true;
         }
         final long position = progress.getAsLong();
@@ -129,6 +131,6 @@ abstract class WakingIdle implements IdleStrategy {
             hasWorked = false;
             workedNs = nowNs;
         }
-        await(nowNs - workedNs < RECENT_NS || group.isHurried(nowNs) ? RECENT_WAIT_MS : CALM_WAIT_MS);
+        await(nowNs - workedNs < RECENT_NS || group.isHurried(nowNs) ? RECENT_WAIT_MS : IDLE_WAIT_MS);
     }
 }

@@ -11,12 +11,12 @@ import java.net.InetSocketAddress;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
-/** Where data arrives: each packet ends the wait of a driver whose thread sleeps. */
+/** A receive endpoint that wakes the driver's thread when a packet arrives. */
 public class WatchedReceiveEndpoint extends ReceiveChannelEndpoint {
-    /** Null for a driver that polls all the time. */
+    /** Null if the driver polls continuously. */
     private SocketIdle sockets;
 
-    /** Constructs it; an implementation of Aeron's supplier. */
+    /** Matches the signature of Aeron's endpoint supplier, for use as a constructor reference. */
     public WatchedReceiveEndpoint(
             final UdpChannel channel,
             final DataPacketDispatcher dispatcher,
@@ -66,7 +66,7 @@ public class WatchedReceiveEndpoint extends ReceiveChannelEndpoint {
             super.openDatagramChannel(statusIndicator);
             return;
         }
-        sockets.letGoOfClosed();
+        sockets.deregisterClosed();
         super.openDatagramChannel(statusIndicator);
         sockets.watch(receiveDatagramChannel());
     }

@@ -12,20 +12,20 @@ import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
-/** Where receivers ask for more: each such packet ends the wait of a driver whose thread sleeps. */
+/** A send endpoint that wakes the driver's thread when a receiver's status message or NAK arrives. */
 public class WatchedSendEndpoint extends SendChannelEndpoint {
-    /** Null for a driver that polls all the time. */
+    /** Null if the driver polls continuously. */
     private SocketIdle sockets;
 
     private BooleanSupplier isMuted = () -> false;
 
-    /** Constructs it; an implementation of Aeron's supplier. */
+    /** Matches the signature of Aeron's endpoint supplier, for use as a constructor reference. */
     public WatchedSendEndpoint(
             final UdpChannel channel, final AtomicCounter statusIndicator, final MediaDriver.Context context) {
         super(channel, statusIndicator, context);
     }
 
-    /** Has every packet get lost while a condition holds. */
+    /** Drops every outgoing packet while the condition is true. */
     public final WatchedSendEndpoint mutedWhile(final BooleanSupplier condition) {
         isMuted = condition;
         return this;
@@ -81,7 +81,7 @@ public class WatchedSendEndpoint extends SendChannelEndpoint {
             super.openDatagramChannel(statusIndicator);
             return;
         }
-        sockets.letGoOfClosed();
+        sockets.deregisterClosed();
         super.openDatagramChannel(statusIndicator);
         sockets.watch(receiveDatagramChannel());
     }

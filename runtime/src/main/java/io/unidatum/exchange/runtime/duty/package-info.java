@@ -1,6 +1,6 @@
 /**
- * Duty cycles that sleep until there is work, on machines with fewer cores than threads. {@link
- * io.unidatum.exchange.runtime.duty.DriverLoop} has a media driver and the agents beside it on one thread, which the
+ * Duty cycles that sleep until there is work, for machines with fewer cores than threads.
+ * {@link io.unidatum.exchange.runtime.duty.DriverLoop} runs a media driver and its agents on one thread, which the
  * network wakes; {@link io.unidatum.exchange.runtime.duty.WakeGroup} lets the threads of a process wake each other.
  */
 package io.unidatum.exchange.runtime.duty;

@@ -55,7 +55,7 @@ public final class BoundedHttpClient {
         /** The maximum number of further calls that wait for each server. Waiting counts towards the deadline. */
         public int maxWaiting = 16_384;
 
-        /** Null for threads that are created on demand. */
+        /** The executor for the JDK client; null creates threads on demand. */
         public Executor executor;
 
         private final Duration timeout;
@@ -141,7 +141,7 @@ public final class BoundedHttpClient {
             throw new CompletionException(
                     failure instanceof TimeoutException ? timedOut(timeout) : asIoException(failure));
         });
-        // Passes the caller's cancellation on.
+        // Propagate the caller's cancellation.
         result.whenComplete((response, failure) -> outcome.cancel(true));
         return result;
     }
@@ -196,7 +196,7 @@ public final class BoundedHttpClient {
             return (IOException) new ConnectException(cause.getMessage()).initCause(cause);
         }
         if (cause instanceof ConnectException && cause.getMessage() == null) {
-            // The JDK gives no message, and operators read it in health reports.
+            // The JDK omits the message, but operators need one in health reports.
             return (IOException) new ConnectException("Connection refused, or host not found").initCause(cause);
         }
         return cause instanceof IOException io ? io : new IOException(cause);

@@ -16,13 +16,13 @@ import java.time.Duration;
 import java.util.function.Function;
 
 /**
- * The limits of {@link BoundedHttpClient} on the transport of Vert.x. The JDK's client cannot take its place: it
- * rejects host names with an underscore, and cannot connect to a checked address under another name. The timeouts of
- * Vert.x itself restart whenever data arrives, and leave the size of a body open.
+ * A Vert.x HTTP client with the same limits as {@link BoundedHttpClient}. The JDK's client cannot take its place: it
+ * rejects host names with an underscore, and cannot connect to a checked address under another name. Vert.x's own
+ * timeouts restart whenever data arrives, and it does not limit the body size.
  *
- * <p>Redirects are not followed. A call that is given up closes its connection. It fails with a {@link
- * NotSentException}, an {@link HttpTimeoutException}, a {@link ResponseTooLargeException}, or another {@link
- * IOException}. Thread safe; a call completes on the context that made it.
+ * <p>Redirects are not followed. An aborted call closes its connection. It fails with a {@link NotSentException}, an
+ * {@link HttpTimeoutException}, a {@link ResponseTooLargeException}, or another {@link IOException}. Thread safe; a
+ * call completes on the context that made it.
  */
 public final class BoundedVertxClient {
     private final Vertx vertx;
@@ -57,7 +57,7 @@ public final class BoundedVertxClient {
         return call(options, body, timeout, this::read);
     }
 
-    /** As {@link #send}, but a response whose body is too long or breaks off still counts by its status. */
+    /** Like {@link #send}, but returns only the status, even if the body is too long or is truncated. */
     public Future<Status> sendForStatus(final RequestOptions options, final String body, final Duration timeout) {
         return call(options, body, timeout, response -> {
             final Status status = new Status(response.statusCode(), response.getHeader("Retry-After"));

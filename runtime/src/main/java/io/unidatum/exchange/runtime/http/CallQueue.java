@@ -17,7 +17,7 @@ final class CallQueue {
         this.maxWaiting = maxWaiting;
     }
 
-    /** Starts a call now or in its turn. It keeps its place until its result is complete. */
+    /** Starts a call, or queues it if the limit is reached. The call holds its slot until its result completes. */
     void submit(final Runnable start, final CompletableFuture<?> result) {
         final boolean startsNow;
         final boolean isAccepted;
@@ -31,7 +31,7 @@ final class CallQueue {
             }
         }
         if (!isAccepted) {
-            result.completeExceptionally(new ConnectException(maxWaiting + " requests already wait for a connection"));
+            result.completeExceptionally(new ConnectException(maxWaiting + " requests are waiting for a connection"));
             return;
         }
         result.whenComplete((response, failure) -> release(start));

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow.Subscription;
 
-/** Passes a body on, and aborts it as soon as it exceeds a size. The HTTP client serializes the calls. */
+/** Forwards a response body, and aborts it if it exceeds a size limit. The HTTP client serializes the calls. */
 final class LimitedBody<T> implements BodySubscriber<T> {
     private final BodySubscriber<T> delegate;
     private final long maxBytes;

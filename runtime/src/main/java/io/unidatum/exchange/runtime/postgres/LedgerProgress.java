@@ -5,7 +5,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
-/** For readers that wait for the ledger: under load it holds rows back until somebody asks for them. Stateless. */
+/** Lets a waiting reader request a commit from the ledger adapter, which delays commits under load. Stateless. */
 public final class LedgerProgress {
     /** The channel on which the active ledger adapter listens. */
     public static final String CHANNEL = "ledger_wanted";
@@ -19,11 +19,11 @@ public final class LedgerProgress {
     private LedgerProgress() {}
 
     /**
-     * Asks the ledger adapter to commit at once, unless the tables have an event already. The request goes out when the
-     * caller's transaction commits. It covers one batch, so repeat it while waiting.
+     * Requests an immediate commit from the ledger adapter, unless the tables already include the given sequence. The
+     * request goes out when the caller's transaction commits. It covers one batch, so repeat it while waiting.
      *
-     * @return the sequence that the tables reach now; -1 before an adapter has started on them.
-     * @throws SQLException if PostgreSQL does not answer within a few seconds.
+     * @return the sequence of the last committed event; -1 if no adapter has started yet.
+     * @throws SQLException if PostgreSQL does not respond within a few seconds.
      */
     public static long request(final Connection connection, final long sequence) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(REQUEST)) {

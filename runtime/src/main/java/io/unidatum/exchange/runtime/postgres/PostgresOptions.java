@@ -8,7 +8,7 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Where PostgreSQL is, and how to log in. Not to be changed once it is in use. */
+/** PostgreSQL connection settings and credentials. Do not modify them once they are in use. */
 public final class PostgresOptions {
     @Setting(
             name = "POSTGRES_HOST",
@@ -32,7 +32,7 @@ public final class PostgresOptions {
             text = "Password of the database user. `run` creates a random one if there is none")
     public Secret password;
 
-    /** Read by whoever sets {@link #password}. */
+    /** This class does not read the file; the caller loads it into {@link #password}. */
     @Setting(name = "POSTGRES_PASSWORD_FILE", text = "File with the password, read if POSTGRES_PASSWORD is not set")
     public Path passwordFile = Path.of("DATA_DIR/secrets/postgres.password");
 
@@ -49,17 +49,17 @@ public final class PostgresOptions {
             text = "PEM file with the CA certificates to verify PostgreSQL's certificate with")
     public Path rootCertFile;
 
-    /** The JDBC address of a database of this server, without parameters. */
+    /** Returns the JDBC URL of a database on this server, without parameters. */
     public String url(final String name) {
         return "jdbc:postgresql://" + hosts((each, ownPort) -> each + ":" + ownPort) + "/" + name;
     }
 
-    /** How connections are encrypted, and whether certificates are checked: libpq's sslmode. */
+    /** Returns the effective libpq sslmode, which controls encryption and certificate verification. */
     public String sslMode() {
         return sslMode != null ? sslMode : rootCertFile == null ? "prefer" : "verify-full";
     }
 
-    /** A text for each host and its port, separated by commas. */
+    /** Formats each host and port with the given function, and joins the results with commas. */
     public String hosts(final BinaryOperator<String> text) {
         return Stream.of(host.split(","))
                 .map(part -> part.split(":"))

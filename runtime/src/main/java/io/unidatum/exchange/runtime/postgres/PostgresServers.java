@@ -14,13 +14,13 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /**
- * Connections to one of several PostgreSQL servers, as the address demands: the primary, or a standby if there is no
- * primary. Each server is asked with time limits of its own. The driver, given the whole list, shares one limit among
- * all, so that a first server without power leaves 1 ms for the next. Thread safe.
+ * Connects to one of several PostgreSQL servers: the primary or, if the URL allows it and there is no primary, a
+ * standby. Each server gets its own timeouts. Given the whole list, the JDBC driver would share one timeout among them,
+ * so an unreachable first server would leave only 1 ms for the next. Thread safe.
  */
 public final class PostgresServers implements DataSource {
     private static final String SCHEME = "jdbc:postgresql://";
-    /** Class of SQL states. */
+    /** The SQLSTATE class for connection exceptions. */
     private static final String UNREACHABLE = "08";
 
     private static final String PREFER_PRIMARY = "targetServerType=preferPrimary";
@@ -28,13 +28,13 @@ public final class PostgresServers implements DataSource {
     private final Properties properties;
     private final List<Candidates> candidates;
 
-    /** Connects to nothing yet. Time limits among the driver's properties are each server's own. */
+    /** Creates the data source without connecting. Timeouts in the properties apply to each server separately. */
     public PostgresServers(final String url, final Properties properties) {
         this.properties = new Properties();
         this.properties.putAll(properties);
         final List<String> urls = split(url);
         candidates = urls.size() > 1 && url.contains(PREFER_PRIMARY)
-                ? List.of(new Candidates(demand(urls, "primary")), new Candidates(demand(urls, "any")))
+                ? List.of(new Candidates(withServerType(urls, "primary")), new Candidates(withServerType(urls, "any")))
                 : List.of(new Candidates(urls));
     }
 
@@ -48,7 +48,7 @@ public final class PostgresServers implements DataSource {
                 .toList();
     }
 
-    private static List<String> demand(final List<String> urls, final String role) {
+    private static List<String> withServerType(final List<String> urls, final String role) {
         return urls.stream()
                 .map(url -> url.replace(PREFER_PRIMARY, "targetServerType=" + role))
                 .toList();
@@ -67,7 +67,7 @@ public final class PostgresServers implements DataSource {
             throw failures.get(0);
         }
         final String all = failures.stream().map(SQLException::getMessage).collect(Collectors.joining("; "));
-        // What a server says tells more than that another one cannot be reached.
+        // Prefer an error that a server reported, which is more informative than a connection failure.
         final SQLException cause = failures.stream()
                 .filter(failure -> !String.valueOf(failure.getSQLState()).startsWith(UNREACHABLE))
                 .findFirst()
@@ -88,7 +88,7 @@ public final class PostgresServers implements DataSource {
     @Override
     public void setLogWriter(final PrintWriter out) {}
 
-    /** Changes nothing: the properties have the limits. */
+    /** Does nothing, because timeouts are set through the connection properties. */
     @Override
     public void setLoginTimeout(final int seconds) {}
 
@@ -112,7 +112,7 @@ public final class PostgresServers implements DataSource {
         return false;
     }
 
-    /** Servers that are asked in turn, the one that answered last first. */
+    /** Servers that are tried in turn, starting with the last one that accepted a connection. */
     private static final class Candidates {
         private final List<String> urls;
         private volatile int first;

@@ -12,28 +12,28 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Runs a statement with its values in one call. A value is whatever the driver's {@code setObject} takes, or an {@link
- * Instant}. PostgreSQL's arrays are {@code Long[]}, {@code Integer[]} and {@code String[]}; cast one that is the only
- * value to {@code Object}, or Java takes its elements for the values.
+ * Helpers that prepare, bind and execute a statement in one call. A parameter may be an {@link Instant} or any type
+ * that the driver's {@code setObject} accepts. Pass PostgreSQL arrays as {@code Long[]}, {@code Integer[]} or
+ * {@code String[]}. If an array is the only parameter, cast it to {@code Object} to prevent varargs expansion.
  */
 public final class Sql {
     private Sql() {}
 
-    /** Makes a value of a row. */
+    /** Maps a row to a value. */
     @FunctionalInterface
     public interface Row<T> {
-        /** Reads the row that the result is at. */
+        /** Reads the result set's current row. */
         T read(ResultSet row) throws SQLException;
     }
 
-    /** Takes a row. */
+    /** Consumes the rows of a query. */
     @FunctionalInterface
     public interface RowConsumer {
-        /** Reads the row that the result is at. */
+        /** Reads the result set's current row. */
         void accept(ResultSet row) throws SQLException;
     }
 
-    /** Changes rows, and returns how many. */
+    /** Executes an INSERT, UPDATE or DELETE and returns the number of affected rows. */
     public static int change(final Connection connection, final String sql, final Object... values)
             throws SQLException {
         try (PreparedStatement statement = prepare(connection, sql, values)) {
@@ -41,7 +41,7 @@ public final class Sql {
         }
     }
 
-    /** Runs a statement whose result is of no interest. */
+    /** Executes a statement and discards its result. */
     public static void execute(final Connection connection, final String sql, final Object... values)
             throws SQLException {
         try (PreparedStatement statement = prepare(connection, sql, values)) {
@@ -49,7 +49,7 @@ public final class Sql {
         }
     }
 
-    /** Runs a statement for each item, with the values that the function gives, as one batch. */
+    /** Executes a statement as a batch, with one set of parameters per item. */
     public static <T> void batch(
             final Connection connection, final String sql, final Iterable<T> items, final Function<T, Object[]> values)
             throws SQLException {
@@ -62,7 +62,7 @@ public final class Sql {
         }
     }
 
-    /** Hands on the rows one by one. */
+    /** Runs a query and passes each row to the consumer. */
     public static void each(
             final Connection connection, final String sql, final RowConsumer consumer, final Object... values)
             throws SQLException {
@@ -74,7 +74,7 @@ public final class Sql {
         }
     }
 
-    /** All rows. */
+    /** Runs a query and returns all mapped rows. */
     public static <T> List<T> list(
             final Connection connection, final String sql, final Row<T> row, final Object... values)
             throws SQLException {
@@ -83,21 +83,21 @@ public final class Sql {
         return rows;
     }
 
-    /** The first row; null if there is none. */
+    /** Runs a query and returns the first mapped row, or null if there is none. */
     public static <T> T find(final Connection connection, final String sql, final Row<T> row, final Object... values)
             throws SQLException {
         final List<T> rows = list(connection, sql, row, values);
         return rows.isEmpty() ? null : rows.get(0);
     }
 
-    /** The number in the first row; 0 if there is none. */
+    /** Returns the first column of the first row as a long, or 0 if there is no row. */
     public static long number(final Connection connection, final String sql, final Object... values)
             throws SQLException {
         final Long number = find(connection, sql, row -> row.getLong(1), values);
         return number == null ? 0 : number;
     }
 
-    /** The truth value in the first row, which must be there. */
+    /** Returns the first column of the first row as a boolean. The query must return a row. */
     public static boolean is(final Connection connection, final String sql, final Object... values)
             throws SQLException {
         return find(connection, sql, row -> row.getBoolean(1), values);

@@ -7,16 +7,16 @@ import javax.net.SocketFactory;
 import jdk.net.ExtendedSocketOptions;
 
 /**
- * Sockets whose peer is probed while it is silent, and given up after 25 s: a call without a time limit, as a long
- * migration is, ends when the server's machine is gone. By itself the system would wait for more than two hours. The
- * driver makes it by name and switches the probes on.
+ * Creates sockets whose TCP keep-alive detects a dead peer in 25 s, instead of the system default of over two hours.
+ * This ends a call that has no timeout, such as a long migration, when the server's host fails. The JDBC driver
+ * instantiates this class by name and enables keep-alive.
  */
 public final class WatchedSockets extends SocketFactory {
     private static final int IDLE_S = 10;
     private static final int INTERVAL_S = 5;
     private static final int PROBES = 3;
 
-    /** For the driver. */
+    /** Called reflectively by the JDBC driver. */
     public WatchedSockets() {}
 
     @Override

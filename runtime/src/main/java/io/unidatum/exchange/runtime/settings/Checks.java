@@ -17,12 +17,12 @@ public final class Checks {
         }
     }
 
-    public static void port(final String name, final int port, final int least) {
-        check(port >= least && port <= MAX_PORT, name + ": " + port + " is not a port");
+    public static void port(final String name, final int port, final int min) {
+        check(port >= min && port <= MAX_PORT, name + ": " + port + " is not a port");
     }
 
-    public static void range(final String name, final long value, final long least, final long most) {
-        check(value >= least && value <= most, name + ": " + value + " is not in " + least + " to " + most);
+    public static void range(final String name, final long value, final long min, final long max) {
+        check(value >= min && value <= max, name + ": " + value + " is not in " + min + " to " + max);
     }
 
     public static void endpoint(final String name, final String endpoint) {

@@ -2,9 +2,9 @@ package io.unidatum.exchange.runtime.settings;
 
 import java.util.List;
 
-/** Where the copies of a part are reached: host:port of each, the first copy first. */
+/** The host:port addresses of a component's instances, in instance order. */
 public record Endpoints(List<String> all) {
-    private static final int MOST = 9;
+    private static final int MAX_ENDPOINTS = 9;
     private static final int MAX_PORT = 65_535;
 
     public Endpoints {
@@ -12,14 +12,14 @@ public record Endpoints(List<String> all) {
     }
 
     /**
-     * Reads them.
+     * Parses a list of endpoints.
      *
-     * @param text host:port of each, separated by commas.
-     * @throws IllegalArgumentException if it is something else.
+     * @param text comma-separated host:port pairs.
+     * @throws IllegalArgumentException if an entry is malformed or there are too many.
      */
     public static Endpoints of(final String text) {
         final List<String> all = List.of(text.split(" *, *"));
-        if (all.size() > MOST || !all.stream().allMatch(Endpoints::isEndpoint)) {
+        if (all.size() > MAX_ENDPOINTS || !all.stream().allMatch(Endpoints::isEndpoint)) {
             throw new IllegalArgumentException();
         }
         return new Endpoints(all);
@@ -33,7 +33,7 @@ public record Endpoints(List<String> all) {
         return port >= 1 && port <= MAX_PORT;
     }
 
-    /** Each as a URL, in the same order. */
+    /** Returns an HTTP URL with the given path for each endpoint, in order. */
     public List<String> urls(final String path) {
         return all.stream().map(endpoint -> "http://" + endpoint + path).toList();
     }

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.runtime.settings;
 
-/** A secret value: it never prints itself. */
+/** A secret value that {@link #toString} redacts. */
 public record Secret(String value) {
     @Override
     public String toString() {

@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Declares a field as a setting, all there is to say about it: the field's type says how its text is read, its first
- * value is the default, null for none.
+ * Declares a field as a setting. The field's type determines how the value is parsed, and its initial value is the
+ * default (null for none).
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.FIELD)
@@ -15,35 +15,35 @@ public @interface Setting {
     /** The variable's name; the option {@code --rest-port} is the setting {@code REST_PORT}. */
     String name();
 
-    /** What the setting does, in one line. */
+    /** A one-line description of the setting. */
     String text();
 
-    /** Milliseconds in a field that counts nanoseconds. */
+    /** The {@link #scale} for a setting in milliseconds and a field in nanoseconds. */
     long MS_IN_NS = 1_000_000;
 
-    /** Seconds in a field that counts nanoseconds. */
+    /** The {@link #scale} for a setting in seconds and a field in nanoseconds. */
     long S_IN_NS = 1_000 * MS_IN_NS;
 
-    /** Megabytes in a field that counts bytes. */
+    /** The {@link #scale} for a setting in megabytes and a field in bytes. */
     long MB_IN_BYTES = 1024 * 1024;
 
-    /** What the setting's number is multiplied by for the field, whose unit is another one. */
+    /** The factor that converts from the setting's unit to the field's unit. */
     long scale() default 1;
 
-    /** Stands for the value in help; empty: what follows from type and name, as with {@code _MS}. */
+    /** The value's placeholder in help text. If empty, it is derived from the type or a suffix such as {@code _MS}. */
     String label() default "";
 
-    /** What a number or a type of its own may be, in words that continue "must be ..."; a number's range is added. */
+    /** Describes the valid values, completing the phrase "must be ...". For numbers, the range is appended. */
     String allowed() default "";
 
     long min() default 1;
 
-    /** The largest number; 0: 65,535 for ports, else ten million. */
+    /** The maximum value. 0 selects the default: 65,535 for ports and ten million otherwise. */
     long max() default 0;
 
-    /** The form of a text that is not one of {@link #words}. */
+    /** The required format of a string setting that has no {@link #words}. */
     TextForm form() default TextForm.NAME;
 
-    /** What a text may be, if that is one of a few words; what may stand in place of a URL. */
+    /** The allowed values of a string setting, or the keywords that a URL setting accepts instead of a URL. */
     String[] words() default {};
 }

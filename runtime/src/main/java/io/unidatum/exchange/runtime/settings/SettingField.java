@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** A setting that an object declares by {@link Setting}: what is known of it, and its value there. */
+/** Gives reflective access to the metadata and value of one {@link Setting} field of an object. */
 public final class SettingField {
     private static final long MAX_PORT = 65_535;
     private static final long MAX_NUMBER = 10_000_000;
 
-    /** What the end of a number's name says: label in help, and for a time its unit. */
+    /** Help placeholders for numeric settings, by name suffix. */
     private static final Map<String, String> LABELS =
             Map.of("PORT", "PORT", "MS", "MS", "S", "SECONDS", "MINUTES", "MINUTES", "HOURS", "HOURS", "MB", "MB");
 
@@ -28,7 +28,7 @@ public final class SettingField {
     private static final Map<Class<?>, String> TYPE_LABELS =
             Map.of(boolean.class, "BOOLEAN", Path.class, "PATH", URI.class, "URL", Endpoints.class, "HOST:PORT");
 
-    /** What is allowed, where the type says it all. */
+    /** Default descriptions of the valid values, by field type. */
     private static final Map<Class<?>, String> ALLOWED = Map.of(
             boolean.class,
             "true or false",
@@ -45,7 +45,7 @@ public final class SettingField {
     private final Field field;
     private final Setting setting;
     private final Class<?> type;
-    private final String ending;
+    private final String suffix;
     private final String defaultText;
 
     private SettingField(final Object owner, final Field field) {
@@ -53,12 +53,12 @@ public final class SettingField {
         this.field = field;
         setting = field.getAnnotation(Setting.class);
         type = field.getType();
-        ending = name().substring(name().lastIndexOf('_') + 1);
+        suffix = name().substring(name().lastIndexOf('_') + 1);
         field.setAccessible(true);
         defaultText = text(get());
     }
 
-    /** All settings that an object declares, in their order. */
+    /** Returns an object's settings in declaration order. */
     public static List<SettingField> of(final Object owner) {
         final List<SettingField> fields = new ArrayList<>();
         for (final Field field : owner.getClass().getDeclaredFields()) {
@@ -70,9 +70,9 @@ public final class SettingField {
     }
 
     /**
-     * Checks the numbers of an object that a program may have changed. A port may be 0 there, for any free one.
+     * Validates an object's numeric settings, which code may have set directly. Port 0 (ephemeral) is allowed here.
      *
-     * @throws IllegalArgumentException if one is out of its setting's range; it names the field.
+     * @throws IllegalArgumentException if a value is out of range; the message names the field.
      */
     public static void check(final Object owner) {
         for (final SettingField each : of(owner)) {
@@ -93,7 +93,7 @@ public final class SettingField {
         return setting.name();
     }
 
-    /** What the setting does, in one line. */
+    /** A one-line description of the setting. */
     public String description() {
         return setting.text();
     }
@@ -112,7 +112,7 @@ public final class SettingField {
         return text(get());
     }
 
-    /** A given text without what could be a secret. A URL with a password is sometimes given in place of a host. */
+    /** Redacts possible secrets in a value, including a URL with a password that was given instead of a host. */
     public String printable(final String text) {
         if (type == Secret.class) {
             return new Secret(text).toString();
@@ -120,21 +120,21 @@ public final class SettingField {
         return type == URI.class || text.matches("(?s)[^=]*:.*@.*") ? Secret.hideIn(text) : text;
     }
 
-    /** What stands for the value in help. */
+    /** The value's placeholder in help text. */
     public String label() {
         if (!setting.label().isEmpty()) {
             return setting.label();
         }
-        return isNumber() ? LABELS.getOrDefault(ending, "NUMBER") : TYPE_LABELS.getOrDefault(type, "TEXT");
+        return isNumber() ? LABELS.getOrDefault(suffix, "NUMBER") : TYPE_LABELS.getOrDefault(type, "TEXT");
     }
 
-    /** Whether the setting is true or false. */
+    /** Whether this is a boolean setting. */
     public boolean isSwitch() {
         return type == boolean.class;
     }
 
     private boolean isPort() {
-        return ending.equals("PORT");
+        return suffix.equals("PORT");
     }
 
     private boolean isNumber() {
@@ -145,7 +145,7 @@ public final class SettingField {
         return setting.max() != 0 ? setting.max() : isPort() ? MAX_PORT : MAX_NUMBER;
     }
 
-    /** What is allowed, in words that continue "must be ...". */
+    /** Describes the valid values, completing the phrase "must be ...". */
     public String allowed() {
         if (isNumber()) {
             final String what =
@@ -169,16 +169,16 @@ public final class SettingField {
     }
 
     /**
-     * Reads a value.
+     * Parses a value for this setting.
      *
-     * @throws IllegalArgumentException if the text is not what is allowed.
+     * @throws IllegalArgumentException if the text is invalid.
      */
     public Object parse(final String given) {
         final String text = given.strip();
         if (isNumber()) {
             return number(text);
         } else if (isSwitch()) {
-            return truth(text.toLowerCase(Locale.ROOT));
+            return parseBoolean(text.toLowerCase(Locale.ROOT));
         } else if (type == String.class) {
             return setting.words().length > 0
                     ? word(text.toLowerCase(Locale.ROOT))
@@ -188,7 +188,7 @@ public final class SettingField {
         } else if (type == Path.class) {
             return path(text);
         }
-        return type == Secret.class ? new Secret(text) : type.isEnum() ? constant(text) : made(text);
+        return type == Secret.class ? new Secret(text) : type.isEnum() ? constant(text) : parseCustom(text);
     }
 
     private Object number(final String text) {
@@ -199,10 +199,10 @@ public final class SettingField {
         if (type == int.class) {
             return (int) value;
         }
-        return type == Duration.class ? Duration.of(value, UNITS.get(ending)) : (Object) (value * setting.scale());
+        return type == Duration.class ? Duration.of(value, UNITS.get(suffix)) : (Object) (value * setting.scale());
     }
 
-    private static boolean truth(final String word) {
+    private static boolean parseBoolean(final String word) {
         return switch (word) {
             case "true", "yes", "on", "1" -> true;
             case "false", "no", "off", "0" -> false;
@@ -229,7 +229,7 @@ public final class SettingField {
         if (uri.getHost() == null || !List.of("http", "https").contains(uri.getScheme())) {
             throw new IllegalArgumentException();
         }
-        // No client sends a URL's user and password, but logs and health reports would show them.
+        // Strip the credentials: no client sends them, and logs and health reports would expose them.
         return uri.getRawUserInfo() == null ? uri : URI.create(text.replaceFirst("//[^@]*@", "//"));
     }
 
@@ -241,8 +241,8 @@ public final class SettingField {
         }
     }
 
-    /** A value of a type of its own, which reads it by its method {@code of}. */
-    private Object made(final String text) {
+    /** Parses a custom type by calling its static {@code of(String)} method. */
+    private Object parseCustom(final String text) {
         try {
             return type.getMethod("of", String.class).invoke(null, text);
         } catch (final InvocationTargetException ex) {
@@ -254,7 +254,7 @@ public final class SettingField {
 
     private String text(final Object value) {
         if (value instanceof Duration time) {
-            return Long.toString(time.dividedBy(UNITS.get(ending).getDuration()));
+            return Long.toString(time.dividedBy(UNITS.get(suffix).getDuration()));
         }
         if (value instanceof Long number) {
             return Long.toString(number / setting.scale());
@@ -272,7 +272,7 @@ public final class SettingField {
         }
     }
 
-    /** Sets the value, as {@link #parse} gives it. */
+    /** Assigns a value returned by {@link #parse}. */
     public void set(final Object value) {
         try {
             field.set(owner, value);

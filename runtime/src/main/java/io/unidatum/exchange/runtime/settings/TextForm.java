@@ -3,7 +3,7 @@ package io.unidatum.exchange.runtime.settings;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** What the text of a setting can look like. */
+/** The formats that a string setting can require. */
 public enum TextForm {
     NAME("a name of up to 63 letters, digits, _ and -, beginning with a letter", "[A-Za-z_][A-Za-z0-9_-]{0,62}"),
     HOST("a host name or IPv4 address", TextForm.HOST_NAME),
@@ -13,7 +13,7 @@ public enum TextForm {
     DATABASE_HOSTS(
             "a host name or IPv4 address, with :PORT if it differs, or up to 5, separated by commas",
             TextForm.HOST_AND_PORT + "( *, *" + TextForm.HOST_AND_PORT + "){0,4}"),
-    /** Origins as browsers write them. */
+    /** Web origins, in the format of the Origin header. */
     ORIGINS(
             "origins such as https://example.com, separated by commas; none; or * for all, outside development",
             "none|\\*|" + TextForm.ORIGIN + "( *, *" + TextForm.ORIGIN + ")*"),

@@ -1,2 +1,2 @@
-/** Settings as their users declare them: a field with an annotation, from which options and documentation are made. */
+/** Declarative settings: annotated fields from which command-line options and documentation are generated. */
 package io.unidatum.exchange.runtime.settings;

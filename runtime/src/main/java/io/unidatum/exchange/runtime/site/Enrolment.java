@@ -7,13 +7,13 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 
 /**
- * Decides whether a site that a grantor does not know has shown that it was never revoked. A new grantor cannot tell a
+ * Decides whether a site unknown to a grantor has proved that it was never revoked. A new grantor cannot distinguish a
  * first installation from the loss of its own disk, so it needs one of three proofs:
  *
  * <ul>
- *   <li>A majority of the site's standbys has granted it a lease since this process started. The holder says so by
- *       returning this process's challenge. A take-over revokes such a majority before it revokes the witness.
- *   <li>Every node of the site is waiting with an empty folder, so there is no exchange to revive.
+ *   <li>A majority of the site's standbys has granted it a lease since this process started. The holder confirms this
+ *       by returning this process's challenge. A take-over revokes such a majority before it revokes the witness.
+ *   <li>Every node of the site is waiting with an empty data directory, so there is no exchange to revive.
  *   <li>The operator has just vouched for it. That admits one site and then lapses, so it cannot admit a revoked site
  *       that returns later.
  * </ul>
@@ -28,7 +28,7 @@ final class Enrolment {
     private boolean hasPermit;
     private long permittedNs;
 
-    private record EmptyNode(String site, long askedNs) {}
+    private record EmptyNode(String site, long requestedNs) {}
 
     String challenge() {
         return challenge;
@@ -51,7 +51,9 @@ final class Enrolment {
         hasPermit = false;
     }
 
-    /** Notes the request, and returns whether all nodes of its site have just reported an empty folder. */
+    /**
+     * Records the request, and returns whether all nodes of its site have recently reported an empty data directory.
+     */
     boolean completesNewExchange(final LeaseRequest request) {
         if (request.emptyMember() == LeaseHolder.NOT_EMPTY) {
             return false;
@@ -62,6 +64,6 @@ final class Enrolment {
                 .mapToObj(emptyNodes::get)
                 .allMatch(node -> node != null
                         && node.site.equals(request.site())
-                        && nowNs - node.askedNs < SiteLease.LENGTH.toNanos());
+                        && nowNs - node.requestedNs < SiteLease.LENGTH.toNanos());
     }
 }

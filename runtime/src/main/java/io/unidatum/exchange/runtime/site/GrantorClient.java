@@ -1,7 +1,7 @@
 package io.unidatum.exchange.runtime.site;
 
 import io.unidatum.exchange.runtime.JsonClient;
-import io.unidatum.exchange.runtime.JsonRefusal;
+import io.unidatum.exchange.runtime.ErrorResponseException;
 import java.io.IOException;
 import java.time.Duration;
 
@@ -24,25 +24,25 @@ public final class GrantorClient {
         this.secret = secret;
     }
 
-    /** Fails if {@link #revoke} would. Changes nothing. */
+    /** Performs a dry run of {@link #revoke}, and throws if it would fail. */
     public void check(final String endpoint) throws IOException {
         try {
             client.post(endpoint, CHECK, secret, new byte[0]);
-        } catch (final JsonRefusal ex) {
+        } catch (final ErrorResponseException ex) {
             if (!ex.hasCode("NOT_FOUND")) {
                 throw ex;
             }
         }
     }
 
-    /** Revokes its leases for good, and returns how long ago it may have granted the last one. */
+    /** Permanently revokes a grantor's leases, and returns the minimum time since its last grant. */
     public Duration revoke(final String endpoint) throws IOException {
         return Duration.ofMillis(client.post(endpoint, REVOKE, secret, new byte[0])
                 .path("grantedAgoMs")
                 .asLong());
     }
 
-    /** Enrols it for holders of older builds and, unless it knows a site, for the first one that asks. */
+    /** Enrols a grantor for holders on older builds, and briefly permits it to enrol one more site. */
     public void enrol(final String endpoint) throws IOException {
         client.post(endpoint, ENROL, secret, new byte[0]);
     }

@@ -15,13 +15,13 @@ import java.util.Map;
 
 /**
  * A grantor's state on disk. The main file holds one word, and its modification time is that of the last grant. Older
- * builds accept nothing else there, so the enrolled sites are in a second file, which counts only beside the first. Not
- * thread safe.
+ * builds accept nothing else there, so the enrolled sites are in a second file, which is ignored if the main file is
+ * missing. Not thread safe.
  */
 final class GrantorRecord {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
-    /** A site gets another name whenever one of its hosts does. Beyond this many, the oldest is forgotten. */
+    /** Bounds the enrolled sites, because renaming a host renames its site. The oldest entry is evicted. */
     private static final int MAX_SITES = 32;
 
     private final Path file;

@@ -13,7 +13,9 @@ import org.agrona.concurrent.NanoClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Grants {@link SiteLease leases} to the site that it is enrolled for, until it is revoked for good. Thread safe. */
+/**
+ * Grants {@link SiteLease leases} to the site that it is enrolled for, until it is permanently revoked. Thread safe.
+ */
 public final class LeaseGrantor {
     static final String REVOKED = "REVOKED";
     static final String NOT_ENROLLED = "NOT_ENROLLED";
@@ -29,7 +31,7 @@ public final class LeaseGrantor {
     private final NanoClock clock;
     private final Enrolment enrolment = new Enrolment();
 
-    /** The process before this one may have granted a lease just now. */
+    /** Time of the last grant. Initialised to start-up time, because the previous process may have just granted one. */
     private long grantedNs;
 
     /** A grantor passes through these in order, and never goes back. */
@@ -70,7 +72,7 @@ public final class LeaseGrantor {
                 dataDir.resolve(STANDBY_FILE), Map.of("memberId", memberId, "members", members), hasCopy, clock);
     }
 
-    /** Lets a node that was a standby go on telling the first site that it is revoked. */
+    /** Lets a node that was a standby keep responding to the first site's lease requests with a revocation. */
     public static void serveRevocation(final StatusServer server, final Path dataDir) throws IOException {
         final GrantorRecord record = new GrantorRecord(dataDir.resolve(STANDBY_FILE));
         server.serve(LeaseRequest.PATH, request -> revocation(record, LeaseRequest.of(request)));
@@ -85,7 +87,7 @@ public final class LeaseGrantor {
         return record.epochBySite().values().stream().reduce(LeaseHolder.FIRST_EPOCH, Math::max) + 1;
     }
 
-    /** Begins to serve holders, and the commands of a {@link GrantorClient} that shows the secret. */
+    /** Registers the lease endpoint and the {@link GrantorClient} commands, which require the secret. */
     public void serveAt(final StatusServer server, final String secret) {
         server.serve(LeaseRequest.PATH, request -> grant(LeaseRequest.of(request)))
                 .command(GrantorClient.REVOKE, secret, request -> revoke())
@@ -97,7 +99,7 @@ public final class LeaseGrantor {
         return record.state();
     }
 
-    /** Returns its part of {@code /health}. {@code lastGrantMs} outlasts a restart, and is 0 before the first grant. */
+    /** Returns the grantor's health fields. {@code lastGrantMs} survives a restart, and is 0 before the first grant. */
     public synchronized Map<String, Object> facts() {
         return Map.of(
                 "leases", record.state(),
@@ -136,7 +138,7 @@ public final class LeaseGrantor {
     private boolean mayEnrol(final LeaseRequest request) {
         // An older build, or the operator, has enrolled a site whose name is not known yet.
         final boolean awaitsName = record.epochBySite().keySet().equals(Set.of(LeaseRequest.UNNAMED));
-        // A site of an earlier epoch than one that is known here has been taken over from, whatever the operator says.
+        // A site with a lower epoch than a known one has been superseded, so the operator's permit does not apply.
         final boolean isSuperseded = record.epochBySite().values().stream().anyMatch(epoch -> epoch > request.epoch());
         return awaitsName
                 || enrolment.isPermitted(clock.nanoTime()) && !isSuperseded

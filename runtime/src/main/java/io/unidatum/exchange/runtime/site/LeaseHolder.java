@@ -4,18 +4,18 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A process that runs by a lease.
+ * Describes a process that needs a site lease to run.
  *
- * @param members status endpoints of its site's nodes.
- * @param epoch the least that its site's epoch can be. Only nodes know of earlier take-overs; they tell the grantors.
+ * @param members the status endpoints of its site's nodes.
+ * @param epoch a lower bound on its site's epoch. Only nodes record earlier takeovers, and report them to grantors.
  * @param emptyMember its member id if it is a node without any data, else {@link #NOT_EMPTY}.
- * @param revocationFile where it records that its site was revoked.
+ * @param revocationFile the file in which it records that its site was revoked.
  */
 public record LeaseHolder(List<String> members, long epoch, int emptyMember, Path revocationFile) {
     public static final long FIRST_EPOCH = 1;
     public static final int NOT_EMPTY = -1;
 
-    /** Returns the name in leases of the site whose nodes have these status endpoints. */
+    /** Derives the site name used in leases from the nodes' status endpoints. */
     public static String siteOf(final List<String> members) {
         return String.join(",", members);
     }

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
 /**
- * A request for a lease. All fields travel as query parameters, which older grantors ignore and older holders omit.
+ * A request for a lease. All fields are sent as query parameters, which older grantors ignore and older holders omit.
  *
  * @param revokedEpoch the last epoch that the holder knows to be revoked, or 0.
  * @param emptyMember see {@link LeaseHolder}.
@@ -15,7 +15,7 @@ import java.util.Objects;
 record LeaseRequest(String site, long epoch, long revokedEpoch, int emptyMember, String challenge) {
     static final String PATH = "/internal/lease";
 
-    /** Stands for the site of a holder of an older build. */
+    /** The placeholder site name for holders on older builds, which do not send one. */
     static final String UNNAMED = "unnamed";
 
     private static final int MAX_SITE_LENGTH = 4_096;

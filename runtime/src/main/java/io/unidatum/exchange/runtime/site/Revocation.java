@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A holder's record of the last revoked epoch of its site, which outlasts the grantors' records. Thread safe. */
+/** A holder's record of the last revoked epoch of its site, which survives the loss of grantor state. Thread safe. */
 final class Revocation {
     private static final Logger LOGGER = LoggerFactory.getLogger(Revocation.class);
 

@@ -3,7 +3,7 @@ package io.unidatum.exchange.runtime.site;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.JsonClient;
-import io.unidatum.exchange.runtime.JsonRefusal;
+import io.unidatum.exchange.runtime.ErrorResponseException;
 import io.unidatum.exchange.runtime.Metrics;
 import java.io.IOException;
 import java.time.Duration;
@@ -17,9 +17,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A process's right to act for the exchange while another site stands by. It lasts while either the witness or a
- * majority of the second site renews it, so the loss of one place stops nothing. A take-over has both revoke it, and
- * waits until it has run out. A holder that hears of the revocation accepts no lease of that epoch again. Thread safe.
+ * A process's lease to act for the exchange while another site is on standby. It remains valid while either the witness
+ * or a majority of the second site renews it, so losing one of those locations causes no outage. A takeover revokes it
+ * at both and then waits for it to expire, so two sites are never active at once. A holder that learns of the
+ * revocation never accepts a lease of that epoch again. Thread safe.
  */
 public final class SiteLease implements AutoCloseable {
     public static final Duration LENGTH = Duration.ofSeconds(10);
@@ -38,7 +39,7 @@ public final class SiteLease implements AutoCloseable {
     private boolean wasHeld;
 
     /**
-     * Begins to ask for it.
+     * Starts acquiring and renewing the lease in the background.
      *
      * @param witness as host:port, like the standbys.
      * @throws IOException if the holder's record of a revocation cannot be read.
@@ -53,14 +54,14 @@ public final class SiteLease implements AutoCloseable {
         this.standbys = standbys.stream().distinct().map(Grantor::new).toList();
         grantors =
                 Stream.concat(Stream.of(this.witness), this.standbys.stream()).toList();
-        // A thread for each grantor, so that a silent one delays no other, and one that watches for the end.
+        // One thread per grantor, so that an unresponsive one delays no other, plus one to watch for expiry.
         threads = Executors.newScheduledThreadPool(grantors.size() + 1, Daemons.named("site-lease"));
         for (final Grantor grantor : grantors) {
-            threads.scheduleWithFixedDelay(() -> ask(grantor), 0, lengthNs / RENEWALS, TimeUnit.NANOSECONDS);
+            threads.scheduleWithFixedDelay(() -> renew(grantor), 0, lengthNs / RENEWALS, TimeUnit.NANOSECONDS);
         }
     }
 
-    /** Waits until it is held, for however long that takes. */
+    /** Blocks until the lease is held, without a timeout. */
     public synchronized void await() throws InterruptedException {
         while (!isHeld()) {
             wait();
@@ -68,14 +69,14 @@ public final class SiteLease implements AutoCloseable {
         wasHeld = true;
     }
 
-    /** Whether it is held now. Each grantor has one chance to report a revocation before that is first true. */
+    /** Whether the lease is held. Always false until every grantor has had one chance to report a revocation. */
     public synchronized boolean isHeld() {
         final long sinceNs = System.nanoTime() - lengthNs;
-        return hasAskedAll()
+        return hasPolledAll()
                 && (witness.hasGrantedSince(sinceNs) || isMajority(standby -> standby.hasGrantedSince(sinceNs)));
     }
 
-    /** Has a task run the moment that it is no longer held. */
+    /** Registers a task to run as soon as the lease is no longer held. */
     public void onEnd(final Runnable task) {
         threads.execute(() -> {
             try {
@@ -108,8 +109,8 @@ public final class SiteLease implements AutoCloseable {
         threads.shutdownNow();
     }
 
-    synchronized boolean hasAskedAll() {
-        return grantors.stream().allMatch(grantor -> grantor.wasAsked);
+    synchronized boolean hasPolledAll() {
+        return grantors.stream().allMatch(grantor -> grantor.wasPolled);
     }
 
     private synchronized void awaitEnd() throws InterruptedException {
@@ -155,20 +156,20 @@ public final class SiteLease implements AutoCloseable {
                 .orElse(Math.max(standbys.size(), holder.members().size()));
     }
 
-    private void ask(final Grantor grantor) {
-        // From before the request: the grantor counts from its response, which is later.
-        final long askedNs = System.nanoTime();
+    private void renew(final Grantor grantor) {
+        // Start the lease before sending the request, so that it expires here before it does at the grantor.
+        final long requestedNs = System.nanoTime();
         try {
-            onGrant(grantor, client.get(grantor.endpoint, requestTo(grantor).pathAndQuery()), askedNs);
+            onGrant(grantor, client.get(grantor.endpoint, requestTo(grantor).pathAndQuery()), requestedNs);
             grantor.problem = "";
-        } catch (final JsonRefusal ex) {
+        } catch (final ErrorResponseException ex) {
             revocation.raiseTo(onRefusal(grantor, ex));
             warn(grantor, ex);
         } catch (final IOException | IllegalArgumentException ex) {
             warn(grantor, ex);
         }
         synchronized (this) {
-            grantor.wasAsked = true;
+            grantor.wasPolled = true;
             notifyAll();
         }
     }
@@ -188,8 +189,8 @@ public final class SiteLease implements AutoCloseable {
         return grantors.stream().mapToLong(grantor -> grantor.epoch).reduce(holder.epoch(), Math::max);
     }
 
-    private synchronized void onGrant(final Grantor grantor, final JsonNode lease, final long askedNs) {
-        grantor.grantedNs = askedNs;
+    private synchronized void onGrant(final Grantor grantor, final JsonNode lease, final long requestedNs) {
+        grantor.grantedNs = requestedNs;
         grantor.epoch = lease.path("epoch").asLong(epoch());
         grantor.member = lease.path("memberId").asText(grantor.endpoint);
         grantor.siteSize = lease.path("members").asInt();
@@ -197,7 +198,7 @@ public final class SiteLease implements AutoCloseable {
     }
 
     /** Returns the epoch that the refusal proves to be revoked, or 0. */
-    private synchronized long onRefusal(final Grantor grantor, final JsonRefusal refusal) {
+    private synchronized long onRefusal(final Grantor grantor, final ErrorResponseException refusal) {
         final String challenge = refusal.detail("challenge").asText();
         if (refusal.hasCode(LeaseGrantor.NOT_ENROLLED) && !challenge.equals(grantor.challenge)) {
             grantor.challenge = challenge;
@@ -223,7 +224,7 @@ public final class SiteLease implements AutoCloseable {
         }
     }
 
-    /** The last responses of one grantor. Guarded by the lease, except for the problem, which only its task uses. */
+    /** One grantor's latest state. Guarded by the lease's lock, except {@code problem}, which only its task uses. */
     private final class Grantor {
         private final String endpoint;
         private String member;
@@ -232,7 +233,7 @@ public final class SiteLease implements AutoCloseable {
         private long grantedNs = System.nanoTime();
         private String challenge = "";
         private long challengedNs = grantedNs;
-        private boolean wasAsked;
+        private boolean wasPolled;
         private boolean isRevoked;
         private String problem = "";
 

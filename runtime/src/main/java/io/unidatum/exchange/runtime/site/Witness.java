@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;
 
-/** The grantor in a third place, which decides between two sites that cannot reach each other. Thread safe. */
+/** The lease grantor at a third location, which arbitrates when the two sites are partitioned. Thread safe. */
 public final class Witness implements AutoCloseable {
     public static final String NAME = "witness";
 
@@ -17,7 +17,7 @@ public final class Witness implements AutoCloseable {
     private final Metrics metrics;
     private final StatusServer server;
 
-    /** Opens its file, which need not exist, and begins to serve. */
+    /** Opens the state file, which need not exist, and starts the server. */
     public Witness(final String host, final int port, final Path file, final String secret, final NanoClock clock)
             throws IOException {
         leases = LeaseGrantor.ofWitness(file, clock);

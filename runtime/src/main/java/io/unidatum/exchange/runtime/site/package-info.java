@@ -1,7 +1,7 @@
 /**
- * Keeps two sites from being the exchange at once. The first runs by a
- * {@link io.unidatum.exchange.runtime.site.SiteLease}, which a witness in a third place and the second site's standbys
- * grant until the second takes over.
+ * Prevents two sites from being active at once. The first site runs under a
+ * {@link io.unidatum.exchange.runtime.site.SiteLease}, which a witness at a third location and the second site's
+ * standbys grant until the second takes over.
  *
  * <p>A lease names a site and an epoch. The epoch starts at 1 and rises with each take-over, so a site that was revoked
  * can run again only by taking over in its turn. Grantors and holders both record a revocation on disk, and a grantor

@@ -3,14 +3,14 @@ package io.unidatum.exchange.runtime.task;
 import java.util.List;
 
 /**
- * Something long that is run by its name. Ends by printing its figures, one a line: {@code FIGURE name value unit}.
+ * A named benchmark or drill. It ends by printing one result per line: {@code FIGURE name value unit}.
  *
  * @param name without spaces.
  * @param description in one line.
- * @param settings what it reads from the environment, one line each: name, meaning, default.
+ * @param settings the environment variables it reads, one line each with name, meaning and default.
  */
 public record Task(String name, String description, List<String> settings, Program program) {
-    /** What runs, and returns an exit code: 0 if all went as it should. */
+    /** A task's entry point. It returns an exit code, which is 0 on success. */
     @FunctionalInterface
     public interface Program {
         int run(List<String> arguments) throws Exception;

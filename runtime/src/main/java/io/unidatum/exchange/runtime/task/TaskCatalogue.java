@@ -2,9 +2,9 @@ package io.unidatum.exchange.runtime.task;
 
 import java.util.List;
 
-/** Tasks of one kind, found as a service of this type. */
+/** A service provider interface that lists the tasks of one kind. */
 public interface TaskCatalogue {
-    /** What each of them is: {@code benchmark} or {@code drill}. */
+    /** The kind of the tasks: {@code benchmark} or {@code drill}. */
     String kind();
 
     List<Task> tasks();

@@ -1,5 +1,5 @@
 /**
- * What can be run by its name: benchmarks and drills, found as services, so that the launcher knows none of them.
+ * Named benchmarks and drills. They are discovered as services, so the launcher does not depend on them.
  *
  * <p>Start with {@link io.unidatum.exchange.runtime.task.Task}.
  */

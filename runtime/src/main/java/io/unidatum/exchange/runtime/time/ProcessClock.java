@@ -5,10 +5,9 @@ import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Milliseconds since 1970 as the system's clock had them when this process began, and from then on by the time that has
- * really passed. A media driver and its clients judge each other's life by this clock: with the system's own, setting
- * it by ten seconds would end them all. Both sides need the same one, so no process may use another's driver. Thread
- * safe.
+ * The process-wide {@link SteadyClock}, in ms since 1970. A media driver and its clients use it for liveness checks,
+ * because a ten-second step in the system clock would time them all out. Both sides must share the same clock, so a
+ * process must not use another process's driver. Thread safe.
  */
 public enum ProcessClock implements EpochClock {
     INSTANCE;

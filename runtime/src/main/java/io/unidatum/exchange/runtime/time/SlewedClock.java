@@ -6,11 +6,11 @@ import java.util.function.LongSupplier;
 import org.agrona.concurrent.HighResolutionClock;
 
 /**
- * Nanoseconds since 1970 that follow the system's clock without ever jumping: after somebody has set that one, this one
- * runs up to a sixteenth faster or slower until both agree. It never goes backwards. Thread safe.
+ * An epoch clock in nanoseconds that tracks the system clock without jumping. After the system clock is stepped, this
+ * one runs up to 1/16 faster or slower until they agree. It never goes backwards. Thread safe.
  */
 public final class SlewedClock {
-    /** One second is made up for in sixteen. */
+    /** Corrects at most one second of offset every sixteen seconds. */
     private static final double MAX_SLEW = 1.0 / 16;
 
     private static final long PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -19,16 +19,16 @@ public final class SlewedClock {
     private final LongSupplier ticks;
     private final AtomicReference<Period> current;
 
-    /** Makes a clock that follows the system's. */
+    /** Creates a clock that tracks the system clock. */
     public SlewedClock() {
         this(HighResolutionClock::epochNanos, System::nanoTime);
     }
 
     /**
-     * Makes a clock.
+     * Creates a clock.
      *
      * @param wall the clock to follow, ns since 1970.
-     * @param ticks that never jump, ns.
+     * @param ticks a monotonic clock in ns.
      */
     public SlewedClock(final LongSupplier wall, final LongSupplier ticks) {
         this.wall = wall;
@@ -48,12 +48,12 @@ public final class SlewedClock {
         return time;
     }
 
-    /** As fast as needed to agree after the next period, within the limit. */
+    /** Returns the rate adjustment that would remove the offset in one period, clamped to the maximum. */
     private static double slew(final long aheadNs) {
         return Math.max(-MAX_SLEW, Math.min(MAX_SLEW, (double) aheadNs / PERIOD_NS));
     }
 
-    /** A stretch of time at one speed. */
+    /** An interval during which the clock runs at a constant rate. */
     private record Period(long time, long startNs, double slew) {
         long at(final long nowNs) {
             final long elapsedNs = nowNs - startNs;

@@ -5,15 +5,15 @@ import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Milliseconds since 1970 as the system's clock had them when this one was made, and from then on by the time that has
- * really passed. Setting the system's clock neither ends a time-out early nor holds up what is due. Thread safe.
+ * An epoch clock in milliseconds that reads the system clock once and then advances monotonically. Later changes to the
+ * system clock neither trigger timeouts early nor delay them. Thread safe.
  */
 public final class SteadyClock implements EpochClock {
     private final NanoClock ticks;
     private final long startMs;
     private final long startNs;
 
-    /** The ticks must never jump. */
+    /** Creates a clock that starts at the current wall time. {@code ticks} must be monotonic. */
     public SteadyClock(final EpochClock wall, final NanoClock ticks) {
         this.ticks = ticks;
         startMs = wall.time();

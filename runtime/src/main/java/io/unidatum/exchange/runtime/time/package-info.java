@@ -1,7 +1,6 @@
 /**
- * Clocks that do not jump when somebody sets the system's clock. {@link
- * io.unidatum.exchange.runtime.time.SteadyClock} tells the time that has passed, {@link
- * io.unidatum.exchange.runtime.time.ProcessClock} is the one for time-outs between the threads of a process, {@link
- * io.unidatum.exchange.runtime.time.SlewedClock} for times that others see.
+ * Clocks that do not jump when the system clock is set. {@link io.unidatum.exchange.runtime.time.SteadyClock} measures
+ * elapsed time, {@link io.unidatum.exchange.runtime.time.ProcessClock} is for timeouts between the threads of a
+ * process, and {@link io.unidatum.exchange.runtime.time.SlewedClock} is for externally visible timestamps.
  */
 package io.unidatum.exchange.runtime.time;

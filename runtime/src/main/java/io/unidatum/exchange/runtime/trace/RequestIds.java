@@ -2,12 +2,12 @@ package io.unidatum.exchange.runtime.trace;
 
 import io.opentelemetry.sdk.trace.IdGenerator;
 
-/** Gives the next step the ids that follow from its request, instead of random ones. For one thread at a time. */
+/** Supplies trace and span ids derived from a request id instead of random ones. Not thread safe. */
 final class RequestIds implements IdGenerator {
     private String traceId;
     private String spanId;
 
-    /** Sets the ids of the step that is begun next; a null span stands for a random one. */
+    /** Sets the ids of the next span. A null span id selects a random one. */
     void next(final String trace, final String span) {
         traceId = trace;
         spanId = span;

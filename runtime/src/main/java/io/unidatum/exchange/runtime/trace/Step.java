@@ -2,5 +2,5 @@ package io.unidatum.exchange.runtime.trace;
 
 import io.opentelemetry.api.common.Attributes;
 
-/** A part of a request's way that is over, under one of a few names. Immutable. */
+/** A completed stage of a request, exported as a span. Names should have low cardinality. Immutable. */
 public record Step(String name, boolean isRoot, long startNs, long endNs, Attributes attributes) {}

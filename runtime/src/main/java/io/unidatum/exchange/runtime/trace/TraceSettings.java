@@ -3,14 +3,13 @@ package io.unidatum.exchange.runtime.trace;
 import java.net.URI;
 
 /**
- * What is traced, and where to it goes. The same in all processes, so that they choose the same requests. Immutable.
+ * Trace sampling and export settings. All processes must use the same values to sample the same requests. Immutable.
  *
- * @param endpoint that takes spans by OTLP over HTTP, such as {@code http://127.0.0.1:4318/v1/traces}; null: nothing is
- *     traced.
- * @param maxPerSecond most spans a second of this process; further ones are left out.
+ * @param endpoint the OTLP/HTTP endpoint, such as {@code http://127.0.0.1:4318/v1/traces}; null disables tracing.
+ * @param maxPerSecond the maximum number of spans per second from this process; excess spans are dropped.
  */
 public record TraceSettings(URI endpoint, int oneIn, int maxPerSecond) {
-    /** Nothing is traced. */
+    /** Settings that disable tracing. */
     public static final TraceSettings OFF = new TraceSettings(null, 1, 1);
 
     public TraceSettings {

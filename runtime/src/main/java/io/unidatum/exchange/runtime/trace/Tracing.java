@@ -19,22 +19,22 @@ import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells OpenTelemetry of some requests, step by step. A trace's id is the request id of the command that the request
- * became, which the journal and PostgreSQL carry, too: so no process has to hand anything on to the next, and each
- * chooses the same requests by itself.
+ * Exports sampled requests as OpenTelemetry traces. The trace id is the command's request id, which the journal and
+ * PostgreSQL also carry. No trace context has to be propagated, and every process samples the same requests
+ * independently.
  *
- * <p>Thread safe. Steps are told when they are over; sending them is for a thread of its own with a bounded queue,
- * which drops what an absent receiver does not take.
+ * <p>Thread safe. Spans are recorded after they end and exported by a background thread. Its bounded queue drops spans
+ * while the collector is unavailable.
  */
 public final class Tracing implements AutoCloseable {
-    /** Tells nobody. */
+    /** An instance that records nothing. */
     public static final Tracing OFF = new Tracing(TraceSettings.OFF, null, null);
 
     private static final int QUEUE = 2_048;
     private static final Duration SEND_INTERVAL = Duration.ofSeconds(1);
     private static final Duration SEND_TIMEOUT = Duration.ofSeconds(10);
     private static final long CLOSE_SECONDS = 5;
-    /** Any odd number: the root's id must not be the request id's own half. */
+    /** An arbitrary odd multiplier, so that the root span id is not simply half of the request id. */
     private static final long ROOT_SALT = 0x9e37_79b9_7f4a_7c15L;
 
     private final TraceSettings settings;
@@ -42,7 +42,7 @@ public final class Tracing implements AutoCloseable {
     private final Tracer tracer;
     private final RequestIds ids;
     private long secondNs = System.nanoTime();
-    private int toldThisSecond;
+    private int spansThisSecond;
 
     private Tracing(final TraceSettings settings, final RequestIds ids, final SdkTracerProvider provider) {
         this.settings = settings;
@@ -51,7 +51,7 @@ public final class Tracing implements AutoCloseable {
         this.tracer = provider == null ? null : provider.get("exchange");
     }
 
-    /** Starts to trace, if it is wanted. A trace shows the name of the process beside each step. */
+    /** Starts tracing, or returns {@link #OFF} if no endpoint is set. Spans are labelled with the process name. */
     public static Tracing launch(final String process, final TraceSettings settings) {
         if (settings.endpoint() == null) {
             return OFF;
@@ -76,19 +76,19 @@ public final class Tracing implements AutoCloseable {
                         .build());
     }
 
-    /** Whether anything is traced; if not, nobody need ask further. */
+    /** Whether tracing is enabled. */
     public boolean isOn() {
         return tracer != null;
     }
 
-    /** Whether a request is one of those that are traced: the same answer in each process. */
+    /** Whether a request is sampled. The result is the same in every process. */
     public boolean isTraced(final long requestIdHigh, final long requestIdLow) {
         return tracer != null
                 && Long.remainderUnsigned(requestIdLow, settings.oneIn()) == 0
                 && (requestIdHigh | requestIdLow) != 0;
     }
 
-    /** Tells of a step of a traced request. */
+    /** Records a span if the request is sampled and the rate limit allows it. */
     public synchronized void tell(final long requestIdHigh, final long requestIdLow, final Step step) {
         if (!isTraced(requestIdHigh, requestIdLow) || !isWithinLimit()) {
             return;
@@ -124,8 +124,8 @@ public final class Tracing implements AutoCloseable {
         final long nowNs = System.nanoTime();
         if (nowNs - secondNs >= TimeUnit.SECONDS.toNanos(1)) {
             secondNs = nowNs;
-            toldThisSecond = 0;
+            spansThisSecond = 0;
         }
-        return ++toldThisSecond <= settings.maxPerSecond();
+        return ++spansThisSecond <= settings.maxPerSecond();
     }
 }

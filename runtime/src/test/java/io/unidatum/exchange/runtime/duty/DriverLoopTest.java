@@ -100,7 +100,7 @@ class DriverLoopTest {
             final long first = heartbeats.get();
             while (heartbeats.get() < first + 12) {
                 // As if it were about to wait.
-                sleeper.lookAgain();
+                sleeper.pollAgain();
                 sleeper.idle(0);
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
             }

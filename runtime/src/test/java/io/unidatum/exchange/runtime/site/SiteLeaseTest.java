@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.runtime.JsonClient;
-import io.unidatum.exchange.runtime.JsonRefusal;
+import io.unidatum.exchange.runtime.ErrorResponseException;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.site.LeaseGrantor.State;
@@ -235,7 +235,7 @@ class SiteLeaseTest {
     @Test
     void shouldServeOlderHoldersFromStandbysAndFromAWitnessThatTheOperatorHasEnrolled() throws IOException {
         askAsOlderHolder(1);
-        assertThatThrownBy(() -> askAsOlderHolder(WITNESS)).isInstanceOf(JsonRefusal.class);
+        assertThatThrownBy(() -> askAsOlderHolder(WITNESS)).isInstanceOf(ErrorResponseException.class);
 
         operator.enrol(endpoint(WITNESS));
 
@@ -316,7 +316,7 @@ class SiteLeaseTest {
     }
 
     private static void assertRefused(final SiteLease lease) {
-        await().until(lease::hasAskedAll);
+        await().until(lease::hasPolledAll);
         assertThat(lease.isHeld()).as("the lease is held").isFalse();
     }
 

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 
 /** An error response to a {@link JsonClient}, as opposed to no response at all. */
-public final class JsonRefusal extends IOException {
+public final class ErrorResponseException extends IOException {
     private static final long serialVersionUID = 1;
 
     private final transient JsonNode error;
 
-    JsonRefusal(final String endpoint, final int status, final JsonNode error) {
+    ErrorResponseException(final String endpoint, final int status, final JsonNode error) {
         super(endpoint + " answers: " + error.path("message").asText("HTTP " + status));
         this.error = error;
     }
@@ -18,7 +18,7 @@ public final class JsonRefusal extends IOException {
         return code.equals(error.path("code").asText());
     }
 
-    /** Returns a further field of the error, or a missing node. */
+    /** Returns an additional field of the error, or a missing node. */
     public JsonNode detail(final String name) {
         return error.path(name);
     }
