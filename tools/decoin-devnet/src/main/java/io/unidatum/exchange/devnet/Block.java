@@ -7,8 +7,8 @@ import java.util.List;
  * A block.
  *
  * @param index height; 0 is the genesis block.
- * @param hash hex SHA-256 over the rest.
- * @param previousHash of the block below; zeros for the genesis.
+ * @param hash hex SHA-256 over the other fields.
+ * @param previousHash of the preceding block; zeros for the genesis.
  * @param timestamp seconds since 1970.
  */
 record Block(int index, String hash, String previousHash, long timestamp, List<Transaction> transactions) {
@@ -16,7 +16,7 @@ record Block(int index, String hash, String previousHash, long timestamp, List<T
 
     private static final String NO_HASH = "0".repeat(64);
 
-    /** The hash leaves its content out: data files of the first version were made that way. */
+    /** Builds the genesis block. Its hash excludes its contents, for compatibility with version 1 data files. */
     static Block genesis() {
         final Transaction grant = Minting.genesis();
         return new Block(0, build(0, NO_HASH, 0, List.of()).hash(), NO_HASH, grant.timestamp(), List.of(grant));

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** The one text of a JSON value that is signed: keys sorted at every level, ", " and ": " between, ASCII only. */
+/** Serialises JSON canonically for signing: sorted keys at every level, ", " and ": " separators, ASCII only. */
 final class CanonicalJson {
     private static final char FIRST_PRINTABLE = 0x20;
     private static final char LAST_PRINTABLE = 0x7e;
@@ -40,7 +40,7 @@ final class CanonicalJson {
     private static void appendObject(final StringBuilder text, final JsonNode node) {
         final List<String> keys = new ArrayList<>();
         node.fieldNames().forEachRemaining(keys::add);
-        // By UTF-16 unit: differs from code points beyond the basic plane only, which no sane metadata key uses.
+        // This sorts by UTF-16 code unit, which differs from code point order only outside the BMP.
         Collections.sort(keys);
         text.append('{');
         for (int i = 0; i < keys.size(); i++) {

@@ -12,12 +12,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The chain's rules: blocks, balances, nonces and the mempool. As on the real node, acceptance checks a nonce against
- * confirmed blocks only, while a block is built from the front of the mempool and must be valid as a whole; so the same
- * signed transfer twice, an uncovered spend, a nonce out of order, a fee that is none or too large a block stops block
- * production for good. Minted transfers have no such rules, and an id of theirs can be in many blocks.
+ * The chain's state and rules: blocks, balances, nonces and the mempool. As on the real node, admission checks a nonce
+ * only against confirmed blocks, while a block is built from the front of the mempool and must be valid as a whole.
+ * Block production therefore stops permanently on a duplicate signed transfer, an overspend, an out-of-order nonce, an
+ * invalid fee or a block over the value cap. Minting transfers are exempt from the nonce and balance checks, and the
+ * same id can appear in several blocks.
  *
- * <p>Not thread safe; knows neither HTTP nor files.
+ * <p>Not thread safe. Performs no I/O.
  */
 final class Chain {
     private static final int PENDING = -1;
@@ -29,7 +30,7 @@ final class Chain {
     private final List<Transaction> mempool = new ArrayList<>();
     private final Map<String, Long> balances = new HashMap<>();
     private final Map<String, Long> nonces = new HashMap<>();
-    private final Map<String, Placed> firstOfId = new HashMap<>();
+    private final Map<String, Placed> firstById = new HashMap<>();
     private final Map<String, List<Placed>> byAddress = new HashMap<>();
     private final Map<String, Integer> byHash = new HashMap<>();
     private long transactionCount;
@@ -43,9 +44,9 @@ final class Chain {
     }
 
     /**
-     * Takes a transaction into the mempool.
+     * Adds a transaction to the mempool.
      *
-     * @param transaction whose own form and signature were checked.
+     * @param transaction whose format and signature have been validated.
      * @throws RefusedException if its nonce is not above the sender's last confirmed one.
      */
     void accept(final Transaction transaction) throws RefusedException {
@@ -55,12 +56,12 @@ final class Chain {
         mempool.add(transaction);
     }
 
-    /** What the miner would put into the next block: the front of the mempool, valid or not. */
+    /** Returns the transactions for the next block: the front of the mempool, valid or not. */
     List<Transaction> candidate() {
         return candidate(transaction -> true);
     }
 
-    /** What a peer would put into the next block: others' signed transfers lose nonce and key on their way there. */
+    /** Returns the transactions that a peer could mine. Signed transfers lose their nonce and key when relayed. */
     List<Transaction> peersCandidate() {
         return candidate(transaction -> "system".equals(transaction.sender()));
     }
@@ -69,7 +70,7 @@ final class Chain {
         return mempool.stream().filter(which).limit(maxTransactions).toList();
     }
 
-    /** Why a block of these cannot be built; empty if the block is valid. */
+    /** Returns the reason that these transactions cannot form a block, or empty if they can. */
     Optional<Jam> jamOf(final List<Transaction> candidate) {
         long total = Minting.reward(blocks.size());
         for (final Transaction transaction : candidate) {
@@ -88,12 +89,12 @@ final class Chain {
             }
             if (!transaction.isMinted()) {
                 if (transaction.nonce() <= used.getOrDefault(sender, lastNonce(sender))) {
-                    return Optional.of(new Jam(transaction.id(), "a nonce out of order, or twice", false));
+                    return Optional.of(new Jam(transaction.id(), "a duplicate or out-of-order nonce", false));
                 }
                 used.put(sender, transaction.nonce());
                 final long spend = saturatedAdd(transaction.amount(), transaction.fee());
                 if (saturatedAdd(confirmed(sender), changes.getOrDefault(sender, 0L)) < spend) {
-                    return Optional.of(new Jam(transaction.id(), "a spend that is not covered", false));
+                    return Optional.of(new Jam(transaction.id(), "insufficient balance", false));
                 }
                 changes.merge(sender, -spend, Long::sum);
             }
@@ -103,11 +104,11 @@ final class Chain {
     }
 
     /**
-     * Appends a block. The mempool loses every transaction that has the id of one in it.
+     * Appends a block and removes every transaction with a matching id from the mempool.
      *
-     * @param taken from the mempool; {@link #jamOf} them is empty.
-     * @param timestamp of the block, seconds.
-     * @param isRewarded false only for blocks from data files of the first version.
+     * @param taken mempool transactions for which {@link #jamOf} returns empty.
+     * @param timestamp of the block, in seconds.
+     * @param isRewarded false only for blocks from version 1 data files.
      */
     Block mine(final List<Transaction> taken, final long timestamp, final boolean isRewarded) {
         final List<Transaction> transactions = new ArrayList<>(taken);
@@ -128,7 +129,7 @@ final class Chain {
         transactionCount += block.transactions().size();
         for (final Transaction transaction : block.transactions()) {
             final Placed placed = new Placed(transaction, block.index());
-            firstOfId.putIfAbsent(transaction.id(), placed);
+            firstById.putIfAbsent(transaction.id(), placed);
             Stream.of(transaction.sender(), transaction.recipient()).distinct().forEach(address -> byAddress
                     .computeIfAbsent(address, key -> new ArrayList<>())
                     .add(placed));
@@ -157,15 +158,15 @@ final class Chain {
         return mempool.stream().map(Chain::pending).toList();
     }
 
-    /** The first with an id: in a block, else in the mempool. */
+    /** Finds the first transaction with an id, searching the blocks and then the mempool. */
     Optional<Placed> transaction(final String id) {
-        return Optional.ofNullable(firstOfId.get(id)).or(() -> mempool.stream()
+        return Optional.ofNullable(firstById.get(id)).or(() -> mempool.stream()
                 .filter(transaction -> transaction.id().equals(id))
                 .findFirst()
                 .map(Chain::pending));
     }
 
-    /** All from and to an address, the newest timestamp first. */
+    /** Returns all transactions from or to an address, newest first. */
     List<Placed> transactionsOf(final String address) {
         return Stream.concat(
                         byAddress.getOrDefault(address, List.of()).stream(),
@@ -179,7 +180,7 @@ final class Chain {
                 .toList();
     }
 
-    /** How many transactions all blocks hold. */
+    /** Total number of confirmed transactions. */
     long transactionCount() {
         return transactionCount;
     }
@@ -189,12 +190,12 @@ final class Chain {
         return isSigned;
     }
 
-    /** Balance in blocks, base units. */
+    /** Confirmed balance in base units. */
     long confirmed(final String address) {
         return balances.getOrDefault(address, 0L);
     }
 
-    /** What an address has asked to spend and no block holds yet, base units, fees included. */
+    /** Total of an address's unconfirmed outgoing transfers and fees, in base units. */
     long pendingOutgoing(final String address) {
         long total = 0;
         for (final Transaction transaction : mempool) {
@@ -205,7 +206,7 @@ final class Chain {
         return total;
     }
 
-    /** What an address is to receive and no block holds yet, base units. */
+    /** Total of an address's unconfirmed incoming transfers, in base units. */
     long pendingIncoming(final String address) {
         long total = 0;
         for (final Transaction transaction : mempool) {
@@ -224,7 +225,7 @@ final class Chain {
         return new Placed(transaction, PENDING);
     }
 
-    /** Of values whose sum is not below the least one. */
+    /** Adds two values, saturating at {@code Long.MAX_VALUE}. Negative overflow is not handled. */
     private static long saturatedAdd(final long a, final long b) {
         return a > 0 && b > Long.MAX_VALUE - a ? Long.MAX_VALUE : a + b;
     }
@@ -232,6 +233,6 @@ final class Chain {
     /** A transaction and the height of its block, which is negative while it is pending. */
     record Placed(Transaction transaction, int height) {}
 
-    /** Why no block can be built, with the first transaction that offends. */
+    /** The reason that no block can be built, with the first offending transaction. */
     record Jam(String transactionId, String reason, boolean overCap) {}
 }

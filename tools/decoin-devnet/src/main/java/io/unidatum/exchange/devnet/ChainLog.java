@@ -16,8 +16,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /**
- * The chain in a file, appended to: one JSON line for each accepted transaction and each block. A line is written
- * before the request is answered; blocks are forced to disk. A last line that a crash tore is cut off.
+ * An append-only file with one JSON line per accepted transaction and per block. Each line is written before the
+ * response is sent, and blocks are synced to disk. A partial last line left by a crash is truncated on open.
  *
  * <p>Not thread safe.
  */
@@ -35,7 +35,7 @@ final class ChainLog implements AutoCloseable {
     /**
      * Opens the file, creating it and its folder, and replays it.
      *
-     * @return the log, for what comes next.
+     * @return the log, positioned for appending.
      * @throws IOException if the file cannot be used, is in use, or does not hold a chain.
      */
     static ChainLog open(final Path file, final Chain chain) throws IOException {
@@ -61,15 +61,15 @@ final class ChainLog implements AutoCloseable {
         DurableFiles.write(channel, line + "\n");
     }
 
-    /** Blocks of the first version have no reward, and their lines do not speak of one. */
-    void append(final Block block, final boolean isOfPeer) throws IOException {
+    /** Appends and syncs a block. The {@code reward} flag distinguishes it from version 1 blocks, which had none. */
+    void append(final Block block, final boolean isPeerBlock) throws IOException {
         final ObjectNode line = MAPPER.createObjectNode();
         line.putObject("block")
                 .put("count", block.transactions().size() - 1)
                 .put("timestamp", block.timestamp())
                 .put("hash", block.hash())
                 .put("reward", true)
-                .put("peer", isOfPeer);
+                .put("peer", isPeerBlock);
         DurableFiles.write(channel, line + "\n");
         channel.force(false);
     }

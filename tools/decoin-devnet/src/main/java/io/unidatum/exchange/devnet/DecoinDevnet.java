@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running development DeCoin node. For development and tests only: anybody who reaches it can mint money.
+ * A running development DeCoin node. For development and tests only: any client can mint money.
  *
  * <p>One event loop does everything, so requests take effect in the order in which they arrive. Safe to use from any
  * thread.
@@ -44,7 +44,7 @@ public final class DecoinDevnet implements AutoCloseable {
     /**
      * Starts a node.
      *
-     * @throws IOException if the address cannot be bound or the data file not be used.
+     * @throws IOException if the address cannot be bound or the data file cannot be used.
      */
     public static DecoinDevnet launch(final DecoinDevnetContext context) throws IOException {
         context.conclude();
@@ -72,7 +72,7 @@ public final class DecoinDevnet implements AutoCloseable {
         }
     }
 
-    /** The port that is served, which is useful when 0 was asked for. */
+    /** The bound port, which is useful if port 0 was configured. */
     public int port() {
         return server.actualPort();
     }
@@ -82,12 +82,12 @@ public final class DecoinDevnet implements AutoCloseable {
         return "http://" + host + ":" + port();
     }
 
-    /** Switches for misbehaviour, which take effect while the node runs. */
+    /** Fault injection controls, which can be changed while the node runs. */
     public DevnetFaults faults() {
         return faults;
     }
 
-    /** Ends the node. Without a data file the chain is gone. */
+    /** Stops the node. The chain is lost unless a data file is configured. */
     @Override
     public void close() {
         try {
@@ -131,7 +131,7 @@ public final class DecoinDevnet implements AutoCloseable {
         } catch (final ExecutionException ex) {
             throw new IOException(ex.getCause());
         } catch (final TimeoutException ex) {
-            throw new IOException("no answer within " + START_TIMEOUT_S + " s", ex);
+            throw new IOException("timed out after " + START_TIMEOUT_S + " s", ex);
         } catch (final InterruptedException ex) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", ex);

@@ -6,12 +6,12 @@ import io.unidatum.exchange.runtime.settings.SettingField;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
 
-/** How to start a {@link DecoinDevnet}. Not thread safe; not to be changed after the launch. */
+/** Configuration for a {@link DecoinDevnet}. Not thread safe; do not modify it after launch. */
 public final class DecoinDevnetContext {
-    /** Base units in one block, the reward included, while the validator's stake is the stock one. */
+    /** Maximum value of a block in base units, including the reward, with the validator's default stake. */
     public static final long STOCK_BLOCK_CAP = 900_000;
 
-    /** Base units in one block once the validator's stake was raised far enough: no limit to speak of. */
+    /** Maximum value of a block with a raised stake, which is effectively unlimited. */
     public static final long RAISED_BLOCK_CAP = Long.MAX_VALUE - 1;
 
     private static final long MINIMUM_STAKE = 1_000;
@@ -20,22 +20,22 @@ public final class DecoinDevnetContext {
     /** The host name or address to bind. */
     public String host = "127.0.0.1";
 
-    /** For tests 0, for any free port. */
+    /** Tests use 0 to bind an ephemeral port. */
     @Setting(name = "DECOIN_DEVNET_PORT", text = "Port of the development DeCoin node")
     public int port = 11_080;
 
-    /** Where {@link #dataFile} is kept; read by whoever sets it. */
+    /** The directory from which the caller derives {@link #dataFile}. The node itself does not read this field. */
     @Setting(
             name = "DECOIN_DEVNET_DIR",
             text = "Folder in which the development DeCoin node stores its chain; not set: in memory only. `run` uses "
                     + "DATA_DIR/decoin-devnet")
     public Path directory;
 
-    /** 2,000 on the real node. */
+    /** The real node's block interval is 2,000 ms. */
     @Setting(name = "DECOIN_BLOCK_MS", text = "Time between two blocks of the development DeCoin node")
     public int blockIntervalMs = 1_000;
 
-    /** Faster ones wait in line. */
+    /** Transfers above this rate are queued. */
     @Setting(
             name = "DECOIN_DEVNET_RATE",
             min = 0,
@@ -43,7 +43,7 @@ public final class DecoinDevnetContext {
                     + "170 to 1000")
     public int transfersPerSecond;
 
-    /** The slowest take almost three times as long. A real node was seen to take 3.4, 5.8 and 16 ms. */
+    /** The slowest responses take almost three times the median. Measured on a real node: 3.4, 5.8 and 16 ms. */
     @Setting(
             name = "DECOIN_DEVNET_ANSWER_MS",
             min = 0,
@@ -56,22 +56,22 @@ public final class DecoinDevnetContext {
                     + "the default 900000 base units. `run` switches it on by default")
     public boolean raisedStake;
 
-    /** 2,000 on the real node. */
+    /** The default matches the real node. */
     public int maxTransactionsPerBlock = 2_000;
 
-    /** For how long the API stalls each time the miner meets a block over the cap. */
+    /** Duration of the API stall each time the miner attempts a block over the value cap. */
     public long overCapStallMs = 3_000;
 
     /**
-     * Whether unsigned transfers of {@code "system"} and the like are accepted, the source of development funds. No
-     * real node has this switch: all take them.
+     * Whether to accept unsigned transfers from minting senders such as {@code "system"}, which fund development
+     * accounts. Real nodes always accept them.
      */
     public boolean systemTransfers = true;
 
-    /** Keeps the chain for a restart; null for memory only, as in the real node. */
+    /** The file that persists the chain across restarts; null keeps it in memory only, as the real node does. */
     public Path dataFile;
 
-    /** Stamps blocks, in seconds since 1970. */
+    /** The source of block timestamps, in seconds since 1970. */
     public LongSupplier clockSeconds = () -> System.currentTimeMillis() / 1_000;
 
     void conclude() {
@@ -80,15 +80,12 @@ public final class DecoinDevnetContext {
         Checks.check(overCapStallMs >= 0, "overCapStallMs must not be negative");
     }
 
-    /**
-     * The most that a block's transfers and its reward may sum up to, in base units: the validator's stake, less 1,000,
-     * times 100.
-     */
+    /** The maximum total of a block's transfers and reward in base units: (validator's stake - 1,000) x 100. */
     long blockCap() {
         return raisedStake ? RAISED_BLOCK_CAP : STOCK_BLOCK_CAP;
     }
 
-    /** What the validator must have staked for {@link #blockCap}. */
+    /** The validator stake that corresponds to {@link #blockCap}. */
     long stake() {
         return MINIMUM_STAKE + blockCap() / CAP_PER_STAKE;
     }

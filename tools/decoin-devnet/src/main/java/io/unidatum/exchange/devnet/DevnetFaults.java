@@ -3,23 +3,23 @@ package io.unidatum.exchange.devnet;
 import java.util.function.UnaryOperator;
 
 /**
- * Switches that make a running development node misbehave, for tests and drills. Any thread; effective at once for
- * requests that arrive afterwards.
+ * Injects faults into a running development node, for tests and drills. Thread safe. Changes apply immediately to
+ * subsequent requests.
  */
 public final class DevnetFaults {
-    /** What becomes of a request. */
+    /** The fault to apply to a request. */
     public enum Fault {
-        /** It is served. */
+        /** The request is served normally. */
         NONE,
-        /** It is not looked at and answered with 500. */
+        /** The request is ignored and receives a 500 response. */
         ANSWER_500,
-        /** It is not looked at and never answered. */
+        /** The request is ignored and receives no response. */
         HANG,
-        /** It takes effect, but the connection is broken instead of an answer. */
+        /** The request takes effect, but the connection is closed without a response. */
         LOSE_ANSWER,
-        /** It is answered with 400 and an empty detail, and has no effect: as for a nonce that was used already. */
+        /** The request has no effect and receives a 400 with an empty detail, as for a reused nonce. */
         REFUSE,
-        /** It is not looked at and its connection is broken: as if nobody were there. */
+        /** The request is ignored and the connection is closed, as if the node were down. */
         GONE
     }
 
@@ -38,19 +38,19 @@ public final class DevnetFaults {
         this.transfersPerSecond = transfersPerSecond;
     }
 
-    /** Sets what becomes of {@code POST /transaction}. */
+    /** Sets the fault for {@code POST /transaction}. */
     public DevnetFaults post(final Fault fault) {
         post = fault;
         return this;
     }
 
-    /** Sets what becomes of every GET. */
+    /** Sets the fault for every GET. */
     public DevnetFaults reads(final Fault fault) {
         reads = fault;
         return this;
     }
 
-    /** Makes requests for one address's history fail, as a very long one does; null for none. */
+    /** Makes history requests for one address fail, as they do for a very long history; null clears the fault. */
     public DevnetFaults unreadableHistory(final String address) {
         unreadable = address;
         return this;
@@ -68,21 +68,19 @@ public final class DevnetFaults {
         return this;
     }
 
-    /** Switches the miner. */
+    /** Enables or disables mining. */
     public DevnetFaults mining(final boolean on) {
         mining = on;
         return this;
     }
 
-    /** Sets how many transfers a second are taken at most, 0 for no limit; those that come faster wait. */
+    /** Limits the transfers accepted per second; 0 for no limit. Excess transfers are queued. */
     public DevnetFaults transfersPerSecond(final int rate) {
         transfersPerSecond = rate;
         return this;
     }
 
-    /**
-     * Stops block production for good, as a transfer does that no block can hold: only a restart from genesis helps.
-     */
+    /** Stops block production, as an unmineable transfer would. Only a restart from genesis clears this. */
     public DevnetFaults jam() {
         jammed = true;
         return this;
@@ -95,18 +93,18 @@ public final class DevnetFaults {
     }
 
     /**
-     * Sets how many other validators the node is connected to. They take turns with it, and signed transfers lose nonce
-     * and public key on their way to them: so the others neither mine them nor take a block that has one, and once
-     * there is such a block none of theirs comes any more.
+     * Sets the number of simulated peer validators, which take turns with this node to mine. Signed transfers lose
+     * their nonce and public key when relayed, so peers neither mine them nor accept a block that contains one. After
+     * such a block, the peers produce no more blocks.
      *
-     * @param others 0 for a node that is alone.
+     * @param others the number of peers; 0 for a standalone node.
      */
     public DevnetFaults peers(final int others) {
         peers = others;
         return this;
     }
 
-    /** Ends every fault but a jam and a lost chain, which no switch mends. */
+    /** Clears the injected faults. It does not undo a jam, a restart from genesis or the transfer rate limit. */
     public DevnetFaults clear() {
         return post(Fault.NONE)
                 .reads(Fault.NONE)
@@ -117,7 +115,7 @@ public final class DevnetFaults {
                 .rewriteBlocks(UnaryOperator.identity());
     }
 
-    /** Takes the order to restart, once; returns true if there was one. For the node's own thread. */
+    /** Consumes a pending restart request, and returns whether there was one. Call on the node's thread only. */
     boolean takeRestart() {
         final boolean ordered = restart;
         if (ordered) {

@@ -9,8 +9,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The switches over HTTP, for drills: {@code GET /devnet/faults} shows them, {@code POST /devnet/faults} with query
- * parameters sets those that are named. No real node has this path, and no fault touches it.
+ * Exposes fault injection over HTTP for drills. {@code GET /devnet/faults} returns the settings, and
+ * {@code POST /devnet/faults} updates those named in the query. Real nodes lack this path, and injected faults do not
+ * affect it.
  */
 record FaultRoutes(DevnetFaults faults) {
     private static final String PATH = "/devnet/faults";

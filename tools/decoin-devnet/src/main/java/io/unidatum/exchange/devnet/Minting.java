@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Set;
 
-/** Where coins come from: senders that need neither signature nor nonce nor balance, and what the node mints itself. */
+/** Defines coin creation: block rewards, and the special senders that need no signature, nonce or balance. */
 final class Minting {
-    /** Anybody may send in their names. */
+    /** Sender names that any client may use to mint coins. */
     static final Set<String> MINTERS = Set.of("system", "genesis", "coinbase", "mining_reward");
 
     private static final long FIRST_REWARD = 50;
@@ -15,7 +15,7 @@ final class Minting {
 
     private Minting() {}
 
-    /** What a block brings its miner, base units. */
+    /** Returns the block reward at a height, in base units. */
     static long reward(final int height) {
         return FIRST_REWARD >> height / HALVING_INTERVAL;
     }

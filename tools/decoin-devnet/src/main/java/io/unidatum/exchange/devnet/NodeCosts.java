@@ -1,8 +1,8 @@
 package io.unidatum.exchange.devnet;
 
 /**
- * What requests cost the real node, by the length of its chain; seen on one with 50,000 transactions. It turns the
- * whole chain into JSON to tell its length, and looks for a transaction from the oldest block on.
+ * Models the real node's processing time as a function of chain length, measured at 50,000 transactions. That node
+ * serialises the whole chain to JSON to report its size, and searches linearly from the oldest block.
  */
 final class NodeCosts {
     private static final long STATUS_NS = 6_000;

@@ -3,29 +3,29 @@ package io.unidatum.exchange.devnet;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
-/** How fast the node is: so many transfers a second, and answers that take their time. For the node's own thread. */
+/** Simulates the node's transfer rate limit and response latency. Confined to the node's thread. */
 final class NodePace {
     private static final long SEED = 11_080;
     private static final double SPREAD = 0.6;
 
     private final DevnetFaults faults;
-    private final int leastMs;
+    private final int minMs;
     private final int typicalMs;
-    private final int mostMs;
+    private final int maxMs;
     private final Random random = new Random(SEED);
     private long freeAtNs = System.nanoTime();
 
     NodePace(final DecoinDevnetContext context, final DevnetFaults faults) {
         this.faults = faults;
-        leastMs = context.typicalAnswerMs / 2;
+        minMs = context.typicalAnswerMs / 2;
         typicalMs = context.typicalAnswerMs;
-        mostMs = context.typicalAnswerMs * 8 / 3;
+        maxMs = context.typicalAnswerMs * 8 / 3;
     }
 
-    /** How long a request waits until it is served. */
+    /** Returns the delay to apply before a request is served. */
     long delayMs(final boolean transfer) {
         final int rate = faults.transfersPerSecond();
-        double waitMs = answerMs();
+        double waitMs = latencyMs();
         if (transfer && rate > 0) {
             final long nowNs = System.nanoTime();
             freeAtNs = Math.max(freeAtNs, nowNs) + TimeUnit.SECONDS.toNanos(1) / rate;
@@ -34,9 +34,9 @@ final class NodePace {
         return Math.round(waitMs);
     }
 
-    /** Half of the answers come before the typical time, a few take several times as long. */
-    private double answerMs() {
-        final double beyondLeast = (typicalMs - leastMs) * Math.exp(SPREAD * random.nextGaussian());
-        return Math.min(mostMs, leastMs + beyondLeast);
+    /** Samples a capped log-normal latency whose median is the configured typical response time. */
+    private double latencyMs() {
+        final double excessMs = (typicalMs - minMs) * Math.exp(SPREAD * random.nextGaussian());
+        return Math.min(maxMs, minMs + excessMs);
     }
 }

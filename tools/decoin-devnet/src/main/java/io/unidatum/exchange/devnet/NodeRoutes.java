@@ -13,7 +13,7 @@ import io.vertx.ext.web.handler.BodyHandler;
 import java.io.IOException;
 import java.util.Optional;
 
-/** The HTTP face of a {@link NodeState}. Runs on the node's event loop only. */
+/** The HTTP API of a {@link NodeState}. Runs on the node's event loop only. */
 record NodeRoutes(Vertx vertx, NodeState state, DevnetFaults faults, NodePace pace) {
     private static final int MAX_BODY = 64 * 1024;
     private static final int OK = 200;
@@ -27,24 +27,24 @@ record NodeRoutes(Vertx vertx, NodeState state, DevnetFaults faults, NodePace pa
         router.route().handler(this::restart);
         router.route().handler(this::delay);
         router.route().handler(BodyHandler.create(false).setBodyLimit(MAX_BODY));
-        router.route().handler(this::misbehave);
+        router.route().handler(this::injectFault);
         router.post("/transaction").handler(this::post);
         router.get("/transaction/:id").handler(this::transaction);
         router.get("/transactions/:address").handler(this::transactions);
         router.get("/mempool")
                 .handler(ctx ->
-                        answer(ctx, OK, NodeJson.transactions(state.chain().mempool())));
+                        respond(ctx, OK, NodeJson.transactions(state.chain().mempool())));
         router.get("/status").handler(ctx -> work(ctx, NodeCosts.status(state.chain()), OK, state.status()));
-        router.get("/validators").handler(ctx -> answer(ctx, OK, state.validators()));
-        router.get("/peers").handler(ctx -> answer(ctx, OK, state.peers()));
+        router.get("/validators").handler(ctx -> respond(ctx, OK, state.validators()));
+        router.get("/peers").handler(ctx -> respond(ctx, OK, state.peers()));
         router.get("/health")
                 .handler(ctx ->
-                        answer(ctx, OK, JsonNodeFactory.instance.objectNode().put("status", "healthy")));
+                        respond(ctx, OK, JsonNodeFactory.instance.objectNode().put("status", "healthy")));
         router.get("/block/hash/:hash").handler(ctx -> block(ctx, state.chain().block(ctx.pathParam("hash"))));
         router.get("/block/:index").handler(this::blockByIndex);
         router.get("/balance/:address").handler(this::balance);
         router.post("/faucet/:address")
-                .handler(ctx -> answer(ctx, ERROR, NodeJson.detail("the faucet does not work on this version")));
+                .handler(ctx -> respond(ctx, ERROR, NodeJson.detail("the faucet does not work on this version")));
         return router;
     }
 
@@ -55,11 +55,11 @@ record NodeRoutes(Vertx vertx, NodeState state, DevnetFaults faults, NodePace pa
             }
             ctx.next();
         } catch (final IOException ex) {
-            answer(ctx, ERROR, NodeJson.detail(String.valueOf(ex.getMessage())));
+            respond(ctx, ERROR, NodeJson.detail(String.valueOf(ex.getMessage())));
         }
     }
 
-    /** Whatever the node works at stalls everything; a fault can, too; and transfers have their pace. */
+    /** Delays a request for the node's simulated work, any injected delay, and its latency and rate limit. */
     private void delay(final RoutingContext ctx) {
         final boolean isPost = "POST".equals(ctx.request().method().name());
         final long delayMs = Math.max(state.busyForMs(), faults.answerDelayMs()) + pace.delayMs(isPost);
@@ -74,11 +74,11 @@ record NodeRoutes(Vertx vertx, NodeState state, DevnetFaults faults, NodePace pa
         });
     }
 
-    private void misbehave(final RoutingContext ctx) {
+    private void injectFault(final RoutingContext ctx) {
         final Fault fault = "GET".equals(ctx.request().method().name()) ? faults.reads() : faults.post();
         switch (fault) {
-            case ANSWER_500 -> answer(ctx, ERROR, NodeJson.detail("Internal Server Error"));
-            case REFUSE -> answer(ctx, BAD_REQUEST, NodeJson.detail(""));
+            case ANSWER_500 -> respond(ctx, ERROR, NodeJson.detail("Internal Server Error"));
+            case REFUSE -> respond(ctx, BAD_REQUEST, NodeJson.detail(""));
             case HANG -> {}
             case GONE -> ctx.request().connection().close();
             default -> ctx.next();
@@ -92,12 +92,12 @@ record NodeRoutes(Vertx vertx, NodeState state, DevnetFaults faults, NodePace pa
             if (faults.post() == Fault.LOSE_ANSWER) {
                 ctx.request().connection().close();
             } else {
-                answer(ctx, OK, NodeJson.accepted(transaction));
+                respond(ctx, OK, NodeJson.accepted(transaction));
             }
         } catch (final RefusedException ex) {
-            answer(ctx, ex.status(), NodeJson.refusal(ex));
+            respond(ctx, ex.status(), NodeJson.refusal(ex));
         } catch (final IOException ex) {
-            answer(ctx, ERROR, NodeJson.detail(String.valueOf(ex.getMessage())));
+            respond(ctx, ERROR, NodeJson.detail(String.valueOf(ex.getMessage())));
         }
     }
 
@@ -113,7 +113,7 @@ record NodeRoutes(Vertx vertx, NodeState state, DevnetFaults faults, NodePace pa
 
     private void transactions(final RoutingContext ctx) {
         if (faults.isUnreadable(ctx.pathParam("address"))) {
-            answer(ctx, ERROR, NodeJson.detail("Internal Server Error"));
+            respond(ctx, ERROR, NodeJson.detail("Internal Server Error"));
             return;
         }
         work(
@@ -127,7 +127,7 @@ record NodeRoutes(Vertx vertx, NodeState state, DevnetFaults faults, NodePace pa
         try {
             block(ctx, state.chain().block(Integer.parseUnsignedInt(ctx.pathParam("index"))));
         } catch (final NumberFormatException ex) {
-            answer(ctx, 422, NodeJson.detail("index should be a valid integer"));
+            respond(ctx, 422, NodeJson.detail("index should be a valid integer"));
         }
     }
 
@@ -135,30 +135,30 @@ record NodeRoutes(Vertx vertx, NodeState state, DevnetFaults faults, NodePace pa
         final Optional<JsonNode> found = block.map(
                         value -> NodeJson.block(value, NodeState.VALIDATOR).toString())
                 .map(text -> JsonNodeFactory.instance.rawValueNode(new RawValue(faults.served(text))));
-        answer(ctx, found.isPresent() ? OK : NOT_FOUND, found.orElse(NodeJson.detail("Block not found")));
+        respond(ctx, found.isPresent() ? OK : NOT_FOUND, found.orElse(NodeJson.detail("Block not found")));
     }
 
     private void balance(final RoutingContext ctx) {
         final String address = ctx.pathParam("address");
         final long balance = state.chain().confirmed(address) - state.chain().pendingOutgoing(address);
         if (balance < 0) {
-            answer(ctx, ERROR, NodeJson.detail("Internal Server Error"));
+            respond(ctx, ERROR, NodeJson.detail("Internal Server Error"));
         } else {
-            answer(ctx, OK, NodeJson.balance(address, balance, state.chain().pendingIncoming(address)));
+            respond(ctx, OK, NodeJson.balance(address, balance, state.chain().pendingIncoming(address)));
         }
     }
 
-    /** Answers when the node has done what the request costs. */
+    /** Responds after the request's simulated processing time. */
     private void work(final RoutingContext ctx, final long workNs, final int status, final JsonNode body) {
         final long delayMs = state.work(workNs);
         if (delayMs <= 0) {
-            answer(ctx, status, body);
+            respond(ctx, status, body);
         } else {
-            vertx.setTimer(delayMs, id -> answer(ctx, status, body));
+            vertx.setTimer(delayMs, id -> respond(ctx, status, body));
         }
     }
 
-    private static void answer(final RoutingContext ctx, final int status, final JsonNode body) {
+    private static void respond(final RoutingContext ctx, final int status, final JsonNode body) {
         ctx.response()
                 .setStatusCode(status)
                 .putHeader("Content-Type", "application/json")

@@ -11,9 +11,9 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The node behind its HTTP face: the chain, its file if it has one, and the miner. Confined to one thread. */
+/** The node's state: the chain, its optional data file, and the miner. Confined to one thread. */
 final class NodeState implements AutoCloseable {
-    /** The validator's address; it comes before those of its peers, in whose order they take turns. */
+    /** This validator's address. Validators mine in address order, and this one sorts before its peers. */
     static final String VALIDATOR = "devnet-validator";
 
     private static final Logger LOGGER = LoggerFactory.getLogger(NodeState.class);
@@ -38,7 +38,7 @@ final class NodeState implements AutoCloseable {
         return chain;
     }
 
-    /** What a restart does to the real node. */
+    /** Discards the chain and mempool, as a restart of the real node does. */
     void restartFromGenesis() throws IOException {
         LOGGER.warn(
                 "the node restarts from genesis: {} blocks are gone",
@@ -66,13 +66,13 @@ final class NodeState implements AutoCloseable {
         return transaction;
     }
 
-    /** What the miner does at each poll: nothing, unless there is something to put into a block. */
+    /** Mines a block if there are pending transactions that form a valid one. */
     void mine() throws IOException {
-        final boolean isOfPeer = (chain.tip().index() + 1) % (faults.peers() + 1) != 0;
-        if (isOfPeer && chain.isSigned()) {
+        final boolean isPeerBlock = (chain.tip().index() + 1) % (faults.peers() + 1) != 0;
+        if (isPeerBlock && chain.isSigned()) {
             return;
         }
-        final List<Transaction> candidate = isOfPeer ? chain.peersCandidate() : chain.candidate();
+        final List<Transaction> candidate = isPeerBlock ? chain.peersCandidate() : chain.candidate();
         if (candidate.isEmpty() || busyForMs() > 0) {
             return;
         }
@@ -83,28 +83,28 @@ final class NodeState implements AutoCloseable {
         }
         final Block block = chain.mine(candidate, context.clockSeconds.getAsLong(), true);
         if (log != null) {
-            log.append(block, isOfPeer);
+            log.append(block, isPeerBlock);
         }
         LOGGER.debug("mined height={} transactions={}", block.index(), candidate.size());
     }
 
     /**
-     * The node does everything on one thread: while it works, all else waits, its miner too.
+     * Simulates work on the single-threaded node, which delays all other requests and the miner.
      *
-     * @param workNs how long something takes.
-     * @return when that is done, ms from now.
+     * @param workNs the duration of the work.
+     * @return the time until it completes, in ms.
      */
     long work(final long workNs) {
         busyUntilNs = Math.max(busyUntilNs, System.nanoTime()) + workNs;
         return busyForMs();
     }
 
-    /** How long requests must wait yet, ms. */
+    /** Time until the simulated work completes, in ms. */
     long busyForMs() {
         return TimeUnit.NANOSECONDS.toMillis(busyUntilNs - System.nanoTime());
     }
 
-    /** Its height is the number of blocks: one more than the last one's index. */
+    /** Builds the status response. {@code chain_height} is the number of blocks, one more than the tip's index. */
     ObjectNode status() {
         return JsonNodeFactory.instance
                 .objectNode()

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 
-/** Floats as the real node writes them: {@code 25.0}, {@code 1.5}, {@code 1e+16}. */
+/** Formats floats as the real node does: {@code 25.0}, {@code 1.5}, {@code 1e+16}. */
 final class PythonFloat {
     private static final int FIRST_SCIENTIFIC_EXPONENT = 16;
     private static final int LAST_SCIENTIFIC_EXPONENT = -5;
@@ -13,7 +13,7 @@ final class PythonFloat {
 
     private PythonFloat() {}
 
-    /** The text that Python's {@code repr} gives. */
+    /** Formats a value like Python's {@code repr}. */
     static String format(final double value) {
         if (value == 0) {
             return 1 / value < 0 ? "-0.0" : "0.0";

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.devnet;
 
-/** The node refuses a request: HTTP status and the text of its {@code detail}, which may be empty. */
+/** A rejected request, with its HTTP status and {@code detail} text, which may be empty. */
 final class RefusedException extends Exception {
     private static final long serialVersionUID = 1L;
     private static final int BAD_REQUEST = 400;

@@ -11,7 +11,7 @@ import org.bouncycastle.crypto.params.ECDomainParameters;
 import org.bouncycastle.crypto.params.ECPublicKeyParameters;
 import org.bouncycastle.crypto.signers.ECDSASigner;
 
-/** What the node does with keys: derive an address, verify a signature. All curve arithmetic is Bouncy Castle's. */
+/** Address derivation and signature verification, using Bouncy Castle for the curve arithmetic. */
 final class Secp256k1 {
     private static final X9ECParameters CURVE = CustomNamedCurves.getByName("secp256k1");
     private static final ECDomainParameters DOMAIN =
@@ -22,7 +22,7 @@ final class Secp256k1 {
 
     private Secp256k1() {}
 
-    /** The address, {@code DEC} and 40 hex digits, of a public key of 64 bytes, x and y. */
+    /** Derives the address ({@code DEC} and 40 hex digits) from a 64-byte public key (x and y). */
     static String address(final byte[] publicKey) {
         final RIPEMD160Digest ripemd = new RIPEMD160Digest();
         final byte[] sha = Sha256.of(publicKey);
@@ -33,7 +33,7 @@ final class Secp256k1 {
     }
 
     /**
-     * Verifies. Whatever is malformed is simply not verified.
+     * Verifies a signature. Returns false for malformed input.
      *
      * @param publicKey x and y, 64 bytes.
      * @param message that was signed: ECDSA over one SHA-256 of it.

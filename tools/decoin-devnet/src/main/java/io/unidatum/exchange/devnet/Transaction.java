@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A transfer as the node understood it.
+ * A parsed transfer.
  *
  * @param id hex SHA-256 of the signed bytes: not unique, since minted transfers can be posted again.
  * @param sender address, or one of {@link Minting#MINTERS}.
@@ -28,7 +28,7 @@ record Transaction(
         long timestamp) {
     static final String STANDARD = "standard";
 
-    /** Reads a body whose members have the right types. */
+    /** Creates a transaction from a body whose field types have been validated. */
     static Transaction of(final ObjectNode body) {
         final JsonNode fee = body.get("metadata").path("fee");
         final boolean isInteger = fee.isIntegralNumber() && fee.canConvertToLong() && fee.longValue() >= 0;
@@ -44,7 +44,7 @@ record Transaction(
                 body.get("timestamp").longValue());
     }
 
-    /** {@return true if it makes coins, and needs no signature} */
+    /** {@return true if the transaction mints coins and therefore needs no signature} */
     boolean isMinted() {
         return Minting.MINTERS.contains(sender);
     }

@@ -9,8 +9,8 @@ import java.util.HexFormat;
 import java.util.Iterator;
 
 /**
- * The body of {@code POST /transaction} into a {@link Transaction}: its shape (422) and its own rules (400), the
- * signature included. Whether the chain takes it is the chain's to say. Stateless and thread safe.
+ * Parses the body of {@code POST /transaction}. A malformed body gives 422, and a failed stateless check, such as the
+ * signature, gives 400. {@link Chain} performs the stateful checks. Stateless and thread safe.
  */
 final class TransactionParser {
     static final int MAX_METADATA_LENGTH = 1_024;
@@ -40,9 +40,9 @@ final class TransactionParser {
     }
 
     /**
-     * Reads a body whose signature was checked before, and fills in what may be left out.
+     * Validates a body and fills in defaults, without checking the signature.
      *
-     * @throws RefusedException naming what is wrong.
+     * @throws RefusedException if the body is invalid.
      */
     static Transaction read(final ObjectNode body) throws RefusedException {
         text(body, "sender");
@@ -53,7 +53,7 @@ final class TransactionParser {
         if (isAbsent(body, "transaction_type")) {
             body.put("transaction_type", Transaction.STANDARD);
         } else if (!Transaction.STANDARD.equals(text(body, "transaction_type"))) {
-            throw RefusedException.refused("the development node knows the transaction type standard only");
+            throw RefusedException.refused("the development node supports only standard transactions");
         }
         if (isAbsent(body, "metadata")) {
             body.putObject("metadata");
@@ -105,7 +105,7 @@ final class TransactionParser {
         return value.textValue();
     }
 
-    /** A float without a fraction becomes an integer, in the body too: what was signed as a float fits no more. */
+    /** Reads an integer. A whole float is normalised in the body, which invalidates a signature over the float. */
     private static long integer(final ObjectNode body, final String field) throws RefusedException {
         final JsonNode value = body.path(field);
         final boolean isWhole = value.isNumber() && value.canConvertToLong() && value.canConvertToExactIntegral();

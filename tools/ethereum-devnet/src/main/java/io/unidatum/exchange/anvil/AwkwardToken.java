@@ -28,7 +28,7 @@ public final class AwkwardToken {
         this.contract = contract;
     }
 
-    /** Installs it at an address. At {@link EthereumDevnet#TOKEN} it takes over the plain token's balances. */
+    /** Installs the contract at an address. At {@link EthereumDevnet#TOKEN} it inherits the plain token's balances. */
     public static AwkwardToken install(final EthereumDevnet node, final String contract) throws IOException {
         node.install("AwkwardToken", contract);
         return new AwkwardToken(node, contract);
@@ -44,9 +44,9 @@ public final class AwkwardToken {
         return send(MINT + word(to) + EthereumDevnet.word(units));
     }
 
-    /** Mints for a stranger, who then transfers the amount. Returns the id of the second transaction. */
+    /** Mints to a prefunded account and transfers from there. Returns the id of the transfer transaction. */
     public String transfer(final String to, final BigInteger units) throws IOException {
-        mint(node.richAccount(), units);
+        mint(node.fundedAccount(), units);
         return send(TRANSFER + word(to) + EthereumDevnet.word(units));
     }
 
@@ -69,7 +69,7 @@ public final class AwkwardToken {
         send(SET_SILENT + word(isSilent ? 1 : 0));
     }
 
-    /** Makes recipients get this much less than the transfer event says. */
+    /** Makes recipients receive this percentage less than the amount in the transfer event. */
     public void chargeFee(final int percent) throws IOException {
         send(SET_FEE + word(percent));
     }

@@ -25,25 +25,25 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * A development node. Each transaction gets a block at once, unless that is switched off; its accounts have 10,000
- * ether each and need no signature.
+ * Controls an anvil development node. By default each transaction is mined immediately. Its accounts are unlocked and
+ * prefunded with 10,000 ether each.
  */
 public final class EthereumDevnet implements AutoCloseable {
     public static final long CHAIN_ID = 31_337;
 
-    /** Where the test token is, which has 6 decimals. Anybody mints it. */
+    /** Address of the test token, which has 6 decimals and unrestricted minting. */
     public static final String TOKEN = "0x00000000000000000000000000000000000070CE";
 
-    /** What makes npm install the program. */
+    /** The npm package that provides anvil. */
     public static final String PACKAGE = "@foundry-rs/anvil";
 
     private static final String PROGRAM = "anvil";
     private static final String LISTENING = "Listening on 127.0.0.1:";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int HEX = 16;
-    private static final String GAS_OF_A_BLOCK = "0x1b00000";
+    private static final String BLOCK_GAS = "0x1b00000";
 
-    private static final String GAS_OF_A_TRANSFER = "0x30000";
+    private static final String TRANSFER_GAS = "0x30000";
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final HttpClient HTTP = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
@@ -52,14 +52,14 @@ public final class EthereumDevnet implements AutoCloseable {
 
     private final URI url;
     private final Process process;
-    private String rich;
+    private String funded;
 
     private EthereumDevnet(final URI url, final Process process) {
         this.url = url;
         this.process = process;
     }
 
-    /** Looks for the node's program where it is named, or on the PATH if that is null. */
+    /** Finds the anvil executable at the given path, or on the PATH if the argument is null. */
     public static Optional<Path> program(final Path named) {
         final Stream<Path> places = named != null
                 ? Stream.of(named)
@@ -69,7 +69,7 @@ public final class EthereumDevnet implements AutoCloseable {
         return places.filter(Files::isExecutable).findFirst();
     }
 
-    /** How to start the node; options of the program may follow. */
+    /** Returns the command line that starts the node. Callers may add further anvil options. */
     public static List<String> command(final Path program, final String host, final int port) {
         return List.of(
                 program.toString(),
@@ -83,12 +83,12 @@ public final class EthereumDevnet implements AutoCloseable {
                 "2");
     }
 
-    /** A node that somebody else has started. */
+    /** Attaches to a node that is already running. */
     public static EthereumDevnet at(final URI url) {
         return new EthereumDevnet(url, null);
     }
 
-    /** Starts a node on a free port, with the token. */
+    /** Starts a node on a free port and installs the test token. */
     public static EthereumDevnet launch(final Path program, final String... options) throws IOException {
         final List<String> command = new ArrayList<>(command(program, "127.0.0.1", 0));
         command.addAll(List.of(options));
@@ -101,7 +101,7 @@ public final class EthereumDevnet implements AutoCloseable {
             line = output.readLine();
         }
         if (line == null) {
-            throw new IOException(program + " has ended at once");
+            throw new IOException(program + " exited during start-up");
         }
         final Thread reader = new Thread(() -> output.lines().forEach(ignored -> {}), "anvil-output");
         reader.setDaemon(true);
@@ -124,7 +124,7 @@ public final class EthereumDevnet implements AutoCloseable {
         }
     }
 
-    /** Puts the test token there, and returns whether it was missing. */
+    /** Installs the test token if it is missing, and returns whether it did so. */
     public boolean addToken() throws IOException {
         if (call("eth_getCode", TOKEN, "latest").asText().length() > 2) {
             return false;
@@ -168,12 +168,12 @@ public final class EthereumDevnet implements AutoCloseable {
         }
     }
 
-    /** Makes empty blocks. */
+    /** Mines the given number of blocks. */
     public void mine(final int blocks) throws IOException {
         call("anvil_mine", "0x" + Integer.toHexString(blocks));
     }
 
-    /** Sends ether from an account that has plenty, and returns the transaction's id. */
+    /** Sends ether from a prefunded account, and returns the transaction's id. */
     public String pay(final String to, final BigInteger units) throws IOException {
         return send(to, units, null);
     }
@@ -185,17 +185,17 @@ public final class EthereumDevnet implements AutoCloseable {
     }
 
     String sendToToken(final String contract, final String data) throws IOException {
-        return send(contract, BigInteger.ZERO, data, GAS_OF_A_TRANSFER);
+        return send(contract, BigInteger.ZERO, data, TRANSFER_GAS);
     }
 
-    String richAccount() throws IOException {
-        if (rich == null) {
-            rich = call("eth_accounts").get(0).asText();
+    String fundedAccount() throws IOException {
+        if (funded == null) {
+            funded = call("eth_accounts").get(0).asText();
         }
-        return rich;
+        return funded;
     }
 
-    /** What an address has of ether, or of the test token. */
+    /** Returns an address's balance of ether or of the test token. */
     public BigInteger balance(final String address, final boolean ofToken) throws IOException {
         final String data = "0x70a08231" + word(new BigInteger(address.substring(2), HEX));
         final JsonNode units = ofToken
@@ -205,18 +205,18 @@ public final class EthereumDevnet implements AutoCloseable {
     }
 
     /**
-     * Sends a transaction from an account that has plenty, and returns its id.
+     * Sends a transaction from a prefunded account, and returns its id.
      *
      * @param to null to run the data itself, as a contract's constructor.
      * @param data in hex; such a transaction may cost nearly a whole block's gas. Null for none.
      */
     public String send(final String to, final BigInteger units, final String data) throws IOException {
-        return send(to, units, data, GAS_OF_A_BLOCK);
+        return send(to, units, data, BLOCK_GAS);
     }
 
     private String send(final String to, final BigInteger units, final String data, final String gas)
             throws IOException {
-        final Map<String, Object> transaction = new HashMap<>(Map.of("from", richAccount()));
+        final Map<String, Object> transaction = new HashMap<>(Map.of("from", fundedAccount()));
         transaction.put("value", "0x" + units.toString(HEX));
         if (to != null) {
             transaction.put("to", to);
@@ -226,7 +226,7 @@ public final class EthereumDevnet implements AutoCloseable {
             transaction.put("gas", gas);
         }
         final String id = call("eth_sendTransaction", transaction).asText();
-        // The node answers a moment before it has made the block, and whoever has launched it counts blocks.
+        // Anvil responds just before it mines the block. Wait for it, because callers of launch() count blocks.
         final long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
         while (process != null
                 && call("anvil_getAutomine").asBoolean()
@@ -237,7 +237,7 @@ public final class EthereumDevnet implements AutoCloseable {
         return id;
     }
 
-    /** Stops a node that was launched. */
+    /** Stops the node if this instance launched it. */
     @Override
     public void close() {
         if (process == null) {

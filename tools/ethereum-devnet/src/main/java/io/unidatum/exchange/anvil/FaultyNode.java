@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BinaryOperator;
 
-/** A proxy for an Ethereum node that fails, lies, or responds as other node software and providers do. */
+/** A proxy for an Ethereum node that injects faults, falsifies responses, or imitates other clients and providers. */
 public final class FaultyNode implements AutoCloseable {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -47,13 +47,13 @@ public final class FaultyNode implements AutoCloseable {
     private volatile String lastBlock;
     private volatile BinaryOperator<String> lie = (method, answer) -> answer;
 
-    /** What it does wrong. */
+    /** The faults that the proxy can inject. */
     public enum Fault {
-        /** Stays at the block that it had. */
+        /** Keeps reporting the block that was latest when the fault began. */
         LAGS,
-        /** Tells of sixteen times as much ether as has moved, and that transactions have failed. */
+        /** Reports transfer values multiplied by 16, and successful transactions as failed. */
         LIES,
-        /** Takes questions, and does not answer. */
+        /** Accepts requests but does not respond. */
         HANGS,
         /** Drops every connection. */
         VANISHES
@@ -71,7 +71,7 @@ public final class FaultyNode implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     }
 
-    /** From now on replaces a pattern in the answers of the methods that match. */
+    /** Replaces a pattern in subsequent responses to the methods that match {@code about}. */
     public void lie(final String about, final String pattern, final String replacement) {
         lie = (method, answer) -> method.matches(about) ? answer.replaceAll(pattern, replacement) : answer;
     }
@@ -80,12 +80,12 @@ public final class FaultyNode implements AutoCloseable {
         lie = (method, answer) -> answer;
     }
 
-    /** From now on has these quirks and no others. */
+    /** Replaces the set of active quirks. */
     public void imitate(final Quirk... next) {
         quirks = Set.of(next);
     }
 
-    /** Responds with HTTP 429 to the next requests that have a call of a method that matches. */
+    /** Responds with HTTP 429 to the next {@code count} requests that call a matching method. */
     public void throttle(final String methods, final int count) {
         throttledMethods = methods;
         throttled.set(count);
@@ -96,12 +96,12 @@ public final class FaultyNode implements AutoCloseable {
         maxBatch = maxCalls;
     }
 
-    /** Responds with an error to each call with which a response would be longer. */
+    /** Returns an error for each call that would make the response exceed {@code maxBytes}. */
     public void limitResponses(final int maxBytes) {
         maxResponse = maxBytes;
     }
 
-    /** Lists a validator's withdrawal of 32 in a block, which, as on Gnosis, does not change the coin's balance. */
+    /** Adds a 32-token validator withdrawal to a block. As on Gnosis, it does not change the native balance. */
     public void addGnosisWithdrawal(final long height, final String address) {
         withdrawals.put(height, address);
     }
@@ -119,7 +119,7 @@ public final class FaultyNode implements AutoCloseable {
                 .sum();
     }
 
-    /** Begins a fault; null ends it. */
+    /** Activates a fault; null clears it. */
     public void fault(final Fault next) throws IOException {
         lastBlock = node.call("eth_blockNumber").asText();
         fault = next;
@@ -144,7 +144,7 @@ public final class FaultyNode implements AutoCloseable {
             if (fault == Fault.VANISHES) {
                 return;
             }
-            // Head and body would otherwise wait for each other's acknowledgement.
+            // Closing avoids a delayed-ACK stall between the headers and the body.
             exchange.getResponseHeaders().set("Connection", "close");
             if (methods.stream().anyMatch(method -> method.matches(throttledMethods))
                     && throttled.getAndDecrement() > 0) {

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Answers one JSON-RPC call as a node with {@link Quirk}s would. */
+/** Responds to one JSON-RPC call as a node with {@link Quirk}s would. */
 final class Imitation {
     static final int SERVER_ERROR = -32_000;
 

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.anvil;
 
-/** A way in which other node software responds, imitated by changing the responses of a development node. */
+/** A behaviour of other node software, imitated by rewriting the development node's responses. */
 public enum Quirk {
     /** Spells call types in lower case, as ZKsync Era does. */
     ZKSYNC_SPELLING,
@@ -8,7 +8,7 @@ public enum Quirk {
     STRUCT_LOGS,
     /** Leaves each block's last transaction out of its traces, as Erigon did with Polygon's system transactions. */
     ERIGON_MISSING_TRACES,
-    /** Gives up with {@code execution timeout} on every transaction in which a contract makes a call. */
+    /** Fails with {@code execution timeout} on every transaction in which a contract makes a call. */
     TRACE_TIMEOUTS,
     /** Has pruned the first block, as reth may have. */
     PRUNED_HISTORY,
@@ -18,6 +18,6 @@ public enum Quirk {
     NO_BLOCK_RECEIPTS,
     /** Responds to a batch in reverse order, which JSON-RPC allows. */
     REVERSED_BATCHES,
-    /** Estimates 204,600 gas for ether to an unused account and 12,000 for ether to oneself. */
+    /** Estimates 204,600 gas for an ether transfer to an unused account, and 12,000 for a self-transfer. */
     GLAMSTERDAM_ESTIMATES
 }

@@ -1,2 +1,2 @@
-/** A development Ethereum node: anvil, which is not part of the exchange, a test token, and a proxy with faults. */
+/** Ethereum development support: a wrapper for the external anvil node, test tokens, and a fault-injecting proxy. */
 package io.unidatum.exchange.anvil;
