@@ -28,8 +28,8 @@ import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Aeron's settings for the four components of a node, made from the node's own; {@link NodeThreads} adds where they
- * run.
+ * Builds the Aeron contexts of a node's four components from the node's configuration. {@link NodeThreads} adds the
+ * threading settings.
  */
 final class ComponentContexts {
     private static final int MAX_REPLAYS = 100;
@@ -45,7 +45,7 @@ final class ComponentContexts {
         this.errors = errors;
     }
 
-    /** From now on no message that the node sends arrives. */
+    /** Drops every message that the node sends from now on. */
     void mute() {
         isMuted = true;
     }
@@ -72,12 +72,12 @@ final class ComponentContexts {
         final MemberEndpoints endpoints = ctx.endpoints();
         return new Archive.Context()
                 .epochClock(ProcessClock.INSTANCE)
-                // Room is watched by the housekeeping. With Aeron's own limit the snapshot that is to free a full disk
-                // would end the node.
+                // Housekeeping monitors disk space. Aeron's own threshold would terminate the node during the snapshot
+                // that is needed to free a full disk.
                 .lowStorageSpaceThreshold(0)
                 .aeronDirectoryName(ctx.aeronDirectoryName)
                 .archiveDir(ctx.archiveDir().toFile())
-                // Others come by the archive's door, which takes this channel.
+                // Remote clients connect through ReadOnlyArchiveProxy, which listens on this channel instead.
                 .controlChannelEnabled(false)
                 .controlChannel("aeron:udp?endpoint=" + endpoints.archiveControl())
                 .archiveClientContext(new AeronArchive.Context()

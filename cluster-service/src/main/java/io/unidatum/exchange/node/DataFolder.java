@@ -15,13 +15,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The folder that holds everything a node keeps, locked for this process as long as this object is open.
+ * An exclusive lock on a node's data folder, held until this object is closed.
  *
- * <p>Aeron guards its folders with mark files that a live process stamps every second, and refuses to start on one that
- * was stamped in the last 10 s: so a node could not come back at once after its process was killed. The lock says the
- * same without delay, since the operating system releases it when the process dies. Whoever holds it knows that any
- * mark file is a dead process's and deletes it. Nothing is lost by that: the term and the candidate a member voted for
- * are in the consensus module's node-state file, not in its mark file.
+ * <p>Aeron guards its folders with mark files that a live process updates every second, and refuses to start if one was
+ * updated in the last 10 s. That would delay the restart of a killed node. A file lock gives the same protection
+ * without the delay, because the operating system releases it when the process dies. The lock holder knows that any
+ * mark file is stale, and deletes it. This is safe because a member's vote is stored in the consensus module's
+ * node-state file, not in its mark file.
  */
 public final class DataFolder implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(DataFolder.class);
@@ -37,9 +37,9 @@ public final class DataFolder implements AutoCloseable {
     }
 
     /**
-     * Creates the folder if need be, locks it and clears what a dead process left in it.
+     * Creates the folder if necessary, locks it and deletes stale mark files.
      *
-     * @throws NodeStartException if it cannot be written or another process has it.
+     * @throws NodeStartException if the folder is not writable or is already locked.
      */
     public static DataFolder lock(final ExchangeNodeContext ctx) {
         FileChannel channel = null;

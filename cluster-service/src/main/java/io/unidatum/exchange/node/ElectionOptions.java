@@ -5,7 +5,7 @@ import io.unidatum.exchange.runtime.settings.Setting;
 import io.unidatum.exchange.runtime.settings.SettingField;
 import java.util.function.Predicate;
 
-/** How soon a node takes its leader for dead, and how it elects. Times are in nanoseconds. */
+/** Settings for leader failure detection and elections. Times are in nanoseconds. */
 public final class ElectionOptions {
     @Setting(
             name = "CLUSTER_HEARTBEAT_TIMEOUT_MS",
@@ -66,7 +66,7 @@ public final class ElectionOptions {
                     + "process ends")
     public boolean peerWatch = true;
 
-    /** Moves the settings that were not given as far as the others require. */
+    /** Adjusts the defaults of unspecified settings so that they are consistent with the specified ones. */
     public void adjustDefaults(final Predicate<String> isGiven) {
         if (!isGiven.test("CLUSTER_STARTUP_CANVASS_MS")) {
             startupCanvassTimeoutNs = Math.max(startupCanvassTimeoutNs, 2 * leaderHeartbeatTimeoutNs);

@@ -52,11 +52,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One member of the exchange's cluster: media driver, archive, consensus module and service in one process, and its
- * HTTP status. Thread safe.
+ * One member of the exchange's cluster: media driver, archive, consensus module and service in one process, and an HTTP
+ * status server. Thread safe.
  *
- * <p>A node stops serving as soon as one of its components fails. It cannot end the process itself: whoever launched it
- * waits in {@link #awaitTermination()}, closes the node and exits with an error.
+ * <p>A node stops serving as soon as one of its components fails. It does not exit the process: the launcher waits in
+ * {@link #awaitTermination()}, closes the node and exits with an error.
  */
 public final class ExchangeNode implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(ExchangeNode.class);
@@ -96,12 +96,13 @@ public final class ExchangeNode implements AutoCloseable {
     }
 
     /**
-     * Starts a node. Returns once all components run; the node then finds its peers, replays its log and takes part. A
-     * node without data, or with a damaged file, returns earlier and copies first what it needs from its peers.
+     * Starts a node and returns once all components are running. The node then finds its peers, replays its log and
+     * joins the cluster. If it has no data or a damaged file, this method returns earlier, and the node first copies
+     * the data from its peers.
      *
-     * @param ctx configuration; concluded here.
-     * @throws IllegalArgumentException if the configuration is wrong.
-     * @throws NodeStartException if the node cannot start; the message is one line for people and says what to do.
+     * @param ctx the configuration, which this method concludes.
+     * @throws IllegalArgumentException if the configuration is invalid.
+     * @throws NodeStartException if the node cannot start.
      */
     public static ExchangeNode launch(final ExchangeNodeContext ctx) {
         ctx.conclude();
@@ -118,7 +119,7 @@ public final class ExchangeNode implements AutoCloseable {
         return node;
     }
 
-    /** The facts that {@code /health} answers, by name. */
+    /** Returns the fields of the {@code /health} response. */
     public Map<String, Object> health() {
         watch();
         final Map<String, Object> facts = health.answer(failure.get());
@@ -155,7 +156,7 @@ public final class ExchangeNode implements AutoCloseable {
         errors.onEnding();
         ended.countDown();
         final boolean handsOver = ctx.members.size() > 1 && health.facts().role() == Cluster.Role.LEADER;
-        // The consensus module before everything that takes time: from here on nobody leads.
+        // Close the consensus module before any slow step, because the cluster has no leader during the hand-over.
         CloseHelper.quietClose(admission);
         if (handsOver) {
             leaderChange.drain();
@@ -163,7 +164,7 @@ public final class ExchangeNode implements AutoCloseable {
         closeConsensusModule(handsOver && peerWatch != null ? peerWatch::leave : () -> {});
         CloseHelper.quietCloseAll(statusServer, housekeeping);
         if (handsOver) {
-            // Without a watch the driver tells the others that the log has ended: with its next heartbeat, so later.
+            // Without the peer watch, followers detect the end of the log only from the driver's next heartbeat.
             LockSupport.parkNanos(ctx.election.closeLingerNs);
         }
         CloseHelper.quietCloseAll(container, positionFlush);
@@ -173,36 +174,35 @@ public final class ExchangeNode implements AutoCloseable {
         LOGGER.info("node closed: member={}", ctx.memberId);
     }
 
-    /** Ends the node as a dying process would: without a word to the others. For tests. */
+    /** Simulates a crash by stopping the node without notifying its peers. For tests. */
     void abort() {
         if (isClosed.compareAndSet(false, true)) {
             errors.onEnding();
             contexts.mute();
             ended.countDown();
             CloseHelper.quietClose(admission);
-            // The others must not notice the end while this member can still hear their election. It would record a
-            // ballot of its own, and force another election when it returns.
+            // Peers must not detect the crash while this member can still receive their election messages. It would
+            // record a ballot of its own, and force another election when it restarts.
             closeConsensusModule(() -> {});
             CloseHelper.quietCloseAll(peerWatch, statusServer, housekeeping, container, positionFlush);
-            // The driver goes last: a client that outlives it unmaps its counters in the middle of a step, and the
-            // next read of one ends the whole JVM.
+            // Close the driver last. A client that outlives it unmaps its counters in the middle of a duty cycle, and
+            // the next counter read crashes the JVM.
             closeOnItsThread(archive);
             closeOnItsThread(mediaDriver);
             CloseHelper.quietCloseAll(threads, dataFolder, metrics);
         }
     }
 
-    /** What the service last said of itself. */
+    /** Returns the latest status published by the service. */
     ServiceFacts facts() {
         return health.facts();
     }
 
-    /** The step that its election is at. */
     String electionState() {
         return electionTrace.state();
     }
 
-    /** What the housekeeping last saw. */
+    /** Returns the latest status published by the housekeeping agent. */
     HousekeepingFacts housekeepingFacts() {
         return health.housekeeping();
     }
@@ -264,7 +264,7 @@ public final class ExchangeNode implements AutoCloseable {
     private void closeConsensusModule(final Runnable lastWord) {
         final CompletableFuture<ConsensusModule> module = consensusModule;
         if (module != null) {
-            // By then it has started, or has been told to give up.
+            // By the time this runs, the module has either started or had its start aborted.
             threads.close(() -> {
                 lastWord.run();
                 CloseHelper.close(module.getNow(null));
@@ -342,7 +342,7 @@ public final class ExchangeNode implements AutoCloseable {
         }
     }
 
-    /** A component that ends closes its client: so one that ended without an error that says so is found as well. */
+    /** Detects a component that terminated without reporting an error, by checking whether its client is closed. */
     private void watch() {
         if (container != null && !isClosed.get() && failure.get() == null) {
             checkOpen("archive", archive.context().aeron());
@@ -361,7 +361,7 @@ public final class ExchangeNode implements AutoCloseable {
 
     private void onFailure(final Throwable cause) {
         if (!isClosed.get() && failure.compareAndSet(null, cause)) {
-            // The other components end because of it. The log's last error should be the cause, not an echo.
+            // Suppress the other components' follow-on errors, so that the last error logged is the root cause.
             errors.onEnding();
             LOGGER.error("node failed: member={} reason={}", ctx.memberId, cause.getMessage(), cause);
             ended.countDown();

@@ -25,14 +25,14 @@ import org.agrona.BitUtil;
 
 /**
  * Configuration of an {@link ExchangeNode}. Set what differs from the defaults, then pass it to
- * {@link ExchangeNode#launch}. Not thread safe; one instance a node.
+ * {@link ExchangeNode#launch}. Not thread safe; use one instance per node.
  *
  * <p>Times are in nanoseconds, lengths in bytes.
  */
 public final class ExchangeNodeContext {
     private static final int MIN_TERM_LENGTH = 64 * 1024;
 
-    /** A message is at most an eighth of a term, and the answer to the largest batch is above 8 KiB. */
+    /** A message is at most an eighth of a term, and the response to the largest batch exceeds 8 KiB. */
     private static final int MIN_STREAM_TERM_LENGTH = 128 * 1024;
 
     private static final int MAX_TERM_LENGTH = 1024 * 1024 * 1024;
@@ -64,18 +64,18 @@ public final class ExchangeNodeContext {
 
     /**
      * The folder of the media driver's buffers, deleted at start and at close. Default: one in shared memory whose name
-     * follows from the data folder.
+     * is derived from the data folder.
      */
     public String aeronDirectoryName;
 
     public IdleStrategies idleStrategy = IdleStrategies.ADAPTIVE;
 
-    /** The clock that this member stamps commands with as leader, and measures silence by. */
+    /** The clock used to measure heartbeat timeouts and, on the leader, to timestamp commands. */
     SlewedClock clock = new SlewedClock();
 
     public int maxConcurrentSessions = 200;
 
-    /** The term length of the replicated log, a power of two as the next two are. */
+    /** The term length of the Raft log. This and the next two lengths must be powers of two. */
     public int logTermLength = 16 * 1024 * 1024;
 
     /** The length of a recording's files, which are sparse. */
@@ -84,16 +84,15 @@ public final class ExchangeNodeContext {
     /** The term length of ingress, egress, consensus and internal streams. */
     public int streamTermLength = 1024 * 1024;
 
-    /** How the members watch each other, and elect. */
     public ElectionOptions election = new ElectionOptions();
 
-    /** The longest wait for the archive to record the journal before a snapshot or a start fails. */
+    /** The maximum time to wait for the archive to record the journal before a snapshot or a start fails. */
     public long journalAwaitTimeoutNs = TimeUnit.SECONDS.toNanos(20);
 
-    /** How long the service may take in an election to join the leader's log; a slow disk may hold it up for 20 s. */
+    /** Timeout for the service to join the leader's log in an election. A slow disk can delay it by 20 s. */
     long serviceJoinTimeoutNs = TimeUnit.SECONDS.toNanos(30);
 
-    /** The checksum that the archive adds to each frame it writes: a {@link FrameChecksum}, or a test's. */
+    /** The checksum that the archive adds to each recorded frame. Tests may replace it. */
     Checksum recordChecksum = new FrameChecksum();
 
     /** Measures the free bytes on the disk of a folder, before a repair copies data to it. */
@@ -105,19 +104,19 @@ public final class ExchangeNodeContext {
 
     public HousekeepingContext housekeeping = new HousekeepingContext();
 
-    /** The version of this build, for people. */
+    /** The version of this build, for display. */
     public String version = "development";
 
     /** Called once when a component of the node has failed. */
     public Runnable terminationHandler = () -> {};
 
-    /** Creates the service that the node hosts: the exchange's, or a benchmark's. */
+    /** Creates the service that the node hosts. Benchmarks may replace it. */
     Function<ServiceContext, ClusteredService> service = ExchangeService::new;
 
     /**
-     * Checks the configuration and fills in what follows from the rest.
+     * Validates the configuration and fills in derived defaults.
      *
-     * @throws IllegalArgumentException if something is missing or out of range; the message says which setting.
+     * @throws IllegalArgumentException if a setting is missing or out of range; the message names it.
      */
     public void conclude() {
         SettingField.check(this);
@@ -147,7 +146,7 @@ public final class ExchangeNodeContext {
         return members.get(memberId);
     }
 
-    /** This node as the packages below know it. */
+    /** Returns this node's identity and folders, for the subpackages that must not depend on this class. */
     public LocalMember localMember() {
         return new LocalMember(members, memberId, dataDir, archiveDir(), clusterDir(), aeronDirectoryName);
     }

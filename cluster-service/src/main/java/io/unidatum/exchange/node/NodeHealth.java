@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Holds the service's last facts and makes of them what {@code /health} answers. Thread safe. */
+/** Builds the {@code /health} response from the latest status of the node's components. Thread safe. */
 public final class NodeHealth {
     private static final long STALE_NS = TimeUnit.SECONDS.toNanos(3);
 
@@ -32,12 +32,12 @@ public final class NodeHealth {
         reading = new Reading(facts, System.nanoTime());
     }
 
-    /** What a node waits for, or copies, before it can start as a member; empty once it has. */
+    /** Sets the progress message shown while the node waits for or copies data; empty once it has joined. */
     void onJoining(final String state) {
         joining = state;
     }
 
-    /** The damaged file that keeps the node from voting; null once none does. */
+    /** Sets the damaged file that prevents the node from voting; null clears it. */
     void onDamage(final Path file) {
         damagedAtStart = file;
     }
@@ -55,10 +55,10 @@ public final class NodeHealth {
     }
 
     /**
-     * Answers. UP: the member takes part in a term. DEGRADED: it starts, elects or does not move. DOWN: it
-     * failed.
+     * Builds the health response. The status is UP if the member is active in a term, DEGRADED if it is starting, in an
+     * election or stalled, and DOWN if it has failed.
      *
-     * @param failure of the node, or null.
+     * @param failure the cause of the node's failure, or null.
      */
     Map<String, Object> answer(final Throwable failure) {
         final Reading last = reading;

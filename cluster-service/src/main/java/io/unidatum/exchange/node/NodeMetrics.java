@@ -5,7 +5,7 @@ import io.unidatum.exchange.runtime.Metrics;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** A node's metrics: the facts of {@code /health}, which the service leaves for whoever asks. */
+/** Exposes the fields of a node's {@code /health} response as metrics. */
 final class NodeMetrics {
     private NodeMetrics() {}
 

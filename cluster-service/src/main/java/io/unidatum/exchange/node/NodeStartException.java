@@ -1,14 +1,10 @@
 package io.unidatum.exchange.node;
 
-/** A node cannot start. The message is one line for people and says what to do about it. */
+/** Thrown when a node cannot start. The one-line message is meant for the operator and includes the remedy. */
 public final class NodeStartException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * Constructs the exception.
-     *
-     * @param cause of it, or null.
-     */
+    /** Creates the exception; the cause may be null. */
     public NodeStartException(final String message, final Throwable cause) {
         super(message, cause);
     }

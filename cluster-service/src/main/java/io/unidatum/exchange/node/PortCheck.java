@@ -6,7 +6,7 @@ import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/** Finds out before the start whether a member's ports are free, to say so in one clear line. */
+/** Checks before start-up that a member's ports are free, so that a conflict produces a clear error message. */
 final class PortCheck {
     private PortCheck() {}
 

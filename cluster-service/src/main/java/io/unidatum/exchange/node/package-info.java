@@ -1,8 +1,8 @@
 /**
- * The thin layer that hosts the state machine in Aeron Cluster. Here is the node itself: media driver, archive,
- * consensus module and service in one process, and its status. What these rely on is in the packages below:
- * {@code service}, {@code journal}, {@code archive}, {@code membership}, {@code election}, {@code disk} and
- * {@code threads}, none of which knows this one. Only {@code backup} and {@code standby} do, which stand beside it.
+ * The thin layer that hosts the state machine in Aeron Cluster. This package assembles a node from a media driver,
+ * archive, consensus module, service and status server. It uses the subpackages {@code service}, {@code journal},
+ * {@code archive}, {@code membership}, {@code election}, {@code disk} and {@code threads}, none of which depends on it.
+ * Only {@code backup} and {@code standby} do.
  *
  * <p>May use Aeron, {@code engine}, {@code protocol} and {@code runtime}. Start with
  * {@link io.unidatum.exchange.node.ExchangeNode}.

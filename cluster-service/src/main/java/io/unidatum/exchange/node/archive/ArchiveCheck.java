@@ -15,9 +15,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Readies the archive's files for a start: checks the catalog, the newest snapshot and the log and journal behind it,
- * and ends each recording that was not stopped in good order behind its last whole frame. The archive's own search
- * is not enough: it looks at the last frame alone, takes some torn ones for whole, and refuses some whole ones.
+ * Performs crash recovery on the archive's files before start-up. It verifies the catalog, the newest snapshot, and the
+ * log and journal after that snapshot. Each recording that was not stopped cleanly is stopped after its last intact
+ * frame.
+ *
+ * <p>The archive's own recovery is insufficient: it examines only the last frame, accepts some torn frames and rejects
+ * some intact ones.
  */
 public final class ArchiveCheck {
     private static final Logger LOGGER = LoggerFactory.getLogger(ArchiveCheck.class);
@@ -39,10 +42,11 @@ public final class ArchiveCheck {
     }
 
     /**
-     * Checks an archive that does not run.
+     * Checks an archive that is not running.
      *
-     * @param leastLogEnd up to which the log is known to have been written. A bad frame before it is no torn write.
-     * @return a damaged file that the node cannot start without.
+     * @param leastLogEnd the position up to which the log is known to have been written. A bad frame before it is
+     *     corruption rather than a torn write.
+     * @return a damaged file that the node needs in order to start, if any.
      * @throws IOException if a torn write cannot be erased.
      */
     public static Optional<Path> run(final Path archiveDir, final SnapshotList snapshots, final long leastLogEnd)
@@ -60,7 +64,7 @@ public final class ArchiveCheck {
         final SnapshotList.Snapshot newest = snapshots.newest();
         final List<Path> damaged = new ArrayList<>();
         try (CatalogFile catalog = new CatalogFile(archiveDir)) {
-            // The least end of the log protects its stop position better than the catalog's checksum can.
+            // The log's known minimum end is a stronger check of its stop position than the catalog's checksum.
             final long guardedId = leastLogEnd == UNKNOWN ? UNKNOWN : snapshots.logRecordingId();
             if (!catalog.isIntact(idsWithFiles, neededIds, recording -> recording.recordingId() == guardedId)) {
                 return damagedCatalog(archiveDir);
@@ -121,7 +125,7 @@ public final class ArchiveCheck {
         return Optional.of(file);
     }
 
-    /** Checks a recording that must be whole from a position on, and must not end before another. */
+    /** Checks a recording that must be intact from {@code position} on and must reach {@code leastEnd}. */
     private Optional<Path> needed(final RecordingExtent recording, final long position, final long leastEnd)
             throws IOException {
         if (recording.startPosition() > position) {
@@ -143,7 +147,7 @@ public final class ArchiveCheck {
         } else if (end != stop) {
             return Optional.of(damaged(recording, end));
         } else if (leastEnd != UNKNOWN) {
-            // An interrupted truncation or a failed write leaves frames that would count again after the next crash.
+            // An interrupted truncation or a failed write leaves frames that would look valid after the next crash.
             final Path file = recording.file(archiveDir, end);
             if (Files.exists(file)) {
                 TornWrite.cut(file, (int) (end - recording.segmentBase(end)), recording.segmentLength());
@@ -161,8 +165,8 @@ public final class ArchiveCheck {
     }
 
     /**
-     * Behind the newest snapshot a power cut may have left any part of the journal, even if it was stopped in good
-     * order. It ends before the first bad frame there, and the log gives the rest again.
+     * Truncates the journal at the first bad frame after the newest snapshot. A power cut may have lost any part of
+     * that range, even if the recording was stopped cleanly. Replaying the log regenerates the rest.
      *
      * @param flushed the snapshot's position in the journal.
      */
@@ -191,13 +195,13 @@ public final class ArchiveCheck {
     }
 
     /**
-     * Ends an unfinished snapshot, or a journal that does not reach the newest one, before its first bad frame, whether
-     * that is torn or damaged. Another member gives the rest of the journal.
+     * Stops an unfinished snapshot, or a journal that does not reach the newest one, before its first bad frame,
+     * whether that is torn or damaged. The rest of the journal is then copied from another member.
      */
     private void replaceable(final RecordingExtent recording) throws IOException {
         final long lastBase = lastSegmentBase(recording);
         long end = Math.max(recording.startPosition(), lastBase);
-        // The archive enters a recording before it creates the first file.
+        // The archive adds a recording to the catalog before it creates the first segment file.
         if (lastBase >= 0) {
             end = frames.wholeUpTo(recording, end, Long.MAX_VALUE);
             if (!isEnd(recording, end, lastBase)) {
@@ -213,7 +217,7 @@ public final class ArchiveCheck {
         return file;
     }
 
-    /** Whether no whole frame ever followed. */
+    /** Returns whether the position is the true end of the recording, erasing any torn write that follows it. */
     private boolean isEnd(final RecordingExtent recording, final long position, final long lastBase)
             throws IOException {
         final long base = recording.segmentBase(position);

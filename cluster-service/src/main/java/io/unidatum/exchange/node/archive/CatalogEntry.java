@@ -34,7 +34,7 @@ final class CatalogEntry {
         header = new RecordingDescriptorHeaderDecoder().wrap(catalog, offset, HEADER, VERSION);
     }
 
-    /** Whether an entry can be read here. The other methods require it. */
+    /** Whether the bytes at this offset form a valid entry. This is a precondition of the other methods. */
     boolean isWellFormed() {
         return offset + HEADER <= catalog.capacity()
                 && header.length() > RecordingDescriptorDecoder.BLOCK_LENGTH
@@ -70,8 +70,8 @@ final class CatalogEntry {
     }
 
     /**
-     * Whether the entry is one bit away from what its checksum covers. A mismatch alone proves nothing: the archive
-     * updates the checksum after the fields, so a crash can leave it stale, and older builds did not update it.
+     * Whether a single flipped bit explains a checksum mismatch. A mismatch alone proves nothing: the archive updates
+     * the checksum after the fields, so a crash can leave it stale, and older builds did not update it.
      *
      * @param mayBeTruncated whether the archive may have been changing the stop position alone.
      */

@@ -14,7 +14,7 @@ import org.agrona.IoUtil;
 import org.agrona.SemanticVersion;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The archive's list of its recordings, opened while the archive does not run. Not thread safe. */
+/** The archive's catalog of recordings, opened while the archive is not running. Not thread safe. */
 final class CatalogFile implements AutoCloseable {
     static final String NAME = "archive.catalog";
 
@@ -72,25 +72,25 @@ final class CatalogFile implements AutoCloseable {
                         .noneMatch(entry -> entry.hasFlippedBit(archiveDir, mayBeTruncated.test(entry.extent())));
     }
 
-    /** A power cut may keep part of a new entry, or lose the header that counts it. The archive would not start. */
+    /** Repairs a partly written entry or a stale header after a power cut. Either would prevent the archive's start. */
     void repairLastWrite() {
         if (header.nextRecordingId() != lastId + 1) {
             new CatalogHeaderEncoder().wrap(buffer, 0).nextRecordingId(lastId + 1);
         }
         for (int index = end; index < buffer.capacity(); index++) {
-            // The file is sparse, and the disk may be full.
+            // Write only where necessary: the file is sparse, and the disk may be full.
             if (buffer.getByte(index) != 0) {
                 buffer.putByte(index, (byte) 0);
             }
         }
     }
 
-    /** As they were when the file was opened. */
+    /** Returns the recordings as they were when the file was opened. */
     Set<RecordingExtent> recordings() {
         return entries.keySet();
     }
 
-    /** Enters where a recording ends that was not stopped in good order. */
+    /** Sets the stop position of a recording that was not stopped cleanly. */
     void stop(final RecordingExtent recording, final long position) {
         entries.get(recording).stop(position);
     }

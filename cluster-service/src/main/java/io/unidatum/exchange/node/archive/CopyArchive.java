@@ -13,14 +13,17 @@ import org.agrona.CloseHelper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** An archive with its media driver, for those who copy a cluster without being a member: nobody else can reach it. */
+/**
+ * A private archive and media driver, used by backups and standbys to copy a cluster's data without being members. It
+ * accepts no remote control requests.
+ */
 public final class CopyArchive implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(CopyArchive.class);
 
     private final MediaDriver driver;
     private final Archive archive;
 
-    /** Starts both. */
+    /** Starts the media driver and the archive. */
     public CopyArchive(
             final String aeronDirectoryName,
             final Path archiveDir,
@@ -60,12 +63,12 @@ public final class CopyArchive implements AutoCloseable {
         }
     }
 
-    /** A client that copies into it; close it. */
+    /** Connects a client that copies recordings into this archive. The caller must close it. */
     public RecordingCopy client(final BooleanSupplier isCancelled) {
         return new RecordingCopy(driver.aeronDirectoryName(), isCancelled);
     }
 
-    /** Whether the archive has ended by itself, as it does after a long pause. */
+    /** Whether the archive has terminated on its own, as it does after a long process pause. */
     public boolean hasEnded() {
         return archive.context().aeron().isClosed();
     }

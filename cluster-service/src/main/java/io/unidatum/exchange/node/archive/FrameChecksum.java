@@ -11,7 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class FrameChecksum implements Checksum {
     private final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
 
-    /** Constructs a checksum; public because the archive's tool makes one by its class name. */
+    /** Public because Aeron's archive tool instantiates the checksum by class name. */
     public FrameChecksum() {}
 
     @Override

@@ -78,7 +78,7 @@ public final class PositionFile {
         return position <= executed();
     }
 
-    /** The position that an undamaged log reaches at least. */
+    /** The minimum end position of an undamaged log. */
     public long leastLogEnd() {
         return Math.max(executed(), get(REPORTED_OFFSET));
     }
@@ -108,7 +108,7 @@ public final class PositionFile {
         flush();
     }
 
-    /** Called by the consensus module before it tells a leader where its log ends. */
+    /** Called by the consensus module before it reports its append position to a leader. */
     public void onReported(final long position) {
         final long previous = get(REPORTED_OFFSET);
         if (position != previous) {
@@ -135,7 +135,7 @@ public final class PositionFile {
         onReported(Math.min(position, get(REPORTED_OFFSET)));
     }
 
-    /** Blocks until the disk has the positions. */
+    /** Blocks until the positions are on disk. */
     public void flush() {
         mapped.force();
     }

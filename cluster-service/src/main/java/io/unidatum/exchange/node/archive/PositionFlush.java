@@ -4,7 +4,7 @@ import org.agrona.concurrent.Agent;
 
 /** Flushes the {@link PositionFile} when it has changed. Runs on its own thread, so that no command waits for it. */
 public final class PositionFlush implements Agent {
-    /** The pause between two flushes, and so the age of the positions after a power cut. */
+    /** The interval between flushes, which determines how stale the positions can be after a power cut. */
     public static final long INTERVAL_MS = 250;
 
     private final PositionFile positions;

@@ -40,14 +40,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * All that the network can have of a node's archive: it takes the requests of readers, replicating members and backups,
- * and hands on those that list and replay. What would record, stop or erase anything ends here.
+ * Gives remote clients read-only access to a node's archive. It forwards list and replay requests from journal readers,
+ * replicating members and backups, and drops requests that would start, stop or delete a recording.
  *
- * <p>The archive itself cannot tell who asks: it goes by a session's number, which stands in the request and is easily
- * guessed, and so would take a stranger for the node. So it listens to this process alone. For the same reason nobody
- * out there may close a session; one whose client is gone ends with its stream.
+ * <p>The archive cannot enforce this itself. It identifies a client by the session id in the request, which is easy to
+ * guess, so a remote client could impersonate the node. The archive therefore listens only within this process. For the
+ * same reason, requests to close a session are dropped; a session ends when its request stream closes.
  *
- * <p>Confined to the thread that steps it.
+ * <p>Confined to the thread that runs the agent.
  */
 public final class ReadOnlyArchiveProxy implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(ReadOnlyArchiveProxy.class);
@@ -85,7 +85,7 @@ public final class ReadOnlyArchiveProxy implements Agent {
     /**
      * Opens the proxy.
      *
-     * @param aeron client of the node's media driver, stepped and closed here.
+     * @param aeron a client of the node's media driver. The proxy invokes its conductor and closes it.
      */
     public ReadOnlyArchiveProxy(final Aeron aeron, final String channel) {
         this.aeron = aeron;
@@ -93,9 +93,9 @@ public final class ReadOnlyArchiveProxy implements Agent {
     }
 
     /**
-     * Opens the proxy on a thread of its own, which looks out now and then.
+     * Runs the proxy on a dedicated polling thread.
      *
-     * @return closes it.
+     * @return a handle that stops the proxy.
      */
     public static AutoCloseable launch(
             final String aeronDirectoryName, final String channel, final ErrorHandler errorHandler) {
@@ -155,7 +155,7 @@ public final class ReadOnlyArchiveProxy implements Agent {
             image.reject("the archive has " + MAX_VISITORS + " clients");
             return;
         }
-        // A publication for each, because the archive ends a session with the stream that it began by.
+        // Each client gets its own publication, because the archive closes a session when its stream closes.
         visitors.add(new Visitor(
                 image, aeron.addExclusivePublication(TO_ARCHIVE, AeronArchive.Configuration.localControlStreamId())));
     }
@@ -175,7 +175,7 @@ public final class ReadOnlyArchiveProxy implements Agent {
         }
     }
 
-    /** Whether what is answered or replayed goes to the network, and not into this node's own streams. */
+    /** Whether the response or replay channel is UDP, which keeps the data out of this node's IPC streams. */
     private boolean goesOutAgain(final DirectBuffer buffer, final int offset) {
         return switch (header.templateId()) {
             case ConnectRequestDecoder.TEMPLATE_ID ->
@@ -200,7 +200,7 @@ public final class ReadOnlyArchiveProxy implements Agent {
         };
     }
 
-    /** One client's stream of requests, and its way to the archive. */
+    /** A remote client's request stream and the publication that forwards it to the archive. */
     private final class Visitor implements ControlledFragmentHandler {
         private final ControlledFragmentAssembler assembler = new ControlledFragmentAssembler(this);
         private final Image image;

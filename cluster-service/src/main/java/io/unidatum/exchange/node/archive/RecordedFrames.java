@@ -16,18 +16,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the files of a recording and finds the first frame that is not whole. The archive's checksum covers a frame's
- * content only, so the header is compared with what its place demands, and with the copy that our patch keeps in its
- * reserved value. Not thread safe.
+ * Scans a recording's files for the first frame that is not intact. The archive's checksum covers only the payload, so
+ * the header is checked against the values expected at its position, and against the copy that our Aeron patch stores
+ * in the reserved value. Not thread safe.
  */
 public final class RecordedFrames {
-    /** The longest frame: what a datagram holds. */
+    /** The maximum frame length, limited by the size of a datagram. */
     static final int MAX_FRAME = 64 * 1024;
 
     private static final Logger LOGGER = LoggerFactory.getLogger(RecordedFrames.class);
     private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
     private static final int READ_LENGTH = 4 * MAX_FRAME;
-    /** A message is split only where it exceeds the MTU, and no network here has a smaller one. */
+    /** Messages are fragmented only above the MTU, and no supported network has an MTU below this length. */
     private static final int MIN_FRAGMENT = 1024;
 
     private final Path archiveDir;
@@ -44,11 +44,11 @@ public final class RecordedFrames {
     }
 
     /**
-     * Checks frames.
+     * Verifies the frames in a range of positions.
      *
-     * @param from the recording's start, or that of a term: no message reaches over either.
-     * @param to the end of a frame, or anywhere behind the last one.
-     * @return where the first frame begins that is missing, unreadable or not whole; {@code to} if there is none.
+     * @param from the start of the recording or of a term; no message spans either.
+     * @param to the end of a frame, or any position after the last frame.
+     * @return the position of the first missing, unreadable or corrupt frame; {@code to} if there is none.
      * @throws UncheckedIOException if a file cannot be opened.
      */
     public long wholeUpTo(final RecordingExtent recording, final long from, final long to) {
@@ -66,14 +66,14 @@ public final class RecordedFrames {
             } catch (final NoSuchFileException ex) {
                 break;
             } catch (final IOException ex) {
-                // Lacking rights or file handles say nothing about the file.
+                // Missing permissions or a lack of file descriptors do not mean that the file is damaged.
                 throw new UncheckedIOException(ex);
             }
         }
         return position;
     }
 
-    /** Whether the frame at which the last check ended has a header that is blank or right. A header cannot tear. */
+    /** Whether the frame at which the last check stopped has a blank or valid header. A header cannot be torn. */
     boolean isHeaderPlausible() {
         return isHeaderPlausible;
     }
@@ -90,7 +90,7 @@ public final class RecordedFrames {
         }
     }
 
-    /** Goes over the frames that were read, up to one that is bad or was read in part. */
+    /** Verifies the buffered frames, stopping at the first that is corrupt or only partly read. */
     private void check(final RecordingExtent recording, final long to) {
         int offset = 0;
         while (position < to && offset + HEADER <= bytes.position()) {
@@ -104,7 +104,7 @@ public final class RecordedFrames {
             if (isPadding && mayBeData(offset, length)) {
                 return;
             }
-            // Of padding, nothing but the header is written.
+            // Only the header of a padding frame is written.
             if (!isPadding) {
                 if (!hasItsChecksum(offset, length)) {
                     isHeaderPlausible = true;
@@ -139,7 +139,10 @@ public final class RecordedFrames {
         return copy == 0 || copy == ~header.getLong(0);
     }
 
-    /** One bit turns data into padding, which a replay would skip. A frame that was read in part is read again. */
+    /**
+     * Detects a data frame that a flipped bit has turned into padding, which a replay would skip. Also true for a
+     * partly read frame, so that it is read again.
+     */
     private boolean mayBeData(final int offset, final int length) {
         return length <= MAX_FRAME
                 && (offset > 0 && offset + length > bytes.position() || hasItsChecksum(offset, length));
@@ -149,7 +152,7 @@ public final class RecordedFrames {
         return (header.flags() & flag) != 0;
     }
 
-    /** The archive keeps it in place of the session id. */
+    /** The archive stores the checksum in the header's session id field. */
     private boolean hasItsChecksum(final int offset, final int length) {
         return offset + length <= bytes.position()
                 && header.sessionId() == checksum.compute(buffer.addressOffset(), offset + HEADER, length - HEADER);

@@ -17,11 +17,11 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * Copies recordings from another archive into the local one, one at a time, by the archives' own replication: what is
- * read is checked against the checksum of each frame there. Blocks; confined to one thread.
+ * Copies recordings from a remote archive into the local one, one at a time, using archive replication. The source
+ * verifies each frame's checksum as it reads. Methods block; confined to one thread.
  */
 public final class RecordingCopy implements AutoCloseable {
-    /** No recording yet: the copy begins a new one. */
+    /** The destination id that makes a copy create a new recording. */
     public static final long NEW = Aeron.NULL_VALUE;
 
     private static final int RESPONSE_STREAM_ID = JournalLayout.STREAM_ID + 5;
@@ -64,11 +64,7 @@ public final class RecordingCopy implements AutoCloseable {
         return archive;
     }
 
-    /**
-     * Connects to another member's archive.
-     *
-     * @return a client; close it.
-     */
+    /** Connects to another member's archive. The caller must close the returned client. */
     public AeronArchive connect(final String control, final String localHost) {
         return AeronArchive.connect(new AeronArchive.Context()
                 .aeron(aeron)
@@ -89,11 +85,11 @@ public final class RecordingCopy implements AutoCloseable {
     }
 
     /**
-     * Copies a recording, or what follows of one that was copied in part.
+     * Copies a recording up to a position, or extends a partial copy.
      *
-     * @param destinationId here, or {@link #NEW}.
-     * @throws IllegalStateException if it cannot be copied that far.
-     * @throws CancellationException if it was cancelled.
+     * @param destinationId the id of the local recording, or {@link #NEW}.
+     * @throws IllegalStateException if the copy does not reach the stop position.
+     * @throws CancellationException if the copy is cancelled.
      */
     public long copy(final String control, final long recordingId, final long destinationId, final long stopPosition) {
         if (destinationId != NEW && archive.getStopPosition(destinationId) >= stopPosition) {
@@ -109,12 +105,12 @@ public final class RecordingCopy implements AutoCloseable {
         return copyId;
     }
 
-    /** Begins to copy what follows of a recording, for as long as it grows; see {@link #stop}. */
+    /** Starts extending a local copy continuously as the source recording grows; see {@link #stop}. */
     public void follow(final String control, final long recordingId, final long destinationId) {
         begin(control, recordingId, destinationId, AeronArchive.NULL_POSITION);
     }
 
-    /** Whether what was begun still goes on. */
+    /** Whether the replication is still running. */
     public boolean isFollowing() {
         while (!isEnded && archive.pollForRecordingSignals() > 0) {
             checkNotCancelled();
@@ -122,7 +118,7 @@ public final class RecordingCopy implements AutoCloseable {
         return !isEnded;
     }
 
-    /** Ends the copy into a recording here, if one goes on, and returns the position at which the recording ends. */
+    /** Stops any replication into a local recording and returns the recording's stop position. */
     public long stop(final long recordingId) {
         if (replicationId != Aeron.NULL_VALUE) {
             archive.tryStopReplication(replicationId);
@@ -132,14 +128,14 @@ public final class RecordingCopy implements AutoCloseable {
         return awaitStopped(recordingId);
     }
 
-    /** Deletes all that the local archive has. */
+    /** Deletes every recording in the local archive. */
     public void discardAll() {
         for (final RecordingExtent recording : list(archive)) {
             discard(recording.recordingId());
         }
     }
 
-    /** Deletes a recording, also one that a copy is just leaving. */
+    /** Deletes a recording, after stopping any replication into it. */
     public void discard(final long recordingId) {
         stop(recordingId);
         archive.purgeRecording(recordingId);
@@ -201,7 +197,7 @@ public final class RecordingCopy implements AutoCloseable {
         }
     }
 
-    /** How far the copy that goes on has been written; 0 if none does yet. */
+    /** Returns the position that the running copy has written, or 0 if none is running. */
     public long recordedPosition() {
         final CountersReader counters = aeron.countersReader();
         final int counterId = copyId == NEW

@@ -6,12 +6,12 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 
 /**
- * What an archive says of a recording. Immutable.
+ * The catalog description of a recording. Immutable.
  *
- * @param startPosition of the first byte that there is.
- * @param stopPosition behind the last; NULL_POSITION while it is being recorded.
- * @param termLength of the stream, bytes.
- * @param segmentLength of the recording's files, bytes.
+ * @param startPosition the position of the first available byte.
+ * @param stopPosition the position after the last byte; NULL_POSITION while the recording is active.
+ * @param termLength the stream's term length in bytes.
+ * @param segmentLength the length of a segment file in bytes.
  */
 public record RecordingExtent(
         long recordingId,

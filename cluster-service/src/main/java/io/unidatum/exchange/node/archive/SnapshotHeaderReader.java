@@ -23,7 +23,7 @@ import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Reads from a recorded snapshot at which point of the journal it was taken. */
+/** Reads the journal position at which a recorded snapshot was taken. */
 public final class SnapshotHeaderReader {
     private static final String CHANNEL = "aeron:ipc?alias=snapshot-header|term-length=64k";
     private static final int STREAM_ID = JournalLayout.STREAM_ID + 4;
@@ -32,7 +32,7 @@ public final class SnapshotHeaderReader {
     private static final long NONE = -1;
     private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
 
-    /** Nothing but the cluster's sessions comes before the header, some hundred bytes each. */
+    /** Only the cluster's sessions precede the header, at a few hundred bytes each. */
     private static final int MOST_BEFORE_HEADER = 4 * 1024 * 1024;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -44,21 +44,21 @@ public final class SnapshotHeaderReader {
     private SnapshotHeaderReader() {}
 
     /**
-     * A point of the journal.
+     * A point in the journal.
      *
-     * @param sequence of the last event up to it; 0 if there is none.
-     * @param position just behind it, bytes.
+     * @param sequence the sequence of the last event before the point; 0 if there is none.
+     * @param position the byte position just after that event.
      */
     public record Point(long sequence, long position, long chainHash) {
-        /** Where the journal begins. */
+        /** The start of the journal. */
         public static final Point START = new Point(0, 0, ChainHash.INITIAL);
     }
 
     /**
-     * Reads the position.
+     * Reads a snapshot's journal position.
      *
-     * @param recording of the service's snapshot, or null.
-     * @return position in bytes; 0 if it cannot be read: then nothing must be cut off.
+     * @param recording the service's snapshot, or null.
+     * @return the position in bytes, or 0 if it cannot be read, so that nothing is trimmed.
      */
     public static long journalPosition(final AeronArchive archive, final RecordingExtent recording) {
         final Point point = point(archive, recording);
@@ -66,9 +66,9 @@ public final class SnapshotHeaderReader {
     }
 
     /**
-     * Reads the position from the files of an archive that does not run.
+     * Reads a snapshot's journal position from the files of an archive that is not running.
      *
-     * @return position in bytes; {@link Long#MAX_VALUE} if it cannot be read: then no journal reaches it.
+     * @return the position in bytes, or {@link Long#MAX_VALUE}, which no journal reaches, if it cannot be read.
      */
     static long journalPosition(final Path archiveDir, final RecordingExtent recording) {
         final Path file = recording.file(archiveDir, recording.startPosition());
@@ -92,10 +92,10 @@ public final class SnapshotHeaderReader {
     }
 
     /**
-     * Reads the point.
+     * Reads a snapshot's point in the journal.
      *
-     * @param recording of the service's snapshot, or null.
-     * @return the point; null if it cannot be read.
+     * @param recording the service's snapshot, or null.
+     * @return the point, or null if it cannot be read.
      */
     public static Point point(final AeronArchive archive, final RecordingExtent recording) {
         if (recording == null || recording.isActive() || recording.stopPosition() <= recording.startPosition()) {

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The snapshots that this node could start from, newest first, and the recording of its log, as Aeron's recording log
- * has them. Immutable.
+ * The snapshots that this node can start from and the recording of its Raft log, as listed in Aeron's recording log.
+ * Immutable.
  *
- * @param snapshots complete and valid, newest first.
- * @param logRecordingId recording of the cluster's log; -1 if there is none yet.
- * @param firstTermTime when the first leadership term began that is on record, cluster time, ns; 0 if there is none.
+ * @param snapshots the complete and valid snapshots, newest first.
+ * @param logRecordingId the recording of the Raft log; -1 if there is none yet.
+ * @param firstTermTime the start of the first recorded leadership term, in cluster time (ns); 0 if there is none.
  */
 public record SnapshotList(List<Snapshot> snapshots, long logRecordingId, long firstTermTime) {
     private static final int CONSENSUS_MODULE = ConsensusModule.Configuration.SERVICE_ID;
@@ -24,13 +24,13 @@ public record SnapshotList(List<Snapshot> snapshots, long logRecordingId, long f
     /**
      * A snapshot: a recording of the consensus module's state and one of the service's at the same position of the log.
      *
-     * @param logPosition at which it was taken, bytes.
-     * @param time of it, cluster time, ns.
+     * @param logPosition the byte position at which it was taken.
+     * @param time the cluster time at which it was taken, in ns.
      */
     public record Snapshot(long logPosition, long time, long moduleRecordingId, long serviceRecordingId) {}
 
     /**
-     * Reads what a node has, also while its consensus module is writing.
+     * Reads a node's recording log. Safe while the consensus module is writing to it.
      *
      * @return the list; empty if the node has never run.
      */
@@ -45,7 +45,7 @@ public record SnapshotList(List<Snapshot> snapshots, long logRecordingId, long f
 
     /** Pairs the consensus module's and the service's entries of a recording log. */
     public static SnapshotList of(final List<RecordingLog.Entry> entries, final long logRecordingId) {
-        // Aeron's list only grows: an exchange of some years has tens of thousands of entries.
+        // Use a map: the recording log only grows, and has tens of thousands of entries after a few years.
         final Map<Point, Long> services = new HashMap<>();
         for (final RecordingLog.Entry entry : entries) {
             if (isSnapshot(entry, SERVICE)) {
@@ -80,7 +80,7 @@ public record SnapshotList(List<Snapshot> snapshots, long logRecordingId, long f
         return snapshots.size() < 2 ? null : snapshots.get(1);
     }
 
-    /** Where in the log a snapshot was taken. */
+    /** The term and log position of a snapshot. */
     private record Point(long term, long logPosition) {
         static Point of(final RecordingLog.Entry entry) {
             return new Point(entry.leadershipTermId, entry.logPosition);

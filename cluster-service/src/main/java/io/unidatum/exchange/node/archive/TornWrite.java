@@ -13,10 +13,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a kill, a full disk or a power cut leaves of the archive's last write: any of its sectors may still hold the
- * zeros of a new file. Nobody was told that it is recorded, so it can go. A bad frame without such a sector, or one
- * that more follows than a write holds, was whole once: it is damaged, and may have been acknowledged. So is any
- * bad frame before the positions in the {@link PositionFile}, which the caller checks first.
+ * Distinguishes a torn write from corruption, and erases the former.
+ *
+ * <p>If a kill, a full disk or a power cut interrupts the archive's last write, any of its sectors may still hold the
+ * zeros of a new file. That write was never reported as recorded, so it is safe to erase. A bad frame that has no blank
+ * sector, or is followed by more data than one write can hold, was once intact: it is corrupt and may have been
+ * acknowledged. The same applies to any bad frame before the positions in the {@link PositionFile}, which the caller
+ * checks first.
  */
 final class TornWrite {
     private static final Logger LOGGER = LoggerFactory.getLogger(TornWrite.class);
@@ -27,10 +30,10 @@ final class TornWrite {
     private TornWrite() {}
 
     /**
-     * Erases what is left of a torn write, and flushes the file: after a kill, the disk may not have all of it yet.
+     * Erases the remains of a torn write and flushes the file, which may not be fully on disk after a kill.
      *
-     * @param offset in the file, behind its last whole frame.
-     * @return false if what follows is damage; it stays then.
+     * @param offset the file offset after the last intact frame.
+     * @return false if the data after the offset is corrupt, in which case it is left unchanged.
      */
     static boolean erase(final Path file, final int offset) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
@@ -56,11 +59,11 @@ final class TornWrite {
     }
 
     /**
-     * Erases the rest of a file that was written without flushes, whatever it holds. The file may have lost its length.
+     * Unconditionally erases the rest of a file that was written without flushes, and restores the file's length.
      *
-     * @param offset in the file, behind its last whole frame.
-     * @param isHeaderPlausible as {@link RecordedFrames} found it there.
-     * @return false if what followed was damage.
+     * @param offset the file offset after the last intact frame.
+     * @param isHeaderPlausible the result of {@link RecordedFrames} for the header at that offset.
+     * @return false if the erased data was corrupt rather than torn.
      */
     static boolean eraseRest(final Path file, final int offset, final int fileLength, final boolean isHeaderPlausible)
             throws IOException {
@@ -99,7 +102,7 @@ final class TornWrite {
         return false;
     }
 
-    /** A length that has grown reaches over the next frames, and may end in the zeros behind the last. */
+    /** Detects a corrupt frame length that spans later frames and may reach into the zeros after the last one. */
     private static boolean hidesAnotherFrame(final ByteBuffer rest) {
         final int place = DataHeaderFlyweight.TERM_OFFSET_FIELD_OFFSET;
         final int term = DataHeaderFlyweight.TERM_ID_FIELD_OFFSET;

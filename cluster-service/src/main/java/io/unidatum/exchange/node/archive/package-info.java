@@ -1,6 +1,6 @@
 /**
- * A node's archive: how it starts after a crash, who is let in, and how recordings are found, measured and copied.
+ * Crash recovery and access control for a node's archive, and utilities to list, verify and copy recordings.
  *
- * <p>Knows nothing else of the node. Start with {@link io.unidatum.exchange.node.archive.SnapshotList}.
+ * <p>Depends on no other node package. Start with {@link io.unidatum.exchange.node.archive.SnapshotList}.
  */
 package io.unidatum.exchange.node.archive;

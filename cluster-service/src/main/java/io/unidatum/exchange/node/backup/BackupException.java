@@ -1,6 +1,6 @@
 package io.unidatum.exchange.node.backup;
 
-/** A backup could not be made, read or restored; the message is one line for people and says what to do. */
+/** Thrown when a backup cannot be made, read or restored. The one-line message is meant for the operator. */
 public final class BackupException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -9,19 +9,19 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a backup holds, as its file {@code manifest.json} says. Immutable.
+ * The contents of a backup's {@code manifest.json}. Positions are in bytes. Immutable.
  *
- * @param format of the backup's folder, 1.
- * @param createdAt UTC, ISO 8601.
- * @param member that was copied.
- * @param logPosition up to which the log is there, bytes.
- * @param snapshotLogPosition of its snapshot, bytes; 0 if it has none.
- * @param journalStart position at which its journal begins, bytes.
- * @param journalPosition at which its journal ends, bytes.
- * @param sequence of the journal's last event. What the log has behind it, an exchange restored from it has as well.
- * @param chainHash over all journal frames up to it, 16 hex digits.
- * @param time of the last event, cluster time, ns.
- * @param files their SHA-256 in hex, by path below the backup's folder.
+ * @param format the version of the folder layout, currently 1.
+ * @param createdAt the creation time in UTC, as ISO 8601.
+ * @param member the id of the member that was copied.
+ * @param logPosition the end of the copied log.
+ * @param snapshotLogPosition the log position of the snapshot; 0 if there is none.
+ * @param journalStart the start of the copied journal.
+ * @param journalPosition the end of the copied journal.
+ * @param sequence the sequence of the journal's last event. A restore also replays any later commands in the log.
+ * @param chainHash the hash of all journal frames up to that event, as 16 hex digits.
+ * @param time the cluster time of that event, in ns.
+ * @param files the SHA-256 of each file in hex, by path relative to the backup folder.
  */
 public record BackupManifest(
         int format,
@@ -36,7 +36,7 @@ public record BackupManifest(
         String chainHash,
         long time,
         Map<String, String> files) {
-    /** Name of the file that holds it. */
+    /** The name of the manifest file. */
     public static final String FILE = "manifest.json";
 
     static final int FORMAT = 1;

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes nodes' folders of a backup. All nodes of the cluster get the same one: started together they elect a leader and
- * go on from the log's end. Blocks; not thread safe.
+ * Restores node data folders from a backup. All nodes must be restored from the same backup; they then elect a leader
+ * and continue from the end of its log. Methods block; not thread safe.
  */
 public final class BackupRestore {
     private static final Logger LOGGER = LoggerFactory.getLogger(BackupRestore.class);
@@ -23,7 +23,7 @@ public final class BackupRestore {
     /**
      * Opens a backup.
      *
-     * @throws BackupException if it is none.
+     * @throws BackupException if the folder has no readable manifest.
      */
     public BackupRestore(final Path backup) {
         this.backup = backup;
@@ -35,9 +35,9 @@ public final class BackupRestore {
     }
 
     /**
-     * Reads all its files and compares them with the manifest.
+     * Reads all files of the backup and compares them with the manifest.
      *
-     * @throws BackupException if a file is missing, changed, or too many.
+     * @throws BackupException if a file is missing, modified or unexpected.
      */
     public void verify() {
         try {
@@ -57,10 +57,10 @@ public final class BackupRestore {
     }
 
     /**
-     * Makes a node's folder. Each file is checked as it is copied.
+     * Restores one node's data folder, verifying each file as it is copied.
      *
-     * @param nodeDir folder of a node that does not run: not there, or empty.
-     * @throws BackupException if it is not empty, or a file is damaged, or cannot be written.
+     * @param nodeDir the folder of a stopped node; it must be absent or empty.
+     * @throws BackupException if the folder is not empty, or a file is damaged or cannot be written.
      */
     public void restore(final Path nodeDir) {
         try {

@@ -12,7 +12,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Copies and hashes files of recordings, which are mostly holes: what is all zeros is not written. */
+/** Copies and hashes recording files. Chunks of zeros are not written, so sparse files stay sparse. */
 final class HashedFiles {
     private static final int CHUNK = 64 * 1024;
 

@@ -35,9 +35,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Backs a running cluster up into a folder: the newest snapshot, the journal, and the log up to what was committed when
- * the journal had been copied, from a follower if there is one. The copy is a node's folder, checked from its first
- * journal frame to its last, with a manifest; see {@link BackupRestore}.
+ * Backs up a running cluster, from a follower if there is one. The backup holds the newest snapshot, the journal, and
+ * the log up to the commit position observed after the journal was copied. It has the layout of a node's data folder
+ * plus a manifest, and every journal frame is verified. See {@link BackupRestore}.
  *
  * <p>Uses a media driver and an archive of its own while it runs. Blocks; not thread safe.
  */
@@ -59,9 +59,9 @@ public final class NodeBackup {
     private final BooleanSupplier isCancelled;
 
     /**
-     * Constructs it.
+     * Creates a backup task.
      *
-     * @param directory that takes the backups, one folder each.
+     * @param directory the parent directory, which gets one folder per backup.
      */
     public NodeBackup(
             final List<MemberEndpoints> members,
@@ -77,10 +77,10 @@ public final class NodeBackup {
     }
 
     /**
-     * Makes a backup.
+     * Takes a backup.
      *
-     * @return its folder, which is complete.
-     * @throws BackupException if it cannot be made; what was begun is deleted.
+     * @return the folder of the completed backup.
+     * @throws BackupException if the backup fails; the partial copy is deleted.
      */
     public Path take() {
         final FileChannel lock = lock();
@@ -120,7 +120,7 @@ public final class NodeBackup {
     }
 
     /**
-     * Complete backups of a folder.
+     * Lists the complete backups in a directory.
      *
      * @return their folders, oldest first.
      * @throws IOException if the folder cannot be read.
@@ -141,7 +141,7 @@ public final class NodeBackup {
     /**
      * Deletes all but the newest backups.
      *
-     * @param kept how many stay, at least 1.
+     * @param kept the number of backups to keep, at least 1.
      * @throws IOException if the folder cannot be read.
      */
     public static void prune(final Path directory, final int kept) throws IOException {
@@ -152,7 +152,7 @@ public final class NodeBackup {
         }
     }
 
-    /** What is unfinished is deleted by the next backup, unless it is still being made. */
+    /** Locks the directory, so that one backup cannot delete the partial folder of another that is still running. */
     private FileChannel lock() {
         FileChannel channel = null;
         try {
@@ -207,7 +207,7 @@ public final class NodeBackup {
         }
     }
 
-    /** Waits for an election to end, if that is what keeps the members from following a leader. */
+    /** Chooses the member to copy from, waiting for any election in progress to finish. */
     private JoinDecision decide(final PeerStates peers) {
         final long deadlineNs = System.nanoTime() + ELECTION_NS;
         while (true) {

@@ -1,7 +1,7 @@
 /**
- * Backups of a running cluster: how one is made, checked, and turned into nodes' folders again.
+ * Takes, verifies and restores backups of a running cluster.
  *
- * <p>May use {@code node}, {@code node.archive} and {@code node.membership}; the node itself does not know it. Start
- * with {@link io.unidatum.exchange.node.backup.NodeBackup}.
+ * <p>May use {@code node}, {@code node.archive} and {@code node.membership}; the node does not depend on this package.
+ * Start with {@link io.unidatum.exchange.node.backup.NodeBackup}.
  */
 package io.unidatum.exchange.node.backup;

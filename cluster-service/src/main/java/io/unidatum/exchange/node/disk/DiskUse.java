@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.stream.Stream;
 
 /**
- * What a node's files take of its disk. Segment files are made sparse and at full length, so of a recording's last one
- * only what has been written counts.
+ * Measures the disk usage of a node's files. Segment files are created sparse at full length, so only the written part
+ * of a recording's last segment is counted.
  */
 final class DiskUse {
     private final List<Path> folders;
@@ -23,10 +23,9 @@ final class DiskUse {
     }
 
     /**
-     * Measures.
+     * Returns the disk usage in bytes.
      *
-     * @param ends position behind the last byte of each recording, by recording id; others count at full length.
-     * @return bytes.
+     * @param ends the end position of each recording, by recording id. Other files count at their full length.
      */
     long bytes(final Map<Long, Long> ends) {
         long sum = 0;

@@ -1,8 +1,9 @@
 package io.unidatum.exchange.node.disk;
 
 /**
- * Says when a node's disk is scarce: past the high-water mark of what the node may take, or of what the file store
- * still has for it. It is ample again only below a lower mark, so that it does not change to and fro. Single-threaded.
+ * Detects when a node is low on disk space. Space becomes scarce when usage passes a high-water mark of the configured
+ * limit or of the available space. It becomes ample again only below a low-water mark, which prevents flapping. Not
+ * thread safe.
  */
 final class DiskWatch {
     private static final int HIGH_WATER_PERCENT = 90;
@@ -17,10 +18,10 @@ final class DiskWatch {
     private long usableBytes;
 
     /**
-     * Constructs the watch.
+     * Creates the monitor.
      *
-     * @param limitBytes that the node's files may take; 0: whatever the file store has.
-     * @param reserveBytes that must be free on the file store whatever the limit: with less the disk is scarce.
+     * @param limitBytes the maximum size of the node's files; 0 means all available space.
+     * @param reserveBytes the free space below which space is scarce regardless of the limit.
      */
     DiskWatch(final long limitBytes, final long reserveBytes) {
         this.limitBytes = limitBytes;
@@ -28,11 +29,11 @@ final class DiskWatch {
     }
 
     /**
-     * Takes a measurement.
+     * Records a measurement.
      *
-     * @param used by the node's files, bytes.
-     * @param usable on their file store, bytes.
-     * @return whether the disk has become scarce, or ample again, with it.
+     * @param used the bytes used by the node's files.
+     * @param usable the bytes available on their file store.
+     * @return whether the state changed between scarce and ample.
      */
     boolean update(final long used, final long usable) {
         final boolean wasScarce = isScarce;
@@ -51,22 +52,22 @@ final class DiskWatch {
         return isScarce;
     }
 
-    /** What the node's files took when last measured. */
+    /** The size of the node's files at the last measurement. */
     long usedBytes() {
         return usedBytes;
     }
 
-    /** What the node's files may take. */
+    /** The effective limit on the size of the node's files. */
     long limitBytes() {
         return effectiveLimit;
     }
 
-    /** What the file store still had when last measured, whatever the limit. */
+    /** The free space on the file store at the last measurement, regardless of the limit. */
     long usableBytes() {
         return usableBytes;
     }
 
-    /** What is left below the limit; 0 if it is exceeded. */
+    /** The space remaining below the limit; 0 if the limit is exceeded. */
     long freeBytes() {
         return Math.max(0, effectiveLimit - usedBytes);
     }

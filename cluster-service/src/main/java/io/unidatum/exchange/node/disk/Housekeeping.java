@@ -34,11 +34,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a node's disk bounded, beside the service and never on its thread: as leader has snapshots taken when they are
- * due; trims log, journal and snapshots; measures the disk and tells the cluster when it is scarce; looks for
- * damaged files.
+ * The agent that keeps a node's disk usage bounded. It trims the log, the journal and old snapshots, reports low disk
+ * space to the cluster, and scans for damaged files. On the leader it also requests snapshots when they are due.
  *
- * <p>An agent. What fails is tried again in the next round.
+ * <p>It never runs on the service's thread. A failed step is retried in the next round.
  */
 public final class Housekeeping implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(Housekeeping.class);
@@ -47,7 +46,10 @@ public final class Housekeeping implements Agent {
     private static final int RESERVED_SEGMENTS = 4;
     private static final SnapshotSchedule SCARCE_SCHEDULE = new SnapshotSchedule(TimeUnit.SECONDS.toNanos(10), 0);
     private static final long REQUEST_AGAIN_NS = TimeUnit.MINUTES.toNanos(1);
-    /** Beyond twice the size of the last snapshot: the state may have grown, and log and journal go on meanwhile. */
+    /**
+     * Free space required in addition to twice the size of the last snapshot. The state may have grown, and the log and
+     * journal keep growing.
+     */
     private static final long SNAPSHOT_MARGIN_BYTES = 32L * 1024 * 1024;
 
     private static final long AWAY_REMINDER_NS = TimeUnit.MINUTES.toNanos(1);
@@ -67,7 +69,7 @@ public final class Housekeeping implements Agent {
     private Trimmer trimmer;
     private long nextNs = System.nanoTime();
     private long awaySinceNs;
-    /** The newest snapshot when another one was asked for: until that is there, none is asked for again. */
+    /** The newest snapshot at the time of the last request. Prevents duplicate requests while one is pending. */
     private SnapshotList.Snapshot requestedAfter;
 
     private long requestedNs = nextNs - REQUEST_AGAIN_NS;
@@ -79,7 +81,7 @@ public final class Housekeeping implements Agent {
     /**
      * Constructs the agent.
      *
-     * @param segmentLength of the archive's recordings, bytes.
+     * @param segmentLength the length of the archive's segment files in bytes.
      */
     public Housekeeping(
             final LocalMember self,
@@ -107,7 +109,7 @@ public final class Housekeeping implements Agent {
                 aeron.conductorAgentInvoker().invoke();
             }
             if (archive != null) {
-                // Answers the archive's questions whether this client is alive, too.
+                // Polling also satisfies the archive's liveness checks.
                 archive.checkForErrorResponse();
             }
             if (nowNs - nextNs < 0) {
@@ -141,13 +143,13 @@ public final class Housekeeping implements Agent {
 
     private void round(final ServiceFacts facts) {
         if (!Unchecked.get(() -> RecordingLogCheck.isStillIntact(self.clusterDir(), facts.lastSequence() > 0))) {
-            // Nothing may be trimmed on the word of a damaged list of snapshots.
+            // A damaged snapshot list must not be used to decide what to trim.
             onDamagedRecordingLog();
             return;
         }
         final SnapshotList snapshots = SnapshotList.read(self.clusterDir());
         List<RecordingExtent> recordings = trimmer.list();
-        // While it elects or compares the journal with the log, a node may need whatever it has.
+        // During an election or a replay, the node may still need any of its data.
         final boolean isTakingPart = facts.electionClosed() && facts.journalLive();
         if (isTakingPart && trimmer.trim(snapshots, facts.retention().floorPosition())) {
             recordings = trimmer.list();
@@ -174,7 +176,7 @@ public final class Housekeeping implements Agent {
             try {
                 takeSnapshotIfDue(snapshots, facts);
             } finally {
-                // Also, and above all, while there is no room for a snapshot.
+                // Report even if the snapshot request fails: lack of space is when the report matters most.
                 reportSpace(facts);
             }
         } else {
@@ -204,7 +206,10 @@ public final class Housekeeping implements Agent {
         scrubber.step(recordings, this::end);
     }
 
-    /** The damage has been in this node's health for a round: of two nodes that find some, at most one leaves. */
+    /**
+     * Stops the node for repair if it has enough space and all peers are healthy. The damage has been visible in this
+     * node's health for a round, so at most one of two damaged nodes stops.
+     */
     private void leaveIfRepairable(final Path damaged) {
         final boolean hadRoom = hasRepairRoom;
         hasRepairRoom = usableBytes() >= diskWatch.usedBytes();
@@ -257,7 +262,7 @@ public final class Housekeeping implements Agent {
         if (facts.role() != Cluster.Role.LEADER) {
             return;
         }
-        // With little room left nobody waits for the usual time: two newer snapshots let the journal be trimmed.
+        // When space is low, take snapshots early: two newer snapshots allow the journal to be trimmed.
         final boolean isPressing = (diskWatch.isScarce() || facts.retention().orderEntrySuspended())
                 && trimmer.waitsForSnapshots(snapshots, facts.retention().floorPosition());
         if (!(isPressing ? SCARCE_SCHEDULE : schedule).isDue(snapshots, facts.servicePosition(), epochNs())) {
@@ -267,7 +272,7 @@ public final class Housekeeping implements Agent {
         if (Objects.equals(snapshots.newest(), requestedAfter) && nowNs - requestedNs < REQUEST_AGAIN_NS) {
             return;
         }
-        // A snapshot is taken by all members at the same position of the log: one whose disk it fills would end.
+        // All members take the snapshot at the same log position, and a member whose disk filled up would terminate.
         final List<Integer> full =
                 hasSnapshotRoom(snapshots.newest()) ? peers.withoutSnapshotRoom() : List.of(self.memberId());
         if (!full.isEmpty()) {
@@ -304,7 +309,7 @@ public final class Housekeeping implements Agent {
         }
     }
 
-    /** A node that was away for longer than the others keep their log cannot catch up: nothing else would say so. */
+    /** Logs an error if the peers have trimmed the log that this node needs to catch up. Nothing else reports this. */
     private void checkIfLeftBehind(final RecordingExtent log) {
         final long nowNs = System.nanoTime();
         if (!isAway) {

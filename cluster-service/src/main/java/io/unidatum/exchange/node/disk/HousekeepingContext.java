@@ -4,7 +4,7 @@ import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.settings.Setting;
 
 /**
- * What a node is told about snapshots, trimming and its disk. Not thread safe.
+ * Settings for snapshots, trimming and disk usage. Not thread safe.
  *
  * <p>Times are in nanoseconds, lengths in bytes.
  */
@@ -35,12 +35,12 @@ public final class HousekeepingContext {
     /** How often the node checks its disk, its snapshots and what can be trimmed. */
     public long intervalNs = 5 * Setting.S_IN_NS;
 
-    /** The pause between two readings of all files, in search of damage. */
+    /** The pause between two full scans of the recordings for damage. */
     public long scrubPauseNs = 86_400 * Setting.S_IN_NS;
 
-    /** How long a node takes no part before it checks whether it can catch up at all. */
+    /** The time that a node may be inactive in the cluster before it checks whether it can still catch up. */
     public long awayNs = 15 * Setting.S_IN_NS;
 
-    /** The key of role node with which the node reports that its disk is scarce; null if it reports nothing. */
+    /** The key, with the node role, that authenticates disk space reports; null disables the reports. */
     public Ed25519Key key;
 }

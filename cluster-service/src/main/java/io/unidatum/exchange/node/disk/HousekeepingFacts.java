@@ -3,13 +3,13 @@ package io.unidatum.exchange.node.disk;
 import java.nio.file.Path;
 
 /**
- * What a node's housekeeping has seen last. Immutable.
+ * The results of the latest housekeeping round. Immutable.
  *
- * @param snapshotTime of the newest of them, cluster time, ns; 0 if there is none.
- * @param logStart position of the cluster's log at which this node's copy begins; bytes.
- * @param journalStart position at which this node's journal begins; bytes.
- * @param diskLimitBytes that they may take.
- * @param damagedFile null if none is known.
+ * @param snapshotTime the cluster time of the newest snapshot in ns; 0 if there is none.
+ * @param logStart the byte position at which this node's Raft log begins.
+ * @param journalStart the byte position at which this node's journal begins.
+ * @param diskLimitBytes the maximum size of the node's files.
+ * @param damagedFile a file known to be damaged, or null.
  */
 public record HousekeepingFacts(
         int snapshots,
@@ -21,7 +21,7 @@ public record HousekeepingFacts(
         boolean scarce,
         boolean snapshotRoom,
         Path damagedFile) {
-    /** Before the first look. */
+    /** The value before the first round. */
     public static final HousekeepingFacts NONE = new HousekeepingFacts(0, 0, 0, 0, 0, 0, false, true, null);
 
     HousekeepingFacts withDamagedFile(final Path file) {

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the other members say of themselves. Blocks for a second a member at most. Not thread safe. */
+/** Queries the other members' health endpoints. Blocks for up to one second per member. Not thread safe. */
 final class PeerHealth {
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
     private static final int MAX_RESPONSE_BYTES = 1024 * 1024;
@@ -25,7 +25,7 @@ final class PeerHealth {
         this.self = self;
     }
 
-    /** The earliest position of the log, in bytes, that another member still has; -1 if none answers. */
+    /** The earliest position of the log, in bytes, that another member still has; -1 if none responds. */
     long earliestLogStart() {
         long earliest = -1;
         for (final JsonNode health : ask()) {
@@ -37,7 +37,7 @@ final class PeerHealth {
         return earliest;
     }
 
-    /** The ids of the members that answer and whose disk has no room for another snapshot. */
+    /** The ids of the responding members that lack the disk space for another snapshot. */
     List<Integer> withoutSnapshotRoom() {
         final List<Integer> members = new ArrayList<>();
         for (final JsonNode health : ask()) {
@@ -48,7 +48,7 @@ final class PeerHealth {
         return members;
     }
 
-    /** Whether all other members take part, and none knows of a damaged file. */
+    /** Whether all other members are up and none reports a damaged file. */
     boolean areAllSound() {
         final long sound = ask().stream()
                 .filter(health -> health.path("status").asText().equals("UP"))

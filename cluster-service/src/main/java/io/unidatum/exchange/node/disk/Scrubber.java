@@ -9,8 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads all recordings, a little each round, and then again a day later: a start checks only what it needs, and a
- * damaged file that nobody reads would be found when the others' copies are gone. Not thread safe.
+ * Verifies all recordings incrementally, and repeats the pass after a pause (a day by default). Start-up checks only
+ * the files it needs, so damage elsewhere could otherwise go unnoticed until the peers' copies are gone. Not thread
+ * safe.
  */
 public final class Scrubber {
     private static final Logger LOGGER = LoggerFactory.getLogger(Scrubber.class);
@@ -37,10 +38,10 @@ public final class Scrubber {
     }
 
     /**
-     * Reads on. At a damaged file it stays, until that is trimmed away or whole again.
+     * Verifies the next part. The scan stays at a damaged file until that file is trimmed or intact again.
      *
-     * @param recordings by ascending id.
-     * @param ends how far each is recorded.
+     * @param recordings the recordings in ascending order of id.
+     * @param ends returns the recorded position of a recording.
      */
     public void step(final List<RecordingExtent> recordings, final ToLongFunction<RecordingExtent> ends) {
         if (System.nanoTime() - nextPassNs < 0) {
@@ -58,7 +59,7 @@ public final class Scrubber {
             final long end = ends.applyAsLong(recording);
             position = Math.max(position, recording.startPosition());
             while (position < end) {
-                // Term by term: a term begins with a frame also after the recording was cut back.
+                // Advance by whole terms, because a term starts at a frame boundary even after a truncation.
                 final long to = Math.min(end, position - position % recording.termLength() + recording.termLength());
                 if (left <= 0 || !isWhole(recording, to)) {
                     return;
@@ -80,7 +81,7 @@ public final class Scrubber {
             damaged = null;
             return true;
         }
-        // An election may have cut the log back while it was read: only the second look counts.
+        // An election may have truncated the log during the read, so report only a repeated failure.
         if (whole == suspect && damaged == null) {
             damaged = recording.file(archiveDir, whole);
             LOGGER.error("a file is damaged: file={} position={}", damaged, whole);

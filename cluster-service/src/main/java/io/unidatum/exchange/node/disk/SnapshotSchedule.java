@@ -3,11 +3,11 @@ package io.unidatum.exchange.node.disk;
 import io.unidatum.exchange.node.archive.SnapshotList;
 
 /**
- * When the next snapshot is due: at a certain age of the last one, or when the log has grown by so much since. A log
- * that has not grown needs none. Immutable.
+ * Decides when a snapshot is due, based on the age of the last one and the growth of the log since then. No snapshot is
+ * due if the log has not grown. Immutable.
  *
- * @param intervalNs age; 0: never for its age.
- * @param logBytes growth; 0: never for that.
+ * @param intervalNs the age that triggers a snapshot; 0 disables this trigger.
+ * @param logBytes the log growth that triggers a snapshot; 0 disables this trigger.
  */
 record SnapshotSchedule(long intervalNs, long logBytes) {
     /**

@@ -26,8 +26,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Tells the cluster that a node's disk has become scarce or ample, over a session of its own that lasts no longer than
- * that. A report that did not arrive does no harm: whoever sees that the cluster does not know sends another.
+ * Reports to the cluster that a node's disk space has become scarce or ample, using a short-lived session. A lost
+ * report is harmless: {@link Housekeeping} resends it until the replicated state matches.
  */
 final class SpaceReport implements EgressListener, CredentialsSupplier {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
@@ -54,10 +54,10 @@ final class SpaceReport implements EgressListener, CredentialsSupplier {
     }
 
     /**
-     * Sends a report and waits for its answer.
+     * Sends a report and waits for the response.
      *
-     * @param clusterTime now, ns.
-     * @return NONE if the cluster has taken it; null if it has not answered.
+     * @param clusterTime the current cluster time in ns.
+     * @return the reject reason, NONE if the report was accepted, or null if there was no response.
      * @throws RuntimeException if there is no leader to connect to.
      */
     RejectReason send(final Aeron aeron, final boolean isScarce, final long freeBytes, final long clusterTime) {
@@ -95,7 +95,7 @@ final class SpaceReport implements EgressListener, CredentialsSupplier {
                 }
                 cluster.pollEgress();
                 if (answer == RejectReason.NOT_PROVEN && length == LENGTH) {
-                    // From encoding version 4 on; before that no proof is taken.
+                    // A signature is required from encoding version 4 on, and is not accepted before that.
                     length = CommandProof.append(buffer, 0, length, key::sign);
                     isSent = false;
                     answer = null;

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes from this node's archive what nobody needs any more: the log below the second-newest snapshot, the journal
- * below that and below the retention floor, and older snapshots. Log and journal lose whole segment files, one at a
- * time. What a replay still reads stays until it is over. Confined to one thread.
+ * Deletes obsolete data from this node's archive: the log before the second-newest snapshot, the journal before both
+ * that snapshot and the retention floor, and older snapshots. The log and journal are trimmed one segment file at a
+ * time. Segments that an active replay needs are kept. Confined to one thread.
  */
 public final class Trimmer {
     private static final Logger LOGGER = LoggerFactory.getLogger(Trimmer.class);
@@ -34,7 +34,7 @@ public final class Trimmer {
         this.archive = archive;
     }
 
-    /** Asks the archive for all its recordings, by ascending id. */
+    /** Refreshes and returns the list of recordings, in ascending order of id. */
     public List<RecordingExtent> list() {
         recordings = RecordingCopy.list(archive);
         return recordings;
@@ -50,7 +50,7 @@ public final class Trimmer {
         return MemberCopy.journalOf(recordings);
     }
 
-    /** What a snapshot takes of the disk, as of the last {@link #list()}; 0 for null. */
+    /** The size of a snapshot in bytes, as of the last {@link #list()}; 0 for null. */
     long bytes(final SnapshotList.Snapshot snapshot) {
         long bytes = 0;
         if (snapshot != null) {
@@ -65,9 +65,9 @@ public final class Trimmer {
     }
 
     /**
-     * Trims what can be trimmed. Call {@link #list()} before.
+     * Deletes obsolete segments and snapshots. Call {@link #list()} first.
      *
-     * @param floorPosition of the journal, below which no consumer needs it.
+     * @param floorPosition the position below which no consumer needs the journal.
      * @return whether anything was deleted.
      */
     public boolean trim(final SnapshotList snapshots, final long floorPosition) {
@@ -89,7 +89,7 @@ public final class Trimmer {
         return isDone;
     }
 
-    /** A consumer that begins at the floor checks the hash of the frame that ends there: that is kept, too. */
+    /** Keeps the frame that ends at the floor, because a consumer that starts there verifies its hash. */
     private static long lastKept(final long floorPosition) {
         return Math.max(0, floorPosition - 1);
     }
@@ -111,7 +111,7 @@ public final class Trimmer {
         final long oldStart = recording.startPosition();
         long start = oldStart;
         try {
-            // Segment by segment: a replay further up does not keep those that it has left behind.
+            // Purge one segment at a time, so that an active replay does not retain segments it has already passed.
             for (long next = recording.segmentBase(start) + recording.segmentLength();
                     next <= target;
                     next += recording.segmentLength()) {
@@ -128,7 +128,10 @@ public final class Trimmer {
         return start > oldStart;
     }
 
-    /** A snapshot that is being written, or is not yet entered into the recording log, has a higher id than these. */
+    /**
+     * Deletes snapshots older than these two. One that is still being written, or is not yet in the recording log, has
+     * a higher recording id and is therefore kept.
+     */
     private boolean purgeOldSnapshots(final SnapshotList.Snapshot newest, final SnapshotList.Snapshot second) {
         final long firstModule = Math.min(newest.moduleRecordingId(), second.moduleRecordingId());
         final long firstService = Math.min(newest.serviceRecordingId(), second.serviceRecordingId());
@@ -150,7 +153,7 @@ public final class Trimmer {
         return isDone;
     }
 
-    /** A replay, or another deletion that is not over, is in the way: the next round tries again. */
+    /** Logs a deletion that was blocked by a replay or an unfinished deletion. The next round retries it. */
     private void refused(final String what, final ArchiveException ex) {
         final String message = String.valueOf(ex.getMessage());
         if (!message.equals(refusal)) {

@@ -5,10 +5,10 @@ import io.unidatum.exchange.runtime.time.SlewedClock;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The time a leader stamps on commands, and by which members judge each other's silence. Setting a machine's clock
- * would otherwise look like seconds of silence: it would elect another leader or end all sessions.
+ * The cluster clock, used for command timestamps and heartbeat timeouts. It is slewed because a step of the system
+ * clock would look like missed heartbeats, and cause an election or close all sessions.
  *
- * @param clock in nanoseconds since 1970.
+ * @param clock the time source, in nanoseconds since the epoch.
  */
 public record ClusterTime(SlewedClock clock) implements ClusterClock {
     @Override

@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the elections of this node's consensus module, for log and metrics. It looks at the state once a duty cycle,
- * on the consensus module's own thread: a state that lasts is never missed, and nothing but one read is spent while
- * there is none. What it tells may be read from any thread.
+ * Tracks the consensus module's elections for logging and metrics. The state is sampled once per duty cycle on the
+ * module's thread, so no lasting state is missed, and the cost outside elections is a single read. The accessors may be
+ * called from any thread.
  */
 public final class ElectionTrace {
     private static final Logger LOGGER = LoggerFactory.getLogger(ElectionTrace.class);
@@ -37,17 +37,17 @@ public final class ElectionTrace {
         return count;
     }
 
-    /** Steps of all elections so far: changes with the state, also if that is soon the same again. */
+    /** The number of state transitions so far. It reveals progress even if an election returns to the same state. */
     long steps() {
         return stepCount;
     }
 
-    /** How long the last election took. */
+    /** The duration of the last election. */
     public long lastDurationMs() {
         return lastDurationMs;
     }
 
-    /** Wraps an idle strategy in one that follows the elections. */
+    /** Wraps an idle strategy so that it samples the election state on every duty cycle. */
     public IdleStrategy around(final IdleStrategy delegate, final ConsensusModule.Context context) {
         return new IdleStrategy() {
             @Override
@@ -68,7 +68,7 @@ public final class ElectionTrace {
         };
     }
 
-    /** Looks at the state; on the consensus module's thread, once a duty cycle. */
+    /** Samples the election state. Call once per duty cycle on the consensus module's thread. */
     public void look(final Counter counter) {
         if (counter == null || counter.isClosed()) {
             return;

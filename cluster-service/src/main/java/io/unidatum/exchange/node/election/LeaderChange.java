@@ -13,22 +13,22 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * Takes the waiting out of a change of leader. It steps behind each duty cycle of the consensus module, on its thread;
- * the public methods are for any thread. What Raft guarantees does not depend on any of this: the winner still needs a
- * majority and the longest log.
+ * Shortens failover by skipping waits in the election. It runs after each duty cycle of the consensus module, on that
+ * module's thread; the public methods may be called from any thread. Raft's safety does not depend on this class: the
+ * winner still needs a majority and the most up-to-date log.
  */
 public final class LeaderChange {
-    /** The longest wait for the members' logs to become equal, which spares the election a copy and a replay. */
+    /** The maximum wait for the members' logs to converge, which saves a replication and a replay in the election. */
     private static final long SETTLE_NS = TimeUnit.MILLISECONDS.toNanos(30);
 
-    /** How long after an election the new leader may still be telling the clients. */
+    /** The period after an election during which the new leader may still be notifying clients. */
     private static final long AFTERMATH_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final long UNSEEN = Long.MIN_VALUE;
 
     private final Runnable hurry;
 
-    /** The members whose end has not been dealt with. */
+    /** The ids of members whose process exit has not been handled yet. */
     private final Queue<Integer> ended = new ConcurrentLinkedQueue<>();
 
     private volatile CountDownLatch drained;
@@ -41,15 +41,15 @@ public final class LeaderChange {
     private long noticedNs;
 
     /**
-     * Constructs it.
+     * Creates the failover helper.
      *
-     * @param hurry wakes the node's threads and keeps them alert for a moment.
+     * @param hurry wakes the node's threads and briefly shortens their sleeps.
      */
     public LeaderChange(final Runnable hurry) {
         this.hurry = hurry;
     }
 
-    /** Enters itself in the settings of a module that is yet to be started. */
+    /** Installs the failover hooks in the context of a consensus module that has not started yet. */
     public ConsensusModule.Context prepare(final ConsensusModule.Context settings) {
         context = settings;
         return settings.random(new NominationOrder(settings.clusterMemberId(), () -> module.members()))
@@ -61,13 +61,13 @@ public final class LeaderChange {
         module = started.failoverControl();
     }
 
-    /** If that member leads, an election begins without the wait for its heartbeats and for its vote. */
+    /** Handles a member's exit. If it was the leader, starts an election without waiting for its heartbeat or vote. */
     public void onProcessEnded(final int memberId) {
         ended.add(memberId);
         hurry.run();
     }
 
-    /** Has a leader that is about to close take no more commands, and waits a moment for all to have the others. */
+    /** Suspends ingress on a closing leader, and waits briefly for all members to receive the rest of the log. */
     public void drain() {
         drained = new CountDownLatch(1);
         hurry.run();
@@ -99,7 +99,7 @@ public final class LeaderChange {
             hurry.run();
         }
         if (isChanging) {
-            // Several steps of an election wait for news that Aeron reads only every 10 ms.
+            // Several election steps wait for events that Aeron otherwise polls only every 10 ms.
             module.requestSlowTick();
             isChanging = System.nanoTime() - changedNs < AFTERMATH_NS;
         }
@@ -120,7 +120,7 @@ public final class LeaderChange {
         }
     }
 
-    /** An election drops what the leader sent last if it is not recorded yet. */
+    /** Whether the received log is recorded or the wait has timed out. An election discards unrecorded entries. */
     private boolean isLogRecorded() {
         final long before = received;
         if (before == UNSEEN) {

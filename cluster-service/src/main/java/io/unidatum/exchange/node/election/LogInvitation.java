@@ -20,33 +20,33 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * The sending end of a leader's log, which lets followers join a new term within some milliseconds, and at its start.
- * A receiver joins a stream when it gets a setup frame, at the position that the frame names.
+ * The send endpoint of a leader's log. It lets followers join a new term at its start position within a few
+ * milliseconds. A receiver joins a stream when it gets a setup frame, at the position given in that frame.
  *
- * <p>Aeron sends one when the stream is created, and the next after 100 ms. Since followers subscribe only when they
- * have heard of the new leader, they miss the first, and everybody who trades waits for the second. So this repeats the
- * first one to each follower until the second is due. A follower that comes later still, when the leader has begun to
- * write, would have to catch up for the few bytes that it missed. So it is let in at the start, too: Aeron's receivers
- * ask for what they lack.
+ * <p>Aeron sends one setup frame when the stream is created and the next after 100 ms. Followers subscribe only after
+ * they learn of the new leader, so they miss the first, and trading stalls until the second. This class therefore
+ * repeats the first frame to each follower until the second is due. A follower that subscribes after the leader has
+ * begun to write would need a catch-up replay for a few bytes. It is also given the start position, and recovers the
+ * gap through NAKs.
  *
- * <p>A follower that has joined this log before may have recorded all of it, and must then join at its end. As soon as
- * such a follower asks for a setup frame, Aeron's frames are left as they are.
+ * <p>A follower that has joined this log before may have recorded all of it, and must then join at its end. Once such a
+ * follower requests a setup frame, Aeron's frames are sent unchanged.
  */
 public final class LogInvitation extends WatchedSendEndpoint {
     private static final long INTERVAL_MS = 2;
-    /** Until Aeron's second setup frame, after 100 ms. */
+    /** Enough repetitions to last until Aeron's second setup frame, after 100 ms. */
     private static final int INVITATIONS = 50;
 
     private static final long FRESH_NS = TimeUnit.MILLISECONDS.toNanos(INVITATIONS * INTERVAL_MS);
     /** A follower that comes later has missed the election, and catches up through a replay. */
     private static final long ELECTION_NS = TimeUnit.SECONDS.toNanos(2);
-    /** How far the log may have come: half of what a receiver takes in before it reports. */
+    /** The maximum gap in bytes for joining at the start: half of what a receiver accepts before it reports status. */
     private static final int MOST_MISSED = 64 * 1024;
 
     private static final Executor SOON =
             CompletableFuture.delayedExecutor(INTERVAL_MS, TimeUnit.MILLISECONDS, Runnable::run);
 
-    /** The first setup frame; null before it. */
+    /** The first setup frame; null until it is sent. */
     private volatile Start start;
 
     private final Set<InetSocketAddress> joinedFollowers = ConcurrentHashMap.newKeySet();
@@ -59,9 +59,9 @@ public final class LogInvitation extends WatchedSendEndpoint {
     }
 
     /**
-     * Makes the sending end of any channel; an implementation of Aeron's supplier.
+     * Creates the send endpoint of any channel; implements Aeron's endpoint supplier.
      *
-     * @return one that invites if receivers are added one by one, as they are to a log.
+     * @return a {@code LogInvitation} if destinations are added manually, as for the log; otherwise a plain endpoint.
      */
     public static WatchedSendEndpoint endpoint(
             final UdpChannel udpChannel, final AtomicCounter statusIndicator, final MediaDriver.Context context) {
@@ -117,12 +117,12 @@ public final class LogInvitation extends WatchedSendEndpoint {
         }
         final Start first = start;
         try {
-            // Later, the log may have come far.
+            // Repeat only a recent frame, because the log may have advanced too far after that.
             if (first != null && isYounger(first, FRESH_NS) && !follower.isUnresolved()) {
                 sendDatagramChannel.send(first.frame(), follower);
             }
         } catch (final IOException ex) {
-            // Closed or out of reach: Aeron's own frames go on, and tell of errors.
+            // The channel is closed or the follower unreachable. Aeron keeps sending its own frames and reports errors.
             return;
         }
         if (times > 1) {
@@ -130,12 +130,12 @@ public final class LogInvitation extends WatchedSendEndpoint {
         }
     }
 
-    /** By the driver's clock, which also tells Aeron when to send setup frames. */
+    /** Uses the driver's clock, which also schedules Aeron's setup frames. */
     private boolean isYounger(final Start first, final long ageNs) {
         return context.nanoClock().nanoTime() - first.createdNs() < ageNs;
     }
 
-    /** Where the log begins, as Aeron's first setup frame says it. */
+    /** The start of the log, as given by Aeron's first setup frame. */
     private record Start(ByteBuffer content, int termId, int termOffset, long createdNs) {
         static Start of(final ByteBuffer setup, final long nowNs) {
             final ByteBuffer content = ByteBuffer.allocate(setup.remaining());

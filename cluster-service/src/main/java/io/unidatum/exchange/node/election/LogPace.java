@@ -13,12 +13,12 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.status.CountersManager;
 
 /**
- * Flow control of the Raft log: as fast as the fastest follower, but with a bounded wait for the others.
+ * Flow control for the Raft log. It follows the fastest follower, but waits a bounded time for the others.
  *
- * <p>A follower that falls half a term behind takes in nothing more, heartbeats included, until its image has timed
- * out; it then has to replay what it missed. A moment without a processor would cost seconds of redundancy. So the
- * leader holds back for a follower that is a quarter of a term behind. It does so for a tenth of the time at most:
- * beyond that a slow follower is left behind, since a majority is enough.
+ * <p>A follower that falls half a term behind drops all frames, including heartbeats, until its image times out, and
+ * must then catch up by replay. A brief scheduling delay would thus cost seconds of redundancy. The leader therefore
+ * pauses for a follower that is a quarter of a term behind, but for at most a tenth of the time. Beyond that, a slow
+ * follower is left behind, since a majority is sufficient.
  */
 public final class LogPace implements FlowControl {
     private static final long ALLOWANCE_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -80,7 +80,7 @@ public final class LogPace implements FlowControl {
         return limit;
     }
 
-    /** Notes how far a receiver has come. */
+    /** Records a receiver's position and window. */
     void onReceiver(final long receiverId, final long position, final int windowLength, final long timeNs) {
         int i = 0;
         while (i < receiverCount && receiverIds[i] != receiverId) {
@@ -95,7 +95,7 @@ public final class LogPace implements FlowControl {
         lastSeenNs[i] = timeNs;
     }
 
-    /** Up to where the sender may send now. */
+    /** Returns the position up to which the sender may send. */
     private long limit(final long senderLimit, final long timeNs) {
         final long fastest = fastest(timeNs);
         long limit = fastest;
@@ -124,7 +124,7 @@ public final class LogPace implements FlowControl {
         return timeNs - lastSeenNs[receiver] < RECEIVER_TIMEOUT_NS;
     }
 
-    /** A new slot, or that of the receiver that was heard of least recently. */
+    /** Returns an unused slot, or else the slot of the least recently seen receiver. */
     private int freeSlot(final long timeNs) {
         if (receiverCount < MAX_RECEIVERS) {
             return receiverCount++;

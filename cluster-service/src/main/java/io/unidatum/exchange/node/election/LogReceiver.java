@@ -8,21 +8,21 @@ import io.unidatum.exchange.runtime.duty.WatchedReceiveEndpoint;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * The receiving end of the log, which lets a follower catch up without disturbing the others.
+ * The receive endpoint of the log. It lets a follower catch up without slowing down the others.
  *
- * <p>A follower that was away gets a replay of what it missed, and the live log as soon as a quarter of a term is left
- * between the two. To Aeron that distance is a loss, and the follower a slow receiver: the leader would send megabytes
- * again, to all followers, have no time for what the others really lost, and hold the log back. Clients would wait for
- * seconds. So as long as there are two sources, only the replay hears of what is missing.
+ * <p>A lagging follower receives a replay, and adds the live log once the two are within a quarter of a term. Aeron
+ * treats that gap as loss and the follower as a slow receiver. The leader would retransmit megabytes to all followers,
+ * delay the repair of real losses and throttle the log, stalling clients for seconds. While there are two sources, NAKs
+ * and status messages therefore go only to the replay.
  */
 public final class LogReceiver extends WatchedReceiveEndpoint {
-    /** More than this would overflow a socket's buffer. */
+    /** The maximum length requested by one NAK. More would overflow the socket buffer. */
     private static final int MOST_AT_ONCE = 64 * 1024;
 
     private int missedTermId;
     private int missedTermOffset = -1;
 
-    /** Constructs it; an implementation of Aeron's supplier. */
+    /** Creates the endpoint; the signature matches Aeron's endpoint supplier. */
     public LogReceiver(
             final UdpChannel udpChannel,
             final DataPacketDispatcher dispatcher,
@@ -57,13 +57,16 @@ public final class LogReceiver extends WatchedReceiveEndpoint {
         } else if (termId == missedTermId && termOffset == missedTermOffset) {
             super.sendNakMessage(replay, sessionId, streamId, termId, termOffset, Math.min(length, MOST_AT_ONCE));
         } else {
-            // What the replay sends next is always missing; it is lost if it is still missing a moment later.
+            // The replay's next data always appears as a gap. Treat it as lost only if the same gap is reported again.
             missedTermId = termId;
             missedTermOffset = termOffset;
         }
     }
 
-    /** Of two sources the first, at its place: the live log is added after the replay. One source stays as it is. */
+    /**
+     * Keeps only the first source, at its original index. That is the replay, since the live log is added after it.
+     * Returns the same array if there is only one source.
+     */
     private static ImageConnection[] replayOf(final ImageConnection[] sources) {
         int first = 0;
         while (first < sources.length && sources[first] == null) {

@@ -7,24 +7,24 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Aeron draws from this how long a member waits before it stands for election. Two that stand at the same moment vote
- * for themselves and lose a round; so each member draws from a part of the time of its own, by its number, as older
- * builds do. Only the first that is there need not wait for those before it. Logs are not compared: after a broken-off
- * election, each of two members can take its own for the better one.
+ * The random source from which Aeron draws a member's nomination delay. Simultaneous candidates split the vote and
+ * waste a round, so each member draws from its own time slot, ordered by member id as in older builds. Only the
+ * lowest-numbered member present skips the slots before its own. Logs are not compared, because after an aborted
+ * election two members can each consider their own log the better one.
  */
 final class NominationOrder extends Random {
     private static final long serialVersionUID = 1L;
 
-    /** Of its part a member uses little: the rest keeps it apart from the next. */
+    /** The fraction of its slot that a member uses. The rest separates it from the next member. */
     private static final double SPREAD = 0.02;
 
     private final int memberId;
     private final transient Supplier<ClusterMember[]> members;
 
     /**
-     * Constructs it.
+     * Creates the source for one member.
      *
-     * @param members in the order of their numbers, with the logs that they have canvassed with.
+     * @param members supplies the members in order of id, with their canvassed log positions.
      */
     NominationOrder(final int memberId, final Supplier<ClusterMember[]> members) {
         this.memberId = memberId;

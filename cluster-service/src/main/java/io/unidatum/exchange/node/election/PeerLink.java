@@ -15,14 +15,14 @@ import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 
 /**
- * A TCP connection to another member's process, kept for nothing but its end. Used by the thread of {@link PeerWatch}
- * alone.
+ * A TCP connection to another member, used only to detect that its process has exited. Confined to the thread of
+ * {@link PeerWatch}.
  *
- * <p>A connection that breaks proves nothing yet. The process has ended for certain if its port then refuses a
- * connection, or if another process answers there: each tells a random number of its own.
+ * <p>A broken connection alone is inconclusive. The exit is certain if the port then refuses a connection, or if a
+ * different process accepts it. Each process identifies itself by sending a random incarnation number.
  *
- * <p>The member's host may come back under another address, so its name is looked up again while it is away, by another
- * thread: a name server that is slow must not delay the news of other members.
+ * <p>A host may return with a new address, so its name is resolved again while it is unreachable. This happens on
+ * another thread, so that a slow name server cannot delay failure detection for other members.
  */
 final class PeerLink {
     private static final long CALM_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -89,7 +89,7 @@ final class PeerLink {
         }
     }
 
-    /** Handles what the selector found, and returns whether the process is known to have ended. */
+    /** Handles a selected key, and returns whether the process is known to have ended. */
     boolean onReady(final SelectionKey key, final long nowNs) {
         try {
             if (key.isConnectable()) {
@@ -102,7 +102,8 @@ final class PeerLink {
                 return false;
             }
             if (isUp) {
-                // Anything more than its number is a goodbye: the process lives, what it did for the cluster has ended.
+                // Any byte after the incarnation number signals that the member has left, although its process still
+                // runs.
                 received.clear();
                 return true;
             }
@@ -124,7 +125,7 @@ final class PeerLink {
         }
     }
 
-    /** When {@link #step} next has something to do, by the monotonic clock. */
+    /** The monotonic time at which {@link #step} next has work to do. */
     long nextStepNs() {
         return channel == null ? nextAttemptNs : deadlineNs;
     }

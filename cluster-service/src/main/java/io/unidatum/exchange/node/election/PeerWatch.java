@@ -19,12 +19,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices within milliseconds that the process of another member has ended, however it ended: the operating system
- * closes its connections. A process that hangs, a machine that lost its power and a network that is cut are not noticed
- * here but by the leader's heartbeats, which therefore need not be hasty.
+ * Detects within milliseconds that another member's process has exited, because the operating system then closes its
+ * connections. Hangs, power loss and network partitions are left to the leader heartbeat timeout, which can therefore
+ * be generous.
  *
- * <p>Listens by TCP on the number of the member's consensus port (UDP) and keeps a connection to each other member. One
- * thread of its own that sleeps in the operating system.
+ * <p>Listens on the TCP port with the same number as the member's UDP consensus port, and keeps a connection to each
+ * peer. Uses one dedicated thread, which blocks in a selector.
  */
 public final class PeerWatch implements AutoCloseable, Runnable {
     private static final Logger LOGGER = LoggerFactory.getLogger(PeerWatch.class);
@@ -67,7 +67,7 @@ public final class PeerWatch implements AutoCloseable, Runnable {
     }
 
     /**
-     * Starts to watch.
+     * Binds the port and starts the monitoring thread.
      *
      * @param onProcessEnded called on the watch's thread with the id of a member whose process has ended.
      * @throws IOException if the port cannot be bound.
@@ -86,8 +86,8 @@ public final class PeerWatch implements AutoCloseable, Runnable {
     }
 
     /**
-     * Tells the others that this member's components have stopped, though its process lives on for a while. They take
-     * it for the end of the process.
+     * Notifies the peers that this member's components have stopped. They treat it as a process exit, although the
+     * process runs a little longer.
      */
     public void leave() {
         isLeaving = true;
@@ -155,7 +155,7 @@ public final class PeerWatch implements AutoCloseable, Runnable {
                 }
             } else if (key.isAcceptable()) {
                 accept();
-                // A member has started. Until it is linked, its end would go unnoticed.
+                // A member has started. Connect to it soon, because its exit cannot be detected until then.
                 links.forEach(link -> link.retrySoon(selectedNs));
             } else {
                 discard(key);
@@ -187,7 +187,7 @@ public final class PeerWatch implements AutoCloseable, Runnable {
             peer = server.accept();
             isRefusing = false;
         } catch (final IOException ex) {
-            // Out of file descriptors, say. The connection still waits: without a pause, this thread would spin.
+            // For example, out of file descriptors. The connection stays pending, so pause to avoid spinning.
             if (!isRefusing) {
                 isRefusing = true;
                 LOGGER.warn("action=peer-watch cannot accept connections: {}", ex.getMessage());
@@ -207,7 +207,7 @@ public final class PeerWatch implements AutoCloseable, Runnable {
         }
     }
 
-    /** Who connected says nothing: there is only an end to be read. */
+    /** Closes an inbound connection at end of stream. Connecting peers send no data. */
     private static void discard(final SelectionKey key) {
         try {
             if (((SocketChannel) key.channel()).read(ByteBuffer.allocate(Long.BYTES)) < 0) {

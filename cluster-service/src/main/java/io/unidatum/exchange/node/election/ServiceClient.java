@@ -6,9 +6,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * How the service's client of the media driver waits. With Aeron's settings a call wakes no driver that sleeps, and the
- * log that the service has subscribed to is handed to it up to 16 ms later, while the whole election waits. This client
- * is alert for a moment after each call.
+ * Connects the service's Aeron client with low-latency idle strategies. With Aeron's defaults, a client call does not
+ * wake a sleeping driver, and the log image reaches the service up to 16 ms late, which delays the whole election. This
+ * client wakes the driver and polls frequently for a short time after each call.
  */
 public final class ServiceClient {
     private static final long ALERT_NS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -42,7 +42,7 @@ public final class ServiceClient {
         LockSupport.parkNanos(System.nanoTime() - calledNs < ALERT_NS ? ALERT_SLEEP_NS : calmSleepNs);
     }
 
-    /** Aeron resets a strategy before it waits for an answer. */
+    /** An idle strategy that detects client calls: Aeron resets the strategy before it waits for a response. */
     private record Sleep(Runnable sleep, Runnable onReset) implements IdleStrategy {
         @Override
         public void idle(final int workCount) {

@@ -4,12 +4,14 @@ import io.aeron.cluster.ElectionState;
 import java.util.Set;
 
 /**
- * Finds an election that cannot end. Before a node takes part in a new term, the consensus module waits for its service
- * to join the leader's log, without a limit: also if the service failed to join it. The others then have one node less,
- * and nobody notices. A service that merely waits for the log gives up by itself.
+ * Detects an election that can never finish. Before a node enters a new term, the consensus module waits without a
+ * timeout for its service to join the leader's log, even if the service has failed to join. The cluster would then
+ * silently run with one node fewer. A service that is merely waiting for the log times out on its own.
  */
 public final class StuckElection {
-    /** Each ends soon or moves the service on, unless the consensus module waits for its service. */
+    /**
+     * States that end quickly or advance the service's position, unless the module is stuck waiting for the service.
+     */
     private static final Set<String> WAITING = Set.of(
             ElectionState.FOLLOWER_CATCHUP_AWAIT.name(),
             ElectionState.FOLLOWER_LOG_AWAIT.name(),
@@ -23,19 +25,19 @@ public final class StuckElection {
     private long looks;
 
     /**
-     * Constructs it.
+     * Creates the detector.
      *
-     * @param mostLooks without any progress, after which an election is stuck.
+     * @param mostLooks the number of consecutive samples without progress after which an election is stuck.
      */
     public StuckElection(final long mostLooks) {
         this.mostLooks = mostLooks;
     }
 
     /**
-     * Looks once more. Looks are counted rather than time, since a process that stood still did not wait meanwhile.
+     * Samples the election's progress. Counting samples instead of time keeps a process pause from causing a timeout.
      *
-     * @param servicePosition of the service in the log: while that grows, the service has older commands to execute
-     *     before it can join.
+     * @param servicePosition the service's log position. It advances while the service executes the older commands that
+     *     it needs before it can join.
      * @return true if the election is stuck.
      */
     public boolean look(final ElectionTrace trace, final long servicePosition) {

@@ -16,9 +16,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.DirectBuffer;
 
 /**
- * Reads a stopped recording of the journal from its first to its last frame and checks that it is whole: sequences
- * without a gap, each frame's chained hash that of all before it, and the point at which a snapshot was taken on it.
- * Confined to one thread.
+ * Verifies a stopped journal recording from its first frame to its last. Sequences must be contiguous, each frame's
+ * chain hash must match the preceding frames, and the journal must contain the snapshot's point. Confined to one
+ * thread.
  */
 public final class JournalCheck {
     private static final String CHANNEL = "aeron:ipc?alias=journal-check";
@@ -50,15 +50,15 @@ public final class JournalCheck {
     /**
      * The end of a journal.
      *
-     * @param time of the last frame, cluster time, ns; 0 if there is none.
+     * @param time the cluster time of the last frame in ns; 0 if there is none.
      */
     public record End(SnapshotHeaderReader.Point point, long time) {}
 
     /**
-     * Reads and checks.
+     * Replays and verifies a recording.
      *
-     * @param expected point that must be on it, of a snapshot; its start if there is none.
-     * @throws JournalException if it is not whole, or the point is not on it.
+     * @param expected the snapshot's point, or the start of the journal if there is no snapshot.
+     * @throws JournalException if the journal is corrupt or does not contain that point.
      */
     public static End run(
             final AeronArchive archive, final RecordingExtent recording, final SnapshotHeaderReader.Point expected) {

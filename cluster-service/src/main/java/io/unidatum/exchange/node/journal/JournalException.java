@@ -1,6 +1,6 @@
 package io.unidatum.exchange.node.journal;
 
-/** The event journal cannot be written or resumed as it must be. The node stops; the message says what to do. */
+/** Thrown when the event journal cannot be written or resumed correctly. The node stops. */
 public final class JournalException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -18,9 +18,10 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Flushes the journal in the archive's stead, so that no order waits for it. The log gives the journal again, so it
- * must be on the disk only up to a snapshot. It is flushed some times a second all the same: a snapshot then waits
- * for little, and the log's flushes do not queue behind a long one. At sync level 0 nothing is flushed.
+ * Flushes the journal in the background instead of in the archive, so that no order waits for it. The journal can be
+ * regenerated from the log, so it needs to be durable only up to a snapshot. It is still flushed several times per
+ * second, which keeps snapshots short and stops log flushes from queuing behind one large flush. Nothing is flushed at
+ * sync level 0.
  *
  * <p>Confined to the service's thread.
  */
@@ -33,10 +34,10 @@ public final class JournalFlush {
     private long flushed;
     private long nextNs = System.nanoTime();
 
-    /** Gives the position that it has reached; null if none is under way. */
+    /** The flush in progress, which completes with the flushed position; null if there is none. */
     private CompletableFuture<Long> flush;
 
-    /** Flushes on a thread of its own, which ends when it is no longer used. */
+    /** Creates a flusher with a dedicated thread that exits when idle. */
     public JournalFlush(final Archive archive) {
         this(
                 archive,
@@ -44,18 +45,14 @@ public final class JournalFlush {
                         0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), Daemons.named("journal-flush")));
     }
 
-    /**
-     * Constructs it.
-     *
-     * @param executor waits for the disk.
-     */
+    /** Creates a flusher that runs its blocking disk calls on the given executor. */
     public JournalFlush(final Archive archive, final Executor executor) {
         this.archive = archive;
         this.executor = executor;
         isWanted = archive.context().fileSyncLevel() > 0;
     }
 
-    /** Takes note of the snapshot's position: what an earlier run recorded behind it may not be on the disk yet. */
+    /** Starts from the snapshot's position, because data that an earlier run recorded after it may not be on disk. */
     void open(final long position) {
         flushed = position;
     }
@@ -66,7 +63,7 @@ public final class JournalFlush {
                 && recorded.channel().startsWith(CommonContext.IPC_CHANNEL);
     }
 
-    /** Whether a flush is under way, whose files must stay. */
+    /** Whether a flush is in progress. Its files must not be deleted until it completes. */
     boolean isBusy() {
         if (flush != null && flush.isDone()) {
             try {
@@ -79,7 +76,7 @@ public final class JournalFlush {
         return flush != null;
     }
 
-    /** To be called when the journal has been cut back, while no flush is under way. */
+    /** Records that the journal was truncated. No flush may be in progress. */
     void onCut(final long position) {
         flushed = Math.min(flushed, position);
     }
@@ -93,7 +90,7 @@ public final class JournalFlush {
     }
 
     /**
-     * Whether the disk has the journal up to a position that is recorded; if not, it is on its way.
+     * Returns whether the journal is durable up to a recorded position, and starts a flush if one is needed.
      *
      * @throws JournalException if a flush has failed.
      */
@@ -110,7 +107,7 @@ public final class JournalFlush {
         for (long base = journal.segmentBase(from); base < to; base += journal.segmentLength()) {
             force(journal.file(archiveDir, base));
             if (base >= from) {
-                // The name of a new file.
+                // Make the new file's directory entry durable.
                 force(archiveDir);
             }
         }

@@ -23,8 +23,8 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * The recording of the event journal in the node's own archive: finds it, cuts it, starts or extends it and watches it.
- * Confined to the service's thread.
+ * Finds, truncates, starts, extends and monitors the event journal's recording in the local archive. Confined to the
+ * service's thread.
  */
 public final class JournalRecording implements AutoCloseable {
     public static final int CONTROL_RESPONSE_STREAM_ID = JournalLayout.STREAM_ID + 2;
@@ -68,7 +68,7 @@ public final class JournalRecording implements AutoCloseable {
      * Finds the recording that an earlier run left.
      *
      * @return false if there is none.
-     * @throws JournalException if there are several, or it is not laid out as {@link JournalLayout} says.
+     * @throws JournalException if there are several, or it does not match {@link JournalLayout}.
      */
     boolean find() {
         final List<String> wrong = new ArrayList<>();
@@ -125,12 +125,12 @@ public final class JournalRecording implements AutoCloseable {
         return startPosition;
     }
 
-    /** The position just behind what the last run recorded, in bytes. */
+    /** The byte position at which the previous run's recording ends. */
     long stopPosition() {
         return stopPosition;
     }
 
-    /** Says which files hold the journal; its positions are those of when it was found or begun. */
+    /** Describes the journal's segment files. Its positions date from when the recording was found or created. */
     RecordingExtent extent() {
         return extent;
     }
@@ -144,9 +144,7 @@ public final class JournalRecording implements AutoCloseable {
         return new RecordedTail(aeron, archive, recordingId, position, stopPosition, idleStrategy, timeoutNs);
     }
 
-    /**
-     * Cuts the recording back to a position. Whoever replays it from here is sent away; the other nodes have it all.
-     */
+    /** Truncates the recording. Active replays are stopped first; their readers can continue from another node. */
     void truncate(final long position) {
         deleted = false;
         await("the replays of the journal to end, so that it can be cut back", () -> {
@@ -169,8 +167,8 @@ public final class JournalRecording implements AutoCloseable {
     }
 
     /**
-     * Opens the journal's publication and has it recorded: a new recording at position 0 if there is none, the extended
-     * one from its stop position on otherwise.
+     * Opens the journal's publication and starts recording it. An existing recording is extended from its stop
+     * position; otherwise a new one starts at position 0.
      *
      * @return the connected publication, at the stop position.
      */
@@ -220,7 +218,7 @@ public final class JournalRecording implements AutoCloseable {
         return isActive() ? recorded : NULL_POSITION;
     }
 
-    /** Answers the archive's questions whether this client is alive. */
+    /** Polls the control session, which also satisfies the archive's liveness checks. */
     public void poll() {
         archive.checkForErrorResponse();
     }

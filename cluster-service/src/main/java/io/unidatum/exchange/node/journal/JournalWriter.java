@@ -15,13 +15,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the event journal, every frame exactly once.
+ * Writes each frame of the event journal exactly once.
  *
- * <p>After a restart the state machine goes through old commands again. As long as the recording holds what it
- * produces, each frame is compared with the recorded one and skipped. If they differ, and the owner does not object,
- * the recording is cut back to the last frame that agrees. Behind the end of the recording frames are published and the
- * archive records them. Whatever keeps a frame from being recorded, other than a moment's back pressure, throws: the
- * node must stop then.
+ * <p>After a restart, the state machine replays old commands. While the recording already covers its output, each frame
+ * is compared with the recorded one and skipped. On a mismatch, the recording is truncated after the last matching
+ * frame, unless the divergence callback throws. Past the end of the recording, frames are published for the archive to
+ * record. Any failure to record other than temporary back pressure throws, and the node must then stop.
  *
  * <p>Confined to the service's thread.
  */
@@ -64,10 +63,10 @@ public final class JournalWriter implements JournalSink, AutoCloseable {
     }
 
     /**
-     * Finds the recording and gets ready for the frame that follows a state.
+     * Finds the recording and prepares for the first frame after a restored state.
      *
-     * @param sequence of the state's last event.
-     * @throws JournalException if the recording does not reach back, or not up, to the position.
+     * @param sequence the sequence of that state's last event.
+     * @throws JournalException if the recording does not cover the position.
      */
     public void open(final long sequence, final long position, final long chainHash) {
         this.sequence = sequence;
@@ -123,7 +122,7 @@ public final class JournalWriter implements JournalSink, AutoCloseable {
     /**
      * Waits until everything written so far is recorded and, above sync level 0, flushed.
      *
-     * @throws JournalException if the archive no longer records, or it or the disk does not get there in time.
+     * @throws JournalException if the archive has stopped recording, or the wait times out.
      */
     public void awaitRecorded() {
         final long deadlineNs = System.nanoTime() + awaitTimeoutNs;
@@ -140,7 +139,7 @@ public final class JournalWriter implements JournalSink, AutoCloseable {
     }
 
     /**
-     * Watches the recording and goes over to publishing once all that was recorded has been seen again.
+     * Monitors the recording, and switches to publishing once the replay has reached its end.
      *
      * @return 1 if something was done.
      * @throws JournalException if the archive no longer records the journal.
@@ -162,7 +161,7 @@ public final class JournalWriter implements JournalSink, AutoCloseable {
         return 0;
     }
 
-    /** The position just behind the last frame that the state machine has produced, in bytes. */
+    /** The position just after the last frame that the state machine has produced, in bytes. */
     public long position() {
         return position;
     }
@@ -233,7 +232,7 @@ public final class JournalWriter implements JournalSink, AutoCloseable {
         }
     }
 
-    /** The number of frames since the start that the archive did not take at once. */
+    /** The number of frames that were back pressured since start-up. */
     public long backPressured() {
         return backPressured;
     }

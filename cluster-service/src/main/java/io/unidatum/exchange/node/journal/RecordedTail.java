@@ -39,7 +39,7 @@ final class RecordedTail implements FragmentHandler, AutoCloseable {
     /**
      * Starts reading.
      *
-     * @param position at which a frame, or padding, begins.
+     * @param position the start of a data or padding frame.
      */
     RecordedTail(
             final Aeron aeron,
@@ -59,10 +59,10 @@ final class RecordedTail implements FragmentHandler, AutoCloseable {
     }
 
     /**
-     * Reads the next frame, waiting for the archive if need be.
+     * Reads the next frame, waiting for the archive if necessary.
      *
      * @return false if there is none: the end is reached, or what follows cannot be read.
-     * @throws JournalException if the archive gives no answer in time.
+     * @throws JournalException if the archive does not respond in time.
      */
     boolean next() {
         final long deadlineNs = System.nanoTime() + timeoutNs;
@@ -73,7 +73,7 @@ final class RecordedTail implements FragmentHandler, AutoCloseable {
                 image = subscription.imageBySessionId((int) replaySessionId);
             }
             if (image != null) {
-                // Asked before the poll: what a closed image still held has then been seen.
+                // Check before polling, so that the remaining data of a closed image is not missed.
                 final boolean isOver = image.isClosed();
                 if (image.poll(this, 1) > 0) {
                     return true;
@@ -100,7 +100,7 @@ final class RecordedTail implements FragmentHandler, AutoCloseable {
         return length;
     }
 
-    /** The position just behind the frame that was read last, in bytes. */
+    /** The position just after the frame that was read last, in bytes. */
     long position() {
         return position;
     }

@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds the consensus module of a node back until the node has what it must have: see {@link FolderCheck},
- * {@link MemberJoining} and {@link JournalRepair}. Runs on a thread of its own if there is anything to wait for, so
- * that the node answers meanwhile.
+ * Delays the start of a node's consensus module until the node's data is complete and verified; see
+ * {@link FolderCheck}, {@link MemberJoining} and {@link JournalRepair}. Any waiting happens on a separate thread, so
+ * that the node can serve status requests meanwhile.
  */
 public final class Admission implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(Admission.class);
@@ -30,12 +30,12 @@ public final class Admission implements AutoCloseable {
     private Thread thread;
 
     /**
-     * Constructs it.
+     * Creates the admission procedure for a node.
      *
-     * @param ballotNs after which no ballot is open any more that this node may have voted in before it started.
-     * @param usableSpace measures the free bytes on the disk of a folder.
-     * @param onState takes what it is doing, for people; empty once it is done.
-     * @param onDamage takes the damaged file that keeps the node from voting; null once none does.
+     * @param ballotNs the time after which any ballot that this node voted in before it started has closed.
+     * @param usableSpace returns the free bytes on a folder's disk.
+     * @param onState receives progress messages for the operator, and an empty string on completion.
+     * @param onDamage receives the damaged file that prevents the node from voting, and null once there is none.
      */
     public Admission(
             final LocalMember self,
@@ -52,10 +52,10 @@ public final class Admission implements AutoCloseable {
     }
 
     /**
-     * Starts the archive, and then the member: at once if it has all it needs, else once it has.
+     * Starts the archive, and then starts the member as soon as its data is complete.
      *
-     * @throws IOException if what a crash or an unfinished copy left cannot be deleted.
-     * @throws JoinException if the only member of a cluster has a damaged file that it needs.
+     * @throws IOException if the remains of a crash or an unfinished copy cannot be deleted.
+     * @throws JoinException if the only member of a cluster needs a file that is damaged.
      */
     public void admit(
             final Runnable startArchive, final Consumer<PositionFile> startMember, final Consumer<Throwable> onFailure)
@@ -89,7 +89,7 @@ public final class Admission implements AutoCloseable {
 
     /**
      * Whether others may rely on this node's table of terms. They would copy a damaged one, or conclude from an empty
-     * one that the cluster is new. Any thread.
+     * one that the cluster is new. Thread safe.
      */
     public boolean isHistoryReliable() {
         return positions == null
@@ -127,7 +127,7 @@ public final class Admission implements AutoCloseable {
         thread.start();
     }
 
-    /** Ends the waiting; returns when nothing of it runs any more. */
+    /** Cancels any waiting or copying and blocks until the admission thread has exited. */
     @Override
     public void close() {
         joining.cancel();

@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages a node's folder while it receives a copy of another member's data. A marker file says that the copy is
+ * Manages a node's folder while it receives a copy of another member's data. A marker file indicates that the copy is
  * unfinished, and the node's old data stays in {@code replaced/} for as long as the marker exists. A crash may
  * interrupt any step.
  */

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Tells a node's next start about a damaged file that the start would not look at.
+ * Records a damaged file that the start-up checks would not examine, so that the node's next start can repair it.
  *
  * <p>The note is kept even while it names no file, because it also reveals a rollback: the previous release deletes it
  * when it starts, and then writes to Aeron's files without updating our checksums.
@@ -20,7 +20,7 @@ public final class DamageNote {
 
     private DamageNote() {}
 
-    /** Names a damaged file. */
+    /** Records the path of a damaged file. */
     public static void write(final LocalMember self, final Path file) {
         Unchecked.run(() -> replace(self, HEADING + file));
     }
@@ -28,7 +28,7 @@ public final class DamageNote {
     /** The damaged segment file that the note names, if any. */
     static Optional<Path> damagedFile(final LocalMember self) throws IOException {
         final String file = read(self).replace(HEADING, "");
-        // A power cut may have left anything in an older build's note.
+        // An older build's note may contain garbage after a power cut.
         return file.endsWith(".rec") && file.indexOf(0) < 0 ? Optional.of(Path.of(file)) : Optional.empty();
     }
 

@@ -32,7 +32,7 @@ final class FolderCheck {
         clusterDir = self.clusterDir();
     }
 
-    /** Removes what a crash has torn, and returns a damaged file that the node must not start with. */
+    /** Erases torn writes, and returns a damaged file that prevents the node from starting, if any. */
     Optional<Path> run() throws IOException {
         acceptLossIfAsked();
         final boolean hasRecordings =

@@ -3,38 +3,38 @@ package io.unidatum.exchange.node.membership;
 import java.util.List;
 
 /**
- * What a member without data may do, by what the others say. Immutable.
+ * Decides from the peers' states how a member without data may join. Immutable.
  *
- * <p>It may have been a member before, have voted and have acknowledged parts of the log, and have forgotten all that.
- * So it must neither vote nor count before it holds again whatever it may have acknowledged:
+ * <p>The node may have voted and acknowledged log entries before it lost its data. It must neither vote nor count
+ * towards a quorum until it again holds everything it may have acknowledged:
  *
  * <ul>
- *   <li>It founds the cluster, with an empty log, only if all others say that they have never been in a term.
- *   <li>It copies the log up to the commit position of a leader which a majority of the cluster, itself left out,
- *       follows in one term. That leader was elected without its forgotten votes, by members of which one at least has
- *       each entry that was committed with its help: the leader has them all.
- *   <li>Else it waits: with a majority gone, data may have been lost, and people have to decide.
+ *   <li>It founds the cluster with an empty log only if all peers report that they have never been in a term.
+ *   <li>It copies the log up to the commit position of a leader that a majority of the cluster, not counting this node,
+ *       follows in one term. That majority does not depend on this node's lost votes, and for each entry committed with
+ *       this node's help it includes a member that holds the entry. The leader therefore has them all.
+ *   <li>Otherwise it waits. Without a majority, data may have been lost, and an operator must decide.
  * </ul>
  *
- * @param leader whom the others follow; null unless it copies.
- * @param source whom to copy from: a follower if there is one; null unless it copies.
+ * @param leader the current leader; null unless the action is COPY.
+ * @param source the member to copy from, preferably a follower; null unless the action is COPY.
  * @param unanimous whether all other members follow the leader, so that no ballot can be open.
  */
 public record JoinDecision(Action action, MemberState leader, MemberState source, boolean unanimous, String reason) {
-    /** What can be done. */
+    /** The joining node's next step. */
     public enum Action {
         /** Start with an empty log. */
         FOUND,
         /** Copy from the source, then start. */
         COPY,
-        /** Ask again. */
+        /** Query the peers again later. */
         WAIT
     }
 
     /**
-     * Decides.
+     * Chooses the next step.
      *
-     * @param others answers of other members; those that give none are missing.
+     * @param others the states of the peers that responded.
      */
     public static JoinDecision of(final List<MemberState> others, final int clusterSize) {
         if (others.size() == clusterSize - 1 && others.stream().noneMatch(MemberState::hasHistory)) {
@@ -57,12 +57,12 @@ public record JoinDecision(Action action, MemberState leader, MemberState source
         return new JoinDecision(Action.WAIT, null, null, false, reason(others, clusterSize, majority));
     }
 
-    /** The same, with the leader as the source. */
+    /** Returns this decision with the leader as the source. */
     public JoinDecision fromLeader() {
         return new JoinDecision(action, leader, leader, unanimous, reason);
     }
 
-    /** A term has one leader: who takes part in it and does not know its leader by name follows it all the same. */
+    /** A term has only one leader, so a member active in that term follows it even without knowing its id. */
     private static boolean follows(final MemberState other, final MemberState leader) {
         return other.takingPart()
                 && other.term() == leader.term()

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.node.membership;
 
-/** A node cannot join the cluster by itself. The message is one line for people and says what to do about it. */
+/** Thrown when a node cannot join the cluster without an operator. The one-line message includes the remedy. */
 final class JoinException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -20,10 +20,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Mends a node's journal that ends before the snapshot the node starts from, or has lost files: what is missing is
- * copied from another member before the service starts. Without a snapshot the log gives the whole journal anew, and
- * nothing is to be done. The old journal is deleted only after its replacement has been checked. Confined to one thread
- * but for {@link #cancel()}.
+ * Repairs a journal that has missing files or ends before the node's newest snapshot, by copying from another member
+ * before the service starts. Without a snapshot no repair is needed, because replaying the log regenerates the whole
+ * journal. The old journal is deleted only after its replacement has been verified. Confined to one thread, except for
+ * {@link #cancel()}.
  */
 final class JournalRepair {
     private static final Logger LOGGER = LoggerFactory.getLogger(JournalRepair.class);
@@ -36,16 +36,16 @@ final class JournalRepair {
     private boolean hasExtensionFailed;
 
     /**
-     * Constructs it.
+     * Creates the repair task.
      *
-     * @param onState takes what it is doing, for people; empty once it is done.
+     * @param onState receives progress messages for the operator, and an empty string on completion.
      */
     JournalRepair(final LocalMember self, final Consumer<String> onState) {
         this.self = self;
         this.onState = onState;
     }
 
-    /** Asks the archive whether the journal fails to reach the newest snapshot. */
+    /** Whether the journal has missing files or does not cover the newest snapshot's position. */
     boolean isNeeded() {
         if (self.members().size() == 1 || newestSnapshot() == null) {
             return false;
@@ -58,7 +58,7 @@ final class JournalRepair {
     }
 
     /**
-     * Copies what is missing, trying one member after the other until it is there.
+     * Copies the missing data, trying each member in turn until one succeeds.
      *
      * @throws CancellationException if it was cancelled.
      */
@@ -76,12 +76,15 @@ final class JournalRepair {
         }
     }
 
-    /** Ends the waiting and the copying. Any thread. */
+    /** Cancels any waiting or copying. Thread safe. */
     void cancel() {
         isCancelled = true;
     }
 
-    /** The archive of a member that is down takes 10 s to time out, and the quorum may need this node. */
+    /**
+     * Probes the status port first. Connecting to a dead member's archive takes 10 s to time out, and the quorum may
+     * need this node.
+     */
     private static boolean isUp(final MemberEndpoints member, final PeerStates peers) {
         final boolean isUp = peers.ask(member) != null;
         if (!isUp) {

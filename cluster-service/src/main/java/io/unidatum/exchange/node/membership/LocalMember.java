@@ -5,9 +5,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * This node as a member of the cluster: who it is, who the others are, and where it keeps its data. Immutable.
+ * This node's identity, cluster membership and data folders. Immutable.
  *
- * @param memberId of this node: its place among them.
+ * @param memberId this node's index in {@code members}.
  */
 public record LocalMember(
         List<MemberEndpoints> members,

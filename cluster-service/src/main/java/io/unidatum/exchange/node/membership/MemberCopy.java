@@ -20,10 +20,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies what a member has into an empty archive and an empty cluster folder, so that a node can start on them: the
- * journal, the newest snapshot, what the journal has grown by, then the log. In this order: the journal takes long, and
- * meanwhile the member may take snapshots and delete the log up to them; and what the journal has, the log then gives
- * as well. Confined to one thread.
+ * Copies a member's data into an empty archive and cluster folder, so that a node can start from them. Confined to one
+ * thread.
+ *
+ * <p>The order is: the journal, the newest snapshot, the journal's new tail, then the log. The journal comes first
+ * because it takes longest, and meanwhile the source may take snapshots and trim its log. The log comes last so that it
+ * covers every event in the copied journal.
  */
 public final class MemberCopy {
     private static final Logger LOGGER = LoggerFactory.getLogger(MemberCopy.class);
@@ -47,11 +49,11 @@ public final class MemberCopy {
     }
 
     /**
-     * Copies the journal, down to where the member's begins and up to what it has recorded, and the newest snapshot.
+     * Copies the source's entire journal and its newest snapshot.
      *
-     * @param sources gives the member to copy from as it is now; it is asked anew after each part that takes long.
-     * @param isJournalWanted whether to copy the journal also if the log gives it anew from its start.
-     * @throws IllegalStateException if something is missing or not whole.
+     * @param sources supplies the source's current state; it is called again after each long step.
+     * @param isJournalWanted whether to copy the journal even if all of it can be regenerated from the log.
+     * @throws IllegalStateException if data is missing or corrupt.
      */
     public void copyJournalAndSnapshot(final Supplier<MemberState> sources, final boolean isJournalWanted) {
         MemberState source = sources.get();
@@ -73,10 +75,10 @@ public final class MemberCopy {
     }
 
     /**
-     * Copies the log, or what it has grown by since.
+     * Copies the log up to a position, extending any earlier copy.
      *
-     * @param source to copy from, which may be another member than before.
-     * @throws IllegalStateException if it cannot be copied that far, or does not begin at the snapshot or before.
+     * @param source the member to copy from, which may differ between calls.
+     * @throws IllegalStateException if the copy does not reach the position, or starts after the snapshot.
      */
     public void copyLog(final MemberState source, final long position) {
         long sourceId = RecordingCopy.NEW;
@@ -98,13 +100,12 @@ public final class MemberCopy {
     }
 
     /**
-     * Writes the recording log and the term up to which the node does not vote. Only then is the copy a member's
-     * folder.
+     * Writes the recording log and the last voted term, which turns the copy into a usable data folder.
      *
-     * @param clusterDir the consensus module's folder, empty.
-     * @param source that has the terms of the log that was copied.
-     * @param votedTerm highest term in which this member may have voted.
-     * @throws IOException if it cannot be written.
+     * @param clusterDir the consensus module's folder, which must be empty.
+     * @param source the member whose terms describe the copied log.
+     * @param votedTerm the highest term in which this member may have voted. It will vote only in later terms.
+     * @throws IOException if a file cannot be written.
      */
     public void complete(final Path clusterDir, final MemberState source, final long votedTerm) throws IOException {
         try (RecordingLog log = new RecordingLog(clusterDir.toFile(), true)) {
@@ -151,7 +152,7 @@ public final class MemberCopy {
         copyJournal(source, position, position);
     }
 
-    /** Enters the snapshot that was copied, if one was, into a recording log. */
+    /** Appends the copied snapshot, if any, to a recording log. */
     public void enterSnapshot(final RecordingLog log, final MemberState source) {
         for (final RecordingLog.Entry entry : source.entries()) {
             if (isCopied(entry)) {
@@ -171,7 +172,7 @@ public final class MemberCopy {
         return logPosition;
     }
 
-    /** The copied snapshot, with the ids of its recordings here; null if the member has none. */
+    /** The copied snapshot with its local recording ids; null if the source has none. */
     public SnapshotList.Snapshot snapshot() {
         return snapshot;
     }
@@ -186,7 +187,7 @@ public final class MemberCopy {
         return journalStart;
     }
 
-    /** Copies the journal, or what it has grown by since, at least up to one position and at most to another. */
+    /** Copies or extends the journal. The two positions are the minimum and maximum end of the copy. */
     private void copyJournal(final MemberState source, final long needed, final long most) {
         final AeronArchive remote = recordings.connect(control(source), localHost);
         try {
@@ -206,7 +207,7 @@ public final class MemberCopy {
         }
     }
 
-    /** Copies the newest snapshot and returns where it stands in the journal. */
+    /** Copies the newest snapshot and returns its point in the journal. */
     private SnapshotHeaderReader.Point copySnapshot(final MemberState source) {
         final AeronArchive remote = recordings.connect(control(source), localHost);
         try {
@@ -263,7 +264,7 @@ public final class MemberCopy {
                 .orElse(null);
     }
 
-    /** The journal's recording among others; null if it is not there. */
+    /** Returns the journal's recording from a list, or null if there is none. */
     public static RecordingExtent journalOf(final List<RecordingExtent> extents) {
         return extents.stream()
                 .filter(extent -> extent.streamId() == JournalLayout.STREAM_ID

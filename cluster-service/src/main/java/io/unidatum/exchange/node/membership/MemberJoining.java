@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a node without data join: as a founder of a new cluster, or with a copy of what the others have, which it takes
- * before its consensus module starts. {@link JoinDecision} says why it may not simply start. Confined to one thread but
- * for {@link #cancel()}.
+ * Joins a node without data to the cluster. It either founds a new cluster or copies a peer's data before its consensus
+ * module starts. {@link JoinDecision} explains why it cannot simply start. Confined to one thread, except for
+ * {@link #cancel()}.
  */
 final class MemberJoining {
     private static final Logger LOGGER = LoggerFactory.getLogger(MemberJoining.class);
@@ -28,7 +28,7 @@ final class MemberJoining {
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long DAMAGE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long REMINDER_NS = TimeUnit.MINUTES.toNanos(1);
-    /** What may still be missing of the log when the consensus module starts: it fetches the rest. */
+    /** The log lag at which copying stops. The consensus module catches up on the rest after it starts. */
     private static final long CLOSE_BYTES = 4L * 1024 * 1024;
 
     private static final int MOST_ROUNDS = 20;
@@ -46,10 +46,10 @@ final class MemberJoining {
     private long saidNs;
 
     /**
-     * Constructs it.
+     * Creates the join procedure for a node.
      *
-     * @param ballotNs after which no ballot is open any more that this node may have voted in before it started.
-     * @param onState takes what it is doing, for people; empty once it is done.
+     * @param ballotNs the time after which any ballot that this node voted in before it started has closed.
+     * @param onState receives progress messages for the operator, and an empty string on completion.
      */
     MemberJoining(
             final LocalMember self,
@@ -66,9 +66,9 @@ final class MemberJoining {
     }
 
     /**
-     * Sets all data aside, once the others have a leader without this node: then they have all that it acknowledged.
-     * For a file that the node can do without, it waits only a while, and keeps its data if they have none by then.
-     * Call before the archive starts.
+     * Moves all data aside once the peers have a leader without this node, which proves that they hold everything it
+     * acknowledged. If the damaged file is not needed to start, the wait times out and the data is kept. Call before
+     * the archive starts.
      *
      * @throws CancellationException if it was cancelled.
      */
@@ -86,7 +86,7 @@ final class MemberJoining {
         Unchecked.run(folder::setAside);
     }
 
-    /** Whether this node has never been a member, as far as it knows. */
+    /** Whether this node has peers but no record of ever having been a member. */
     boolean isNeeded() {
         return self.members().size() > 1
                 && !Files.exists(self.clusterDir().resolve(NodeStateFile.FILENAME))
@@ -94,7 +94,7 @@ final class MemberJoining {
     }
 
     /**
-     * Waits until this node may start its consensus module, having copied what it must have.
+     * Copies any required data, and blocks until this node may start its consensus module.
      *
      * @throws CancellationException if it was cancelled.
      */
@@ -133,12 +133,12 @@ final class MemberJoining {
         }
     }
 
-    /** Ends the waiting and the copying. Any thread. */
+    /** Cancels any waiting or copying. Thread safe. */
     void cancel() {
         isCancelled = true;
     }
 
-    /** By then, ballots that this node voted in are over, and no leader counts a position that it reported. */
+    /** Whether, at the given time, this node's earlier ballots have closed and no leader counts its old position. */
     private boolean hasWaited(final long timeNs) {
         return timeNs - startNs > ballotNs;
     }
@@ -165,7 +165,7 @@ final class MemberJoining {
             copy.copyJournalAndSnapshot(() -> awaitLeader().source(), false);
             final JoinDecision last = copyLog(copy);
             final long votedTerm = last.leader().term() + (last.unanimous() ? 0 : 1);
-            // An earlier attempt may have got this far.
+            // An earlier attempt may have left these files.
             Files.deleteIfExists(RecordingLogCheck.file(self.clusterDir()));
             Files.deleteIfExists(NodeStateCheck.file(self.clusterDir()));
             copy.complete(self.clusterDir(), last.source(), votedTerm);
@@ -191,8 +191,8 @@ final class MemberJoining {
     }
 
     /**
-     * Copies the log round by round, until it is as long as it was committed at a moment of a leadership that still
-     * holds, and close to its end.
+     * Copies the log in rounds, until the copy reaches a commit position of the current term and is close to the
+     * leader's latest one.
      */
     private JoinDecision copyLog(final MemberCopy copy) {
         JoinDecision before = awaitLeader();

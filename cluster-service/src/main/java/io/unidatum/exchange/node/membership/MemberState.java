@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a member of the cluster says of itself to one that wants to copy its data. Immutable.
+ * The state that a member reports to a node that wants to copy its data. Immutable.
  *
- * @param takingPart whether it takes part in a term, no election going on.
- * @param leaderId member that leads; -1 if it knows none.
- * @param term leadership term id; -1 before the first.
- * @param commitPosition of the log, bytes.
- * @param ageMs since the fields above were sampled; 0 from a build that does not say.
- * @param diskUsedBytes that its data takes; 0 if it does not say.
- * @param entries valid terms and snapshots of its recording log, in order; none if it has never been in a term.
+ * @param takingPart whether the member is active in a term, with no election in progress.
+ * @param leaderId the leader's member id; -1 if unknown.
+ * @param term the leadership term id; -1 before the first term.
+ * @param commitPosition the log's commit position in bytes.
+ * @param ageMs the time since the fields above were sampled; 0 if the member's build does not report it.
+ * @param diskUsedBytes the size of the member's data; 0 if not reported.
+ * @param entries the valid terms and snapshots of its recording log, in order; empty if it has never been in a term.
  */
 public record MemberState(
         int memberId,
@@ -29,11 +29,7 @@ public record MemberState(
         List<RecordingLog.Entry> entries) {
     private static final int FIELDS = 7;
 
-    /**
-     * Makes it from what the node's health says, and what its disk has.
-     *
-     * @param health as the node answers {@code /health}.
-     */
+    /** Builds the state from the node's {@code /health} fields and its recording log. */
     static MemberState of(
             final int memberId, final Map<String, Object> health, final List<RecordingLog.Entry> entries) {
         final List<RecordingLog.Entry> valid = new ArrayList<>();
@@ -54,7 +50,7 @@ public record MemberState(
                 List.copyOf(valid));
     }
 
-    /** Whether the member has ever been in a term, and so may hold something. */
+    /** Whether the member has ever been in a term, and so may hold data. */
     boolean hasHistory() {
         return !entries.isEmpty();
     }
@@ -86,10 +82,9 @@ public record MemberState(
     }
 
     /**
-     * Reads it back.
+     * Parses the JSON form produced by {@link #toMap()}.
      *
-     * @param map as Jackson reads {@link #toMap()}.
-     * @throws IllegalArgumentException if it is something else.
+     * @throws IllegalArgumentException if the map is malformed.
      */
     static MemberState fromMap(final Map<?, ?> map) {
         final List<RecordingLog.Entry> entries = new ArrayList<>();

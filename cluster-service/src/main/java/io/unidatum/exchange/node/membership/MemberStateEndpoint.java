@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Tells other members, and backups, what this one has. Thread safe. */
+/** Serves this node's {@link MemberState} to other members and to backups. Thread safe. */
 public final class MemberStateEndpoint implements JsonEndpoint {
     private final int memberId;
     private final Path clusterDir;
@@ -19,9 +19,9 @@ public final class MemberStateEndpoint implements JsonEndpoint {
     private final BooleanSupplier isHistoryReliable;
 
     /**
-     * Constructs it.
+     * Creates the endpoint.
      *
-     * @param health gives what the node answers at {@code /health}.
+     * @param health supplies the fields of the node's {@code /health} response.
      */
     public MemberStateEndpoint(
             final LocalMember self,
@@ -42,7 +42,7 @@ public final class MemberStateEndpoint implements JsonEndpoint {
                 MemberState.of(memberId, health.get(), entries(clusterDir)).toMap());
     }
 
-    /** Reads the entries of a recording log, even while it is being written; none if it is not there. */
+    /** Reads the entries of a recording log, even while it is being written; empty if the file is missing. */
     static List<RecordingLog.Entry> entries(final Path clusterDir) {
         if (!Files.exists(clusterDir.resolve(RecordingLog.RECORDING_LOG_FILE_NAME))) {
             return List.of();

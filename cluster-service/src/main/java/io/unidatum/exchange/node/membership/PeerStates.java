@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Asks members what they have. Blocks for a second a member at most. Not thread safe. */
+/** Fetches the {@link MemberState} of members. Blocks for up to one second per member. Not thread safe. */
 public final class PeerStates {
-    /** Where a member answers with its state, below its status address. */
+    /** The path at which a member's status server serves its state. */
     public static final String PATH = "/internal/member";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
@@ -24,13 +24,13 @@ public final class PeerStates {
         this.members = members;
     }
 
-    /** For a member that asks all others. */
+    /** Creates a client that queries every member except the given one. */
     public static PeerStates ofOthers(final List<MemberEndpoints> members, final int ownId) {
         return new PeerStates(
                 members.stream().filter(member -> member.memberId() != ownId).toList());
     }
 
-    /** Asks all members, one after the other, and returns the answers of those that reply. */
+    /** Queries each member in turn and returns the states of those that respond. */
     public List<MemberState> ask() {
         final List<MemberState> answers = new ArrayList<>();
         for (final MemberEndpoints member : members) {
@@ -42,7 +42,7 @@ public final class PeerStates {
         return answers;
     }
 
-    /** Asks one member; null if it does not reply. */
+    /** Queries one member; returns null if it does not respond. */
     public MemberState ask(final MemberEndpoints member) {
         try {
             final MemberState state =

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 
 /**
  * Checks {@code recording.log}, Aeron's table of terms and snapshots. Our patch gives each entry a checksum, and keeps
- * the flushed length of the file in the first entry, so that lost entries can be told from a torn append.
+ * the flushed length of the file in the first entry, so that lost entries can be distinguished from a torn append.
  */
 public final class RecordingLogCheck {
     private static final int ENTRY_LENGTH = 64;
@@ -24,7 +24,7 @@ public final class RecordingLogCheck {
     private final byte[] content;
     private final List<ByteBuffer> entries;
 
-    /** Reads the file. One that is missing has no entries. */
+    /** Reads the file, treating a missing file as empty. */
     RecordingLogCheck(final Path clusterDir) throws IOException {
         file = file(clusterDir);
         content = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
@@ -72,7 +72,7 @@ public final class RecordingLogCheck {
             entry.putInt(RecordingLog.CHECKSUM_OFFSET, RecordingLog.checksum(entry));
         }
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            // The entries must be on the disk before the first one says so.
+            // The entries must be durable before the flushed length in the first entry covers them.
             channel.truncate(length).force(true);
             final ByteBuffer sealed = ByteBuffer.wrap(content, 0, length);
             while (sealed.hasRemaining()) {
@@ -89,7 +89,7 @@ public final class RecordingLogCheck {
                         .allMatch(entry -> entry.getInt(RecordingLog.CHECKSUM_OFFSET) == RecordingLog.checksum(entry));
     }
 
-    /** Aeron also enters the terms that had no leader, so a changed term shows as a gap even without checksums. */
+    /** Aeron also records the terms that had no leader, so a changed term shows as a gap even without checksums. */
     private boolean hasEveryTermOnce(final boolean needsTerm) {
         final TreeSet<Long> terms = new TreeSet<>();
         final TreeSet<Long> recordingIds = new TreeSet<>();

@@ -14,32 +14,33 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where the first site's log ended when the second took over. A file in the folder of each node there keeps it.
+ * Records where the first site's log ended when the second site took over. Each node of the second site stores it in
+ * its data folder.
  *
- * @param term the last one of that log.
- * @param sequence of the last event that the log gives; {@link #UNKNOWN} until a node has executed all of it.
- * @param timeNs cluster time of its last command: every order that was acknowledged before is in it.
- * @param lastGrantMs when the witness last heard of the first site, ms since 1970; 0 if it was not asked.
+ * @param term the last term of that log.
+ * @param sequence the sequence of the log's last event; {@link #UNKNOWN} until a node has replayed the whole log.
+ * @param timeNs the cluster time of the log's last command. The log contains every order acknowledged before then.
+ * @param lastGrantMs the time of the witness's last grant to the first site, in epoch ms; 0 if no witness was queried.
  */
 public record TakeOver(long term, long logPosition, long sequence, long timeNs, long lastGrantMs) {
     public static final long UNKNOWN = -1;
 
-    /** The file in a node's folder that says that it is still a standby's. */
+    /** The marker file that identifies a data folder as a standby's. */
     public static final String STANDBY_FILE = "standby";
 
-    /** Where a node that has taken over says so, below its status address. */
+    /** The path at which a promoted node's status server serves this record. */
     public static final String PATH = "/internal/take-over";
 
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final String FILE = "take-over.json";
 
-    /** Empty if the node was never a standby. */
+    /** Reads the record from a data folder; empty if the node was never a standby. */
     public static Optional<TakeOver> read(final Path dataDir) throws IOException {
         final Path file = dataDir.resolve(FILE);
         return Files.exists(file) ? Optional.of(MAPPER.readValue(file.toFile(), TakeOver.class)) : Optional.empty();
     }
 
-    /** What a member says; empty unless it answers, as a node that has taken over. */
+    /** Fetches the record from a member; empty if the member does not respond or has not been promoted. */
     public static Optional<TakeOver> ask(final JsonClient client, final MemberEndpoints member) {
         try {
             return Optional.of(MAPPER.treeToValue(client.get(member.status(), PATH), TakeOver.class));
@@ -48,7 +49,7 @@ public record TakeOver(long term, long logPosition, long sequence, long timeNs, 
         }
     }
 
-    /** The same of any member that knows the sequence. */
+    /** Fetches the record from the first member that knows the final sequence. */
     public static Optional<TakeOver> askForComplete(final JsonClient client, final List<MemberEndpoints> members) {
         return members.stream()
                 .flatMap(member -> ask(client, member).stream())
@@ -60,14 +61,14 @@ public record TakeOver(long term, long logPosition, long sequence, long timeNs, 
         DurableFiles.replace(dataDir.resolve(FILE), MAPPER.writeValueAsBytes(this));
     }
 
-    /** Until when the first site is known to have run. */
+    /** The latest time at which the first site is known to have been running. */
     public Instant firstSiteEnd() {
         return Collections.max(List.of(Instant.EPOCH.plusNanos(timeNs), Instant.ofEpochMilli(lastGrantMs)));
     }
 
     /**
-     * Completes a node's file, if this is the second site's first term. That begins earlier than planned if the member
-     * with the longest log has died meanwhile.
+     * Completes the stored record if this is the second site's first term. That term starts at an earlier position than
+     * planned if the member with the longest log has failed in the meantime.
      */
     public static void onNewTerm(
             final Path dataDir, final long term, final long base, final long lastSequence, final long lastTimeNs) {

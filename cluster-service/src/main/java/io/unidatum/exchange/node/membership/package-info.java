@@ -1,6 +1,5 @@
 /**
- * What members tell each other of their data, and how one that has none, or damaged data, copies them from another
- * before it takes part.
+ * Checks a node's data before it joins the cluster, and replaces missing or damaged data with a copy from a peer.
  *
  * <p>May use {@code node.archive} and {@code node.journal}. Start with
  * {@link io.unidatum.exchange.node.membership.Admission}.

@@ -3,9 +3,9 @@ package io.unidatum.exchange.node.service;
 import java.util.concurrent.TimeUnit;
 
 /**
- * By how much a node's own clock is ahead of the cluster's time, which is the leader's clock at the last command. A
- * command is some time old when it is looked at; so what counts is the smallest difference that a window saw. While
- * gateways are connected there is a command every second. Not thread safe.
+ * Estimates how far a node's clock is ahead of cluster time, which is the leader's clock at the last command. Each
+ * sample includes the age of that command, so the estimate is the minimum over a window. Connected gateways send a
+ * command every second. Not thread safe.
  */
 final class ClockSkew {
     private static final long WINDOW_NS = TimeUnit.SECONDS.toNanos(10);
@@ -16,7 +16,7 @@ final class ClockSkew {
     private long skewMs;
 
     /**
-     * Takes a look.
+     * Records a sample.
      *
      * @param ownMs the node's clock, ms since 1970.
      * @param clusterMs the cluster's time, ms since 1970; 0 before the first command.
@@ -37,7 +37,7 @@ final class ClockSkew {
         }
     }
 
-    /** The skew of the last whole window; positive if the node's clock is ahead. */
+    /** The skew of the last complete window; positive if the node's clock is ahead. */
     long skewMs() {
         return skewMs;
     }

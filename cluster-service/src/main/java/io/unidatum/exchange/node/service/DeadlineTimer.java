@@ -5,29 +5,28 @@ import java.util.function.LongSupplier;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * The one timer of the cluster: it fires when the state machine's next deadline has come, if no command came before.
+ * The cluster's only timer. It fires at the state machine's next deadline, in case no command arrives by then.
  *
- * <p>It is only ever moved to an earlier time. If the deadline has moved away, the timer fires in vain and is set anew:
- * so deadlines that every command puts off cost one message a timer, not one a command, and without deadlines there is
- * none.
+ * <p>The timer is only ever moved earlier. If the deadline has been postponed, the timer fires without effect and is
+ * rescheduled. Deadlines that every command postpones thus cost one message per firing rather than one per command, and
+ * there are no messages without deadlines.
  *
- * <p>Every event of the timer is answered by setting it again, to the far future if there is nothing to wait for. The
- * consensus module of a follower takes a timer's event from the log as the end of whatever it has been told to schedule
- * under that id, and as that of the next one if there is nothing; so a timer set between a firing and its event would
- * be lost to it if nothing followed. A timer is never cancelled for the same reason.
+ * <p>Every timer event reschedules the timer, to the far future if there is no deadline. When a follower's consensus
+ * module reads a timer event from the log, it cancels the timer with that id or, if there is none, the next one to be
+ * scheduled. Without the rescheduling, a follower would lose a timer that was set between a firing and its event. For
+ * the same reason, the timer is never cancelled.
  */
 final class DeadlineTimer {
-    /** Of the cluster's timer. */
     static final long CORRELATION_ID = 1;
 
-    /** Cluster time, ns: a time that does not come. Not the largest value, which Aeron has a meaning for. */
+    /** A cluster time (ns) that is never reached. {@code Long.MAX_VALUE} has a special meaning in Aeron. */
     static final long FAR_FUTURE = Long.MAX_VALUE / 2;
 
     private static final long NOT_SET = Long.MAX_VALUE;
 
     private final Cluster cluster;
     private final LongSupplier nextDeadline;
-    /** What this node has set it to at the latest; it need not be the same on all nodes. */
+    /** The deadline that this node last scheduled. It may differ between nodes. */
     private long setTo = NOT_SET;
 
     DeadlineTimer(final Cluster cluster, final LongSupplier nextDeadline) {
@@ -35,7 +34,7 @@ final class DeadlineTimer {
         this.nextDeadline = nextDeadline;
     }
 
-    /** Makes it fire no later than the next deadline. To be called whenever the state may have changed. */
+    /** Ensures that the timer fires no later than the next deadline. Call whenever the state may have changed. */
     void update() {
         final long deadline = nextDeadline.getAsLong();
         if (deadline < setTo) {
@@ -43,13 +42,13 @@ final class DeadlineTimer {
         }
     }
 
-    /** Sets it if there is a deadline: a new leader, or a node that has been restored, may know nothing of it. */
+    /** Schedules any pending deadline again, because a new leader or a restored node may not have the timer. */
     void renew() {
         setTo = NOT_SET;
         update();
     }
 
-    /** It has fired, and what was due has been done. */
+    /** Reschedules the timer after it has fired and the due work has been done. */
     void onFired() {
         set(Math.min(nextDeadline.getAsLong(), FAR_FUTURE));
     }

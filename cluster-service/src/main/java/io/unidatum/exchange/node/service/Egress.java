@@ -7,8 +7,8 @@ import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Sends answers to the sessions that asked, and never waits long for one that does not listen: an answer that cannot be
- * sent is dropped, its sender asks again under the same request id. Confined to the service's thread.
+ * Sends responses to client sessions without letting a slow client block the service. A response that cannot be sent is
+ * dropped, and the client retries with the same request id. Confined to the service's thread.
  */
 public final class Egress {
     private static final int ATTEMPTS = 5;
@@ -23,10 +23,10 @@ public final class Egress {
     }
 
     /**
-     * Sends one answer. Does nothing on a node that is not the leader.
+     * Sends one response. Does nothing unless this node is the leader.
      *
-     * @param buffer that holds the answer from offset 0.
-     * @param length of the answer in bytes.
+     * @param buffer contains the response at offset 0.
+     * @param length the length of the response in bytes.
      */
     public void send(final ClientSession session, final DirectBuffer buffer, final int length) {
         long result = offer(session, buffer, length);
@@ -39,7 +39,7 @@ public final class Egress {
         if (result == Publication.BACK_PRESSURED) {
             backPressured++;
         }
-        // A session that let the last answer wait in vain gets one attempt until it listens again.
+        // After a dropped response, a session gets only one attempt per response until an offer succeeds.
         final boolean isSlow = slowSessions.contains(session.id());
         for (int attempt = 1; attempt < ATTEMPTS && !isSlow && isTransient(result); attempt++) {
             if (result == Publication.BACK_PRESSURED) {
@@ -55,17 +55,16 @@ public final class Egress {
         }
     }
 
-    /** Forgets a session. */
     public void onSessionClose(final long sessionId) {
         slowSessions.remove(sessionId);
     }
 
-    /** The number of answers so far that were not taken at once. */
+    /** The number of responses that were back pressured. */
     long backPressured() {
         return backPressured;
     }
 
-    /** The number of answers so far that could not be sent. */
+    /** The number of responses that could not be sent. */
     long dropped() {
         return dropped;
     }
@@ -74,7 +73,7 @@ public final class Egress {
         try {
             return session.offer(buffer, 0, length);
         } catch (final IllegalArgumentException ex) {
-            // The client chose terms so short that the answer to its batch does not fit into a message.
+            // The client's term length is too short for the batch response to fit in one message.
             return Publication.MAX_POSITION_EXCEEDED;
         }
     }

@@ -29,10 +29,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hosts the state machine in Aeron Cluster: commands in, answers out to the session that asked, frames into the
- * journal, snapshots. It decides nothing itself. All calls come on the service's thread.
+ * Hosts the state machine in Aeron Cluster. It passes commands in, sends responses to their sessions, writes frames to
+ * the journal and takes snapshots. It contains no business logic. All calls are made on the service's thread.
  *
- * <p>A failure in here would make this node differ from the others, so the first one ends the service.
+ * <p>Any failure here could make this node diverge from the others, so the first one terminates the service.
  */
 public final class ExchangeService implements ClusteredService {
     /** Version of the service's behaviour: members whose major numbers differ do not form a cluster. */
@@ -90,7 +90,7 @@ public final class ExchangeService implements ClusteredService {
             if (snapshotImage != null) {
                 SnapshotLoader.load(snapshotImage, machine, cluster.idleStrategy());
             }
-            // Also without one: a node that never takes any must be noticed, too.
+            // Set even without a snapshot, so that the snapshot age also reveals a node that never takes one.
             snapshotNanoTime = System.nanoTime();
             LOGGER.info(
                     "state restored: snapshot={} sequence={} chainHash={}",
@@ -139,7 +139,7 @@ public final class ExchangeService implements ClusteredService {
         }
         try {
             if (header.buffer() == buffer) {
-                // Not put together from fragments: it still lies in the log, with the commands that come next.
+                // The message was not reassembled, so it is still in the term buffer, followed by the next commands.
                 lookahead.onCommand(buffer, header.offset());
             }
             final PrincipalKey principal = principals.get(session.id());
@@ -177,7 +177,7 @@ public final class ExchangeService implements ClusteredService {
     @Override
     public void onTakeSnapshot(final ExclusivePublication snapshotPublication) {
         checkNotFailed();
-        // In this order: whoever loads the snapshot finds the journal recorded up to it.
+        // Wait for the journal first, so that it always reaches the position stored in the snapshot.
         final long beginNs = System.nanoTime();
         journal.awaitRecorded();
         recordExecuted();
@@ -290,7 +290,7 @@ public final class ExchangeService implements ClusteredService {
     }
 
     private ServiceFacts facts() {
-        // A member that starts from a snapshot of the term that still lasts is told no leader.
+        // A member that starts from a snapshot of the current term gets no term event, so its leader is unknown.
         final long currentTerm = Math.max(term, counters.leadershipTermId());
         final int currentLeader =
                 cluster.role() == Cluster.Role.LEADER ? cluster.memberId() : currentTerm == term ? leaderId : -1;

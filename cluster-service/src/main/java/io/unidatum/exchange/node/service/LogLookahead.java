@@ -18,10 +18,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Tells the state machine which commands come next in the cluster's log, a group at a time. The log's fragments are
- * handed over in the term buffer that they lie in, with what follows them: frames that are not committed yet, or not
- * even written, as well. So whatever bytes are found are no more than a hint, which the machine takes as such; they are
- * read within the term's bounds, up to the first that cannot be a frame.
+ * Passes upcoming commands from the Raft log to the state machine in groups, for prefetching. Aeron delivers fragments
+ * in their term buffer, so later frames are visible, including ones that are uncommitted or not fully written. The
+ * state machine therefore treats them only as hints. The scan stays within the term and stops at the first invalid
+ * frame.
  *
  * <p>Not thread safe.
  */
@@ -33,7 +33,7 @@ public final class LogLookahead {
             DataHeaderFlyweight.HEADER_LENGTH + MessageHeaderDecoder.schemaIdEncodingOffset();
 
     private final ExchangeStateMachine machine;
-    /** Where the last group lies. */
+    /** The term buffer and offset range of the last group. */
     private DirectBuffer term;
 
     private int from;
@@ -41,16 +41,15 @@ public final class LogLookahead {
     private long commands;
     private long groups;
 
-    /** Creates a lookahead that has seen nothing. */
     public LogLookahead(final ExchangeStateMachine machine) {
         this.machine = machine;
     }
 
     /**
-     * A command is about to be carried out. If it belongs to no group yet, it and those behind it become one. Never
-     * throws.
+     * Called before a command is executed. If it is not in the current group, starts a new group with it and the
+     * commands after it. Never throws.
      *
-     * @param buffer that its frame lies in: the log's term buffer.
+     * @param buffer the term buffer that contains the command's frame.
      */
     public void onCommand(final DirectBuffer buffer, final int frameOffset) {
         if (buffer == term && frameOffset >= from && frameOffset < to) {
@@ -65,12 +64,12 @@ public final class LogLookahead {
         }
     }
 
-    /** The number of commands that were found ahead of their turn, not counting the first of each group. */
+    /** The number of commands seen in advance, not counting the first of each group. */
     long commandsAhead() {
         return commands - groups;
     }
 
-    /** Where the next group may begin. */
+    /** Passes a group of commands to the state machine and returns the offset after the group. */
     private int expectFrom(final UnsafeBuffer frames, final int start) {
         final int end = frames.capacity();
         int offset = start;

@@ -7,8 +7,8 @@ import io.aeron.security.AuthorisationService;
 import java.util.function.BooleanSupplier;
 
 /**
- * What a session may ask of the consensus module itself: an operator may have a snapshot taken while the disk has room
- * for it, nobody may do anything else. Thread safe.
+ * Authorises admin requests to the consensus module. An operator may request a snapshot if there is disk space for it;
+ * all other requests are denied. Thread safe.
  */
 public final class OperatorAuthorisation implements AuthorisationService {
     private final OperatorKeys operators;

@@ -6,13 +6,13 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Which keys are operators' in the replicated state. The service writes it; the consensus module reads it when a
- * session asks for a snapshot. Thread safe for one writer.
+ * A copy of the operator keys in the replicated state. The service updates it, and the consensus module reads it to
+ * authorise snapshot requests. Thread safe for a single writer.
  */
 public final class OperatorKeys {
     private volatile Set<PrincipalKey> keys = Set.of();
 
-    /** Takes the operators' keys over from the state: at the start and after every change of roles. */
+    /** Reloads the keys from the state machine. Called at start-up and after every change of roles. */
     void update(final ExchangeStateMachine machine) {
         final Set<PrincipalKey> found = new HashSet<>();
         machine.forEachOperator(found::add);

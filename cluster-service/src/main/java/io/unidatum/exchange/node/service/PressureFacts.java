@@ -1,12 +1,12 @@
 package io.unidatum.exchange.node.service;
 
 /**
- * What holds the service up, and how the node's clock stands. Immutable.
+ * Back pressure, pause and clock skew statistics of the service. Immutable.
  *
- * @param journalBackPressured offers that the journal did not take at once since the start.
- * @param egressBackPressured answers that a session did not take at once since the start.
- * @param snapshotPauseMs how long the last snapshot held the service up; 0 if there was none, ms.
- * @param clockSkewMs by how much the node's clock is ahead of the cluster's time, ms: see {@link ClockSkew}.
+ * @param journalBackPressured the number of back-pressured journal frames since start-up.
+ * @param egressBackPressured the number of back-pressured responses since start-up.
+ * @param snapshotPauseMs the pause caused by the last snapshot; 0 if there was none.
+ * @param clockSkewMs the lead of the node's clock over cluster time; see {@link ClockSkew}.
  */
 public record PressureFacts(
         long journalBackPressured, long egressBackPressured, long snapshotPauseMs, long clockSkewMs) {

@@ -1,11 +1,11 @@
 package io.unidatum.exchange.node.service;
 
 /**
- * What the state machine says of the journal's retention and of the nodes' disks. Immutable.
+ * The replicated state of journal retention and disk space. Immutable.
  *
- * @param floorSequence last event that no consumer needs.
- * @param floorPosition of the journal just behind its frame; bytes.
- * @param knowsSpaceReports whether reports of a node's disk are taken: encoding version 3 or later.
+ * @param floorSequence the last event that no consumer needs.
+ * @param floorPosition the byte position in the journal after that event's frame.
+ * @param knowsSpaceReports whether disk space reports are accepted, which requires encoding version 3 or later.
  */
 public record RetentionFacts(
         long floorSequence,
@@ -13,6 +13,6 @@ public record RetentionFacts(
         boolean orderEntrySuspended,
         boolean knowsSpaceReports,
         boolean reportedScarce) {
-    /** Before the service has started. */
+    /** The value before the service has started. */
     static final RetentionFacts NONE = new RetentionFacts(0, 0, false, false, false);
 }

@@ -5,10 +5,10 @@ import io.unidatum.exchange.node.journal.JournalFlush;
 import java.util.function.Consumer;
 
 /**
- * What the service needs of the node.
+ * The dependencies that the node provides to its service.
  *
- * @param onFacts takes the service's facts some times a second, on the service's thread.
- * @param onFailure takes what the service cannot go on after, on the service's thread.
+ * @param onFacts receives the service's status several times per second, on the service's thread.
+ * @param onFailure receives a fatal error, on the service's thread.
  */
 public record ServiceContext(
         OperatorKeys operators,

@@ -3,23 +3,23 @@ package io.unidatum.exchange.node.service;
 import io.aeron.cluster.service.Cluster;
 
 /**
- * What the service knows of itself at a moment, for the node's status. Immutable.
+ * A sample of the service's state, for the node's health response. Positions are in bytes. Immutable.
  *
- * @param electionClosed whether no election is going on.
- * @param leaderId member that leads, or led last; -1 before the first term.
- * @param term leadership term id; -1 before the first.
- * @param commitPosition of the log, as the consensus module has it; bytes.
- * @param servicePosition of the log, up to which the service has come; bytes.
- * @param journalPosition behind the last frame; bytes.
- * @param recordedPosition up to which the own archive has the journal; bytes.
- * @param journalLive whether frames are published; false while they are compared with what was recorded.
- * @param clusterTime of the last command, ns.
- * @param egressDropped answers that could not be sent.
- * @param snapshots taken since the start.
- * @param snapshotNanoTime when the last was taken or loaded, or the service began without one, on the monotonic clock.
- * @param snapshotPauseNs how long commands stood still for the last snapshot, ns; 0 if none was taken yet.
- * @param longestPauseNs the longest such pause since the start, ns.
- * @param commandsAhead commands found in the log ahead of their turn since the start: see {@link LogLookahead}.
+ * @param electionClosed whether no election is in progress.
+ * @param leaderId the current or most recent leader; -1 if unknown.
+ * @param term the leadership term id; -1 before the first term.
+ * @param commitPosition the consensus module's commit position.
+ * @param servicePosition the log position up to which the service has executed.
+ * @param journalPosition the position after the last journal frame.
+ * @param recordedPosition the position up to which the local archive has recorded the journal.
+ * @param journalLive whether frames are being published; false while they are compared with the recording.
+ * @param clusterTime the time of the last command, in ns.
+ * @param egressDropped the number of responses that could not be sent.
+ * @param snapshots the number of snapshots taken since start-up.
+ * @param snapshotNanoTime the monotonic time of the last snapshot, or of start-up if none has been taken since.
+ * @param snapshotPauseNs the pause caused by the last snapshot; 0 if there was none.
+ * @param longestPauseNs the longest such pause since start-up.
+ * @param commandsAhead the number of commands seen in advance since start-up; see {@link LogLookahead}.
  */
 public record ServiceFacts(
         Cluster.Role role,
@@ -45,7 +45,7 @@ public record ServiceFacts(
         RetentionFacts retention,
         PressureFacts pressure,
         TradingFacts trading) {
-    /** Before the service has started. */
+    /** The value before the service has started. */
     public static final ServiceFacts NONE = new ServiceFacts(
             Cluster.Role.FOLLOWER,
             false,

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Lets a session in that proves to hold the private half of the Ed25519 key it names, as {@link SessionChallenge} says.
- * The session's principal is the public key; what the key may do is not decided here but by the state machine.
+ * Authenticates a session by having it sign a {@link SessionChallenge} with its Ed25519 key. The public key becomes the
+ * session's principal. Authorisation is left to the state machine.
  *
  * <p>Confined to the consensus module's thread.
  */

@@ -6,7 +6,7 @@ import io.unidatum.exchange.protocol.CommandProof;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import org.agrona.DirectBuffer;
 
-/** Verifies the signature behind a command, as {@link CommandProof} says. */
+/** Verifies the signature appended to a command, as specified by {@link CommandProof}. */
 final class SignatureCheck implements SenderCheck {
     @Override
     public boolean isGenuine(final PrincipalKey sender, final DirectBuffer buffer, final int offset, final int length) {

@@ -4,7 +4,7 @@ import io.aeron.Image;
 import io.unidatum.exchange.engine.ExchangeStateMachine;
 import org.agrona.concurrent.IdleStrategy;
 
-/** Restores the state machine from a snapshot's image, one message a fragment. */
+/** Restores the state machine from a snapshot's image, one message per fragment. */
 final class SnapshotLoader {
     private static final int FRAGMENT_LIMIT = 64;
 

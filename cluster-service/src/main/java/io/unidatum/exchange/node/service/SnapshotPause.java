@@ -3,8 +3,8 @@ package io.unidatum.exchange.node.service;
 import io.aeron.cluster.service.SnapshotDurationTracker;
 
 /**
- * How long commands stood still for snapshots: from the moment the consensus module has one taken until service and
- * module have written it. Told by the consensus module's thread, asked by any.
+ * Measures how long snapshots pause command processing, from the start of a snapshot until both the service and the
+ * consensus module have written it. Updated on the consensus module's thread; readable from any thread.
  */
 public final class SnapshotPause extends SnapshotDurationTracker {
     private long startNs;

@@ -1,13 +1,13 @@
 package io.unidatum.exchange.node.service;
 
-/** Is told of each leadership term in the log before the state machine is, on the service's thread. */
+/** Notified of each leadership term in the log before the state machine is, on the service's thread. */
 @FunctionalInterface
 public interface TermListener {
     /**
-     * A term begins.
+     * Called at the start of a term.
      *
-     * @param lastSequence of the terms before it.
-     * @param lastTimeNs cluster time at their end.
+     * @param lastSequence the last sequence of the preceding terms.
+     * @param lastTimeNs the cluster time at the end of the preceding terms.
      */
     void onNewTerm(long leadershipTermId, long termBaseLogPosition, long lastSequence, long lastTimeNs);
 }

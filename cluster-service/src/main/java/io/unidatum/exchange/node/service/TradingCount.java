@@ -3,15 +3,15 @@ package io.unidatum.exchange.node.service;
 import io.unidatum.exchange.engine.ExchangeStateMachine;
 
 /**
- * Counts orders and trades from when the node writes its journal on: what a restart replays is not counted again, so
- * that a rate made of it shows what is traded. For the service's thread.
+ * Counts orders and trades from the moment the journal goes live. Replayed commands are excluded, so that rates reflect
+ * actual trading. Confined to the service's thread.
  */
 final class TradingCount {
     private long ordersBefore;
     private long tradesBefore;
     private boolean wasLive;
 
-    /** What has been traded since the start, by the state machine's present figures. */
+    /** Returns the counts since the journal went live, and the current number of open orders. */
     TradingFacts sample(final ExchangeStateMachine machine, final boolean isLive) {
         if (!wasLive) {
             ordersBefore = machine.acceptedOrderCount();

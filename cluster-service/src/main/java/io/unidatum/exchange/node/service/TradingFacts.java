@@ -1,9 +1,9 @@
 package io.unidatum.exchange.node.service;
 
 /**
- * What is traded. Immutable.
+ * Trading counters. Immutable.
  *
- * @param orders accepted since the node's start, what was replayed left out.
+ * @param orders the number of orders accepted since start-up, excluding replayed ones.
  */
 public record TradingFacts(long orders, long trades, int openOrders) {
     static final TradingFacts NONE = new TradingFacts(0, 0, 0);

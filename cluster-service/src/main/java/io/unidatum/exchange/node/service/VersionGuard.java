@@ -8,8 +8,8 @@ import io.unidatum.exchange.sbe.order.SetEncodingVersionDecoder;
 import org.agrona.DirectBuffer;
 
 /**
- * Keeps a node of an older build from going its own way: where newer builds switch to the next encoding version, it
- * would reject the command and write another journal than they from then on. Confined to the service's thread.
+ * Stops a node that runs an older build when the cluster switches to the next encoding version. The node would
+ * otherwise reject the switch, and its journal would diverge from the others. Confined to the service's thread.
  */
 final class VersionGuard {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -17,11 +17,11 @@ final class VersionGuard {
     private final CommandOutcomeDecoder outcome = new CommandOutcomeDecoder();
 
     /**
-     * Looks at a command that was carried out.
+     * Checks a command after it was executed.
      *
-     * @param answer with the outcome, at offset 0.
-     * @param answerLength of it, 0 if there is none.
-     * @throws IllegalStateException if an operator switched to the version behind the last that this build knows.
+     * @param answer contains the outcome at offset 0.
+     * @param answerLength the length of the outcome; 0 if there is none.
+     * @throws IllegalStateException if an operator switched to the version after the last one that this build supports.
      */
     void check(
             final DirectBuffer buffer,

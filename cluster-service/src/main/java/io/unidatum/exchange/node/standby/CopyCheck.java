@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Checks that the second site's copies are good enough for a take-over. Changes nothing. Blocks. */
 public record CopyCheck(SiteSurvey site) {
-    /** More than an election at the first site's end, and the clocks of two hosts, account for. */
+    /** A lag above this cannot be explained by a final election at the first site plus clock skew between hosts. */
     private static final long MOST_BEHIND_MS = 15_000;
 
     private static final long CATCH_UP_NS = TimeUnit.SECONDS.toNanos(5);
@@ -35,9 +35,9 @@ public record CopyCheck(SiteSurvey site) {
     }
 
     /**
-     * Fails if PostgreSQL's replica could know more than the nodes will.
+     * Fails if PostgreSQL's replica could be ahead of the promoted nodes.
      *
-     * @param replicaSequence of the last event in the replica.
+     * @param replicaSequence the sequence of the last event in the replica.
      */
     public void requireReplicaBehind(final long replicaSequence) throws IOException {
         if (site.health(site.standbys).stream().anyMatch(this::holdsReplicaBack)) {
@@ -63,7 +63,7 @@ public record CopyCheck(SiteSurvey site) {
         if (health.has("hasReplica")) {
             return health.path("hasReplica").asBoolean();
         }
-        // A standby of an older build tells only when it last supplied a replica.
+        // A standby of an older build reports only when it last supplied a replica.
         return site.standbys.size() == site.members.size()
                 || health.path("postgresLagMs").asLong() - health.path("lagMs").asLong() <= MOST_BEHIND_MS;
     }

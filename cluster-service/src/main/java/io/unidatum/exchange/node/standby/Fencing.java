@@ -13,11 +13,11 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Stops the first site for good. An instance exists only once every grantor has been checked. Blocks. */
+/** Stops the first site permanently. An instance exists only once every grantor has been checked. Blocks. */
 public final class Fencing {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    /** A lease, and a margin for its process to end and for clocks that differ in speed. */
+    /** The lease length, plus a margin for the holder to exit and for clock drift. */
     private static final long WAIT_MS = SiteLease.LENGTH.plusSeconds(1).toMillis();
 
     private static final String OTHERWISE =
@@ -41,8 +41,8 @@ public final class Fencing {
      * Checks that the first site can be stopped, or is off. Changes nothing.
      *
      * @param witness as host:port, or null.
-     * @param isOff whether the operator says that the first site is off.
-     * @param say takes remarks for the operator.
+     * @param isOff whether the operator confirms that the first site is off.
+     * @param say receives messages for the operator.
      */
     public static Fencing prepare(
             final SiteSurvey site,
@@ -60,7 +60,7 @@ public final class Fencing {
     /**
      * Revokes the leases and waits until the last one has ended. This cannot be undone.
      *
-     * @return when the witness last heard of the first site, in ms since 1970; 0 if it was not asked.
+     * @return the time of the witness's last grant, in epoch ms; 0 if no witness was queried.
      */
     public long execute() throws IOException, InterruptedException {
         // The standbys come first: until they are revoked, they can enrol a reinstalled witness.
@@ -124,7 +124,7 @@ public final class Fencing {
         if (first.hasRunWithoutLease()) {
             throw new IOException("the first site has run without a lease, so a revocation would not stop it");
         }
-        // A holder of an older build is content with a majority of the standbys that its STANDBYS names.
+        // A lease holder of an older build needs only a majority of the standbys listed in its STANDBYS.
         final boolean isAnyUnasked = site.health(site.grantors).stream()
                 .anyMatch(standby -> standby.path("hasCopy").asBoolean() && isUnused(standby));
         if (isAnyUnasked && site.grantors.size() + site.nodes() < site.members.size()) {
@@ -133,7 +133,7 @@ public final class Fencing {
         }
     }
 
-    /** Returns how long ago one of them may have granted the last lease, up to {@link #WAIT_MS}. */
+    /** Revokes the standbys' leases and returns the age of their most recent grant, capped at {@link #WAIT_MS}. */
     private long revokeStandbys() throws IOException {
         long agoMs = WAIT_MS;
         for (final MemberEndpoints member : site.grantors) {
@@ -143,7 +143,7 @@ public final class Fencing {
                 agoMs = Math.min(agoMs, ago.toMillis());
             }
         }
-        // This is the first that a standby of an older build tells of its last grant.
+        // A standby of an older build reports its last grant only in the response to a revocation.
         if (!reliesOnLeases && !site.isBegun() && agoMs < SiteLease.LENGTH.toMillis()) {
             throw new IOException("the first site is not off: a standby renewed its lease " + agoMs
                     + " ms ago. The standbys are revoked now. Switch it off, then promote again");

@@ -12,12 +12,12 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Gathers evidence of whether the first site runs, and how far it has got. Changes nothing. Blocks. */
+/** Gathers evidence of whether the first site is running, and of its commit position. Read-only; methods block. */
 public final class FirstSite {
-    /** By then a standby has noticed that a leader is gone. */
+    /** The time that a standby needs to detect the loss of a leader. */
     private static final long NOTICE_NS = TimeUnit.SECONDS.toNanos(2);
 
-    /** A lease, and as much again for the clocks of two hosts. */
+    /** The lease length, doubled to allow for clock skew between hosts. */
     private static final long LEASED_MS = 2 * SiteLease.LENGTH.toMillis();
 
     private static final long POLL_MS = 100;
@@ -27,14 +27,14 @@ public final class FirstSite {
     private final List<String> grantors = new ArrayList<>();
 
     /**
-     * Asks its nodes and its witness, none of which need respond.
+     * Queries the first site's nodes and witness, any of which may be unreachable.
      *
      * @param members of the first site; empty if they are not known.
      * @param witness as host:port, or null.
      */
     public FirstSite(final SiteSurvey site, final List<MemberEndpoints> members, final String witness) {
         this.site = site;
-        // All at once, because each host that is gone takes seconds.
+        // Query in parallel, because each unreachable host takes seconds to time out.
         nodes = members.stream()
                 .map(member -> CompletableFuture.supplyAsync(
                         () -> ifResponding(member.status()), task -> Daemons.start("first-site", task)))
@@ -61,7 +61,7 @@ public final class FirstSite {
         } while (System.nanoTime() - deadlineNs < 0);
     }
 
-    /** Fails if a standby still sees a leader there. */
+    /** Fails if a standby is still following a leader of the first site. */
     void requireNotFollowed() throws IOException, InterruptedException {
         final long deadlineNs = System.nanoTime() + NOTICE_NS;
         for (final MemberEndpoints member : site.grantors) {
@@ -74,7 +74,7 @@ public final class FirstSite {
         }
     }
 
-    /** Returns its leader's commit position, if a leader has responded. */
+    /** Returns the first site's commit position, if a leader has responded. */
     OptionalLong commitPosition() {
         return nodes.stream()
                 .flatMap(node -> node.join().stream())
@@ -83,7 +83,10 @@ public final class FirstSite {
                 .max();
     }
 
-    /** Whether a standby has seen its leader long after its last lease, as when WITNESS has been removed there. */
+    /**
+     * Whether a standby has seen the first site's leader long after the last lease, as when WITNESS has been removed
+     * there.
+     */
     boolean hasRunWithoutLease() throws IOException {
         final long leaseEndedAgoMs = System.currentTimeMillis() - lastGrantMs() - LEASED_MS;
         return site.health(site.grantors).stream()

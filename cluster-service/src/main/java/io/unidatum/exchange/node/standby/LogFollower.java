@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the first site's Raft log like a member without a vote: it takes entries as soon as its source has them, and
- * gives up those that a later term has replaced. Blocks; confined to one thread, except for {@link #source()}.
+ * Follows the first site's Raft log like a non-voting member. It copies entries as soon as its source has them, and
+ * truncates those that a later term has replaced. Blocks; confined to one thread, except for {@link #source()}.
  */
 final class LogFollower {
     private static final Logger LOGGER = LoggerFactory.getLogger(LogFollower.class);
@@ -44,11 +44,11 @@ final class LogFollower {
     /**
      * The member that is being followed.
      *
-     * @param floorPosition of the journal, below which no consumer needs it.
+     * @param floorPosition the position below which no consumer needs the journal.
      */
     record Source(MemberEndpoints member, long floorPosition) {}
 
-    /** The leader had committed no more than this at a moment. */
+    /** An upper bound on what the leader had committed at the given time. */
     private record Commit(long position, long sequence, long momentNs) {}
 
     LogFollower(
@@ -65,15 +65,15 @@ final class LogFollower {
         peers = new PeerStates(members);
     }
 
-    /** Null while nothing is followed. */
+    /** Returns the member being followed, or null if there is none. */
     Source source() {
         return source;
     }
 
     /**
-     * Follows one member until the term ends, or it is stopped.
+     * Follows one member until the term ends or the standby is stopped. After any exception, the next call starts over.
      *
-     * @throws IOException or a runtime exception that says why it could not go on; the next call begins anew.
+     * @throws IOException if a request or a file operation fails.
      */
     void follow() throws IOException {
         JoinDecision decision = decide();
@@ -97,7 +97,7 @@ final class LogFollower {
                 recordings.stop(logId);
             }
         } catch (final IllegalStateException | AeronException ex) {
-            // A follower spares the leader, but it may be the one with the fault.
+            // Copying from a follower takes load off the leader, but the source may be faulty, so alternate.
             prefersLeader = !prefersLeader;
             throw ex;
         }
@@ -125,8 +125,8 @@ final class LogFollower {
     }
 
     /**
-     * Brings the copy to the leader's term. A term is entered once the log ends where it begins, so that a node can
-     * start on the folder at any moment.
+     * Brings the copy to the leader's term. A term is added to the recording log only when the copy ends at its base
+     * position, so that a node can start on the folder at any moment.
      *
      * @return the id of the log's recording at the source.
      */

@@ -25,9 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The way by which this site's PostgreSQL replica follows the first site's. The ledger refuses a database that knows
- * more than the nodes, so what a server sends is held back until the log has been copied up to that moment. The bytes
- * are not looked at: TLS reaches from server to replica. Thread safe.
+ * A TCP relay through which this site's PostgreSQL replica follows the first site's server. The ledger rejects a
+ * database that is ahead of the nodes, so data from the server is held back until the Raft log has been copied up to
+ * the time of its arrival. The relay does not inspect the data, so TLS is end to end. Thread safe.
  */
 final class PostgresRelay implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(PostgresRelay.class);
@@ -36,10 +36,10 @@ final class PostgresRelay implements AutoCloseable {
     private static final int MAX_CHUNKS = 1_024;
     private static final int CONNECT_TIMEOUT_MS = 2_000;
 
-    /** A replica that is turned away connects again and again, but never for so long. */
+    /** A connection counts as established after this time. A rejected replica reconnects often, but only briefly. */
     private static final long ESTABLISHED_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** A replica whose server is gone tries again every 5 s, unless it is configured otherwise. */
+    /** The time for which a disconnected replica still counts as present. By default it reconnects every 5 s. */
     private static final long RECONNECT_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final Gate gate;
@@ -51,10 +51,10 @@ final class PostgresRelay implements AutoCloseable {
     private volatile long disconnectedNs = suppliedNs - RECONNECT_NS;
     private volatile boolean hadReplica;
 
-    /** Says when bytes may pass. */
+    /** Decides when buffered data may be forwarded. */
     @FunctionalInterface
     interface Gate {
-        /** Waits until what a server knew at a moment may be known here. */
+        /** Blocks until data received from the server at the given time may be forwarded. */
         void await(long momentNs) throws InterruptedException;
     }
 
@@ -63,13 +63,13 @@ final class PostgresRelay implements AutoCloseable {
         void run() throws IOException, InterruptedException;
     }
 
-    /** What has come from a server at a moment; no bytes at the end. */
+    /** Data from the server with its arrival time. An empty chunk marks the end of the stream. */
     private record Chunk(ByteBuffer bytes, long momentNs) {}
 
     /**
      * Listens on the loopback address.
      *
-     * @param servers as host:port; a replica is connected to the first that answers.
+     * @param servers as host:port; a replica is connected to the first that is reachable.
      */
     PostgresRelay(final List<String> servers, final int port, final Gate gate) throws IOException {
         this.servers = servers;
@@ -82,12 +82,12 @@ final class PostgresRelay implements AutoCloseable {
         threads.execute(this::accept);
     }
 
-    /** Whether a replica is connected, or keeps trying to be. Once closed, whether that was so at the end. */
+    /** Whether a replica is connected or reconnecting. Remains true if it was true when the relay closed. */
     boolean hasReplica() {
         return hadReplica || !links.isEmpty() || System.nanoTime() - disconnectedNs < RECONNECT_NS;
     }
 
-    /** How long ago a replica had last been given all that its server had sent. */
+    /** The time since a replica was last up to date with the data that its server had sent. */
     synchronized long lagMs() {
         final long nowNs = System.nanoTime();
         links.forEach(link -> link.note(nowNs));
@@ -155,7 +155,7 @@ final class PostgresRelay implements AutoCloseable {
             replica.getInputStream().transferTo(server.getOutputStream());
         }
 
-        /** The link ends with the flow. */
+        /** Runs a flow on its own thread and closes the link when the flow ends. */
         private void start(final Flow flow) {
             try {
                 flows.add(threads.submit(() -> run(flow)));

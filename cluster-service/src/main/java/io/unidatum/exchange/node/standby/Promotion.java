@@ -17,14 +17,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Makes a cluster of a site's standbys, after {@link Fencing} has stopped the first site. It can be repeated, and then
- * continues where it ended. Blocks; not thread safe.
+ * Promotes a site's standbys to a cluster, after {@link Fencing} has stopped the first site. An interrupted promotion
+ * resumes when it is run again. Methods block; not thread safe.
  */
 public final class Promotion {
-    /** For what waits until a copy has been broken off. */
+    /** The timeout for requests that must wait for a running copy to be aborted. */
     private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(20);
 
-    /** The nodes execute the log from the last snapshot on. */
+    /** The start-up timeout, which allows for replaying the log from the last snapshot. */
     private static final long START_NS = TimeUnit.MINUTES.toNanos(10);
 
     private static final long POLL_MS = 100;
@@ -37,10 +37,10 @@ public final class Promotion {
     private int nodes;
 
     /**
-     * Changes nothing yet.
+     * Prepares a promotion without changing anything.
      *
      * @param lastGrantMs the result of {@link Fencing#execute()}.
-     * @param say takes remarks for the operator.
+     * @param say receives messages for the operator.
      */
     public Promotion(final SiteSurvey site, final String secret, final long lastGrantMs, final Consumer<String> say) {
         this.site = site;
@@ -74,7 +74,7 @@ public final class Promotion {
             } else if (order == 0 || nodes <= site.members.size() / 2) {
                 release(member, chosen);
             } else {
-                // Those with a shorter log must not be a majority before the election is over: they could win it.
+                // Members with a shorter log must not form a majority during the election, or one of them could win.
                 later.add(member);
             }
         }

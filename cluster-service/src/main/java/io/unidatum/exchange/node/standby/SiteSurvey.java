@@ -28,9 +28,9 @@ public final class SiteSurvey {
     private int copies;
 
     /**
-     * Asks each member.
+     * Queries each member.
      *
-     * @param say takes remarks for the operator.
+     * @param say receives messages for the operator.
      * @throws IOException unless a majority of them is fit to take over, or has begun to.
      */
     public SiteSurvey(final List<MemberEndpoints> members, final Consumer<String> say) throws IOException {
@@ -49,7 +49,7 @@ public final class SiteSurvey {
         }
     }
 
-    /** Whether nodes have started here, so that the first site has been stopped before. */
+    /** Whether nodes have already been promoted here, which implies that the first site has been fenced. */
     public boolean isBegun() {
         return begun != null;
     }

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Copies each new snapshot with the journal up to it, and trims as a node does. The journal goes no further: the log
- * gives the rest, and a node must not find more there than its log gives. Blocks; confined to one thread.
+ * Copies each new snapshot with the journal up to it, and trims as a node does. The rest of the journal is regenerated
+ * from the log, because a node's journal must not be ahead of its log. Blocks; confined to one thread.
  */
 record SnapshotFollower(
         List<MemberEndpoints> members, LocalMember self, StandbyFolder folder, BooleanSupplier isStopped) {
-    /** Copies a member's newest snapshot, if that is new here and within the log that was copied. */
+    /** Copies a member's newest snapshot if it is newer than the local one and within the copied log. */
     void update(final MemberState member, final long floorPosition) {
         final SnapshotList.Snapshot theirs =
                 SnapshotList.of(member.entries(), -1).newest();

@@ -38,8 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node of the second site before it is one: follows the first site into the node's folder, answers at the node's
- * status port, and grants that site's leases, until a {@link Promotion} releases the folder. Thread safe.
+ * A second-site node before promotion. It replicates the first site into the node's data folder, serves the node's
+ * status port and grants the first site's leases, until a {@link Promotion} releases the folder. Thread safe.
  */
 public final class Standby implements AutoCloseable {
     static final String ROLE = "STANDBY";
@@ -51,7 +51,7 @@ public final class Standby implements AutoCloseable {
     private static final Duration RETRY = Duration.ofMillis(300);
     private static final Duration FILE_CHECK_ROUND = Duration.ofSeconds(1);
 
-    /** For the last answer to leave before the status port is closed. */
+    /** The delay that lets the last response be sent before the status port closes. */
     private static final long ANSWER_MS = 200;
 
     private final ExchangeNodeContext ctx;
@@ -71,9 +71,9 @@ public final class Standby implements AutoCloseable {
     private StatusServer server;
     private CopyEnd end;
 
-    /** Where a copy of the log ends. Of two, the one that Raft would elect is the greater. */
+    /** The end of a copy of the log, ordered so that the copy Raft would elect is the greater. */
     record CopyEnd(long term, long position) implements Comparable<CopyEnd> {
-        /** Without a complete copy. */
+        /** The value for a standby without a complete copy. */
         static final CopyEnd NONE = new CopyEnd(-1, 0);
 
         @Override
@@ -92,7 +92,7 @@ public final class Standby implements AutoCloseable {
         this.options = options;
     }
 
-    /** Whether a folder has been released: it is for a node to start on. */
+    /** Whether a promotion has released the folder, so that a node can start on it. */
     public static boolean isOver(final Path dataDir) throws IOException {
         return !Files.exists(dataDir.resolve(TakeOver.STANDBY_FILE))
                 && TakeOver.read(dataDir).isPresent();
@@ -101,8 +101,8 @@ public final class Standby implements AutoCloseable {
     /**
      * Starts a standby.
      *
-     * @param ctx of the node that it is to become; concluded here.
-     * @throws NodeStartException if it cannot start; the message says what to do.
+     * @param ctx the configuration of the future node, which this method concludes.
+     * @throws NodeStartException if the standby cannot start.
      */
     public static Standby launch(final ExchangeNodeContext ctx, final StandbyOptions options) {
         ctx.conclude();
@@ -116,12 +116,12 @@ public final class Standby implements AutoCloseable {
         }
     }
 
-    /** Completes when the node can start, once this is closed; exceptionally if the standby has failed. */
+    /** Completes when the standby can be closed and the node started, or exceptionally if the standby fails. */
     public CompletableFuture<Void> released() {
         return released;
     }
 
-    /** What {@code /health} answers. */
+    /** Returns the fields of the {@code /health} response. */
     public Map<String, Object> health() {
         final Map<String, Object> facts = new LinkedHashMap<>();
         final long lagMs = folder.lagMs();
@@ -197,7 +197,7 @@ public final class Standby implements AutoCloseable {
         final SnapshotFollower snapshots = new SnapshotFollower(options.firstSite, self, folder, this::isStopped);
         final PeerStates peers = new PeerStates(options.firstSite);
         repeat("log", RETRY, log::follow);
-        // On a thread of their own: to copy one can take minutes.
+        // Snapshots have their own thread, because copying one can take minutes.
         repeat("snapshots", options.snapshotInterval, () -> {
             final LogFollower.Source source = log.source();
             final MemberState member = source == null ? null : peers.ask(source.member());
@@ -269,7 +269,7 @@ public final class Standby implements AutoCloseable {
         CloseHelper.quietCloseAll(relay, files);
     }
 
-    /** Stops following, and so fixes where the copy ends. */
+    /** Stops following and returns the final end of the copy. */
     private synchronized CopyEnd copyEnd() {
         stopFollowing();
         if (end == null && folder.hasCopy()) {

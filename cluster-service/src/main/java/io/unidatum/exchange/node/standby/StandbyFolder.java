@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import org.agrona.IoUtil;
 
 /**
- * A node's folder while it is a standby's. A marker file records how much of the log is certain, the last sequence in
- * that part, and when the copy last lacked nothing. Older builds write and read only the first of these. Thread safe.
+ * A standby's data folder. A marker file records the committed position of the copied log, the last sequence up to that
+ * position, and when the copy was last up to date. Older builds write and read only the position. Thread safe.
  */
 final class StandbyFolder {
     private static final int FORCE_ALL = 2;
@@ -37,7 +37,7 @@ final class StandbyFolder {
     /**
      * Opens the folder, and marks an empty one.
      *
-     * @throws NodeStartException if it is a node's.
+     * @throws NodeStartException if the folder holds a node's data.
      */
     StandbyFolder(final ExchangeNodeContext ctx) throws IOException {
         clusterDir = ctx.clusterDir();
@@ -68,7 +68,7 @@ final class StandbyFolder {
         return committed > 0;
     }
 
-    /** A position up to which the first site had committed the log, and which was copied. */
+    /** The position up to which the log is known to be both committed and copied. */
     synchronized long committed() {
         return committed;
     }
@@ -78,7 +78,7 @@ final class StandbyFolder {
         return lastSequence;
     }
 
-    /** Notes that the copy has reached a position and sequence, beyond which nothing was committed at a moment. */
+    /** Records that the copy has reached a position and sequence that cover all commits up to the given time. */
     synchronized void complete(final long position, final long sequence, final long momentNs) throws IOException {
         final long newestNs = momentNs - completeNs > 0 ? momentNs : completeNs;
         final ByteBuffer content = ByteBuffer.allocate(MARKER_LENGTH)
@@ -87,7 +87,7 @@ final class StandbyFolder {
                 .putLong(System.currentTimeMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - newestNs));
         try (FileChannel channel = FileChannel.open(marker, StandardOpenOption.WRITE)) {
             channel.write(content.flip());
-            // An earlier position does no harm after a power cut, but none at all would cost the whole copy.
+            // A stale position is harmless after a power cut, but a missing one would discard the whole copy.
             if (!hasCopy()) {
                 channel.force(false);
             }
@@ -106,7 +106,7 @@ final class StandbyFolder {
         }
     }
 
-    /** Waits until the copy has all that was committed at a moment. */
+    /** Blocks until the copy contains everything that was committed at the given time. */
     synchronized void awaitComplete(final long momentNs) throws InterruptedException {
         while (momentNs - completeNs > 0) {
             wait();
@@ -118,8 +118,8 @@ final class StandbyFolder {
     }
 
     /**
-     * How long ago the copy was last known to lack nothing. An unknown lag counts from 1970, so that neither an alert
-     * nor an older build of {@code promote} takes it for a small one.
+     * The time since the copy was last known to be up to date. An unknown lag counts from 1970, so that neither an
+     * alert nor an older build of {@code promote} mistakes it for a small one.
      */
     synchronized long lagMs() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - completeNs);
@@ -136,7 +136,7 @@ final class StandbyFolder {
         }
     }
 
-    /** Enters terms or snapshots into the recording log. */
+    /** Appends terms or snapshots to the recording log and flushes it. */
     synchronized void enter(final Consumer<RecordingLog> entries) {
         try (RecordingLog log = new RecordingLog(clusterDir.toFile(), false)) {
             entries.accept(log);
@@ -144,7 +144,7 @@ final class StandbyFolder {
         }
     }
 
-    /** Makes it a node's folder. Without a copy it is an empty one, whose node copies from the others. */
+    /** Converts this to a node's folder. An incomplete copy is deleted, so that the node copies from its peers. */
     synchronized void release(final TakeOver takeOver, final Path archiveDir) throws IOException {
         if (!hasCopy()) {
             IoUtil.delete(archiveDir.toFile(), false);

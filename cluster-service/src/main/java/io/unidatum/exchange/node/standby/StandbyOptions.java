@@ -7,12 +7,12 @@ import java.time.Duration;
 import java.util.List;
 import org.agrona.concurrent.NanoClock;
 
-/** What a {@link Standby} needs beyond the settings of its node. */
+/** The settings that a {@link Standby} needs in addition to those of its node. */
 public final class StandbyOptions {
     /** The members of the first site. */
     public List<MemberEndpoints> firstSite;
 
-    /** Shown by whoever promotes it. */
+    /** The secret that authenticates promotion requests. */
     public String secret;
 
     /** Measures the age of the last lease that was granted. */
@@ -28,6 +28,6 @@ public final class StandbyOptions {
             text = "Port on 127.0.0.1 at which the replica reaches the first of STANDBY_POSTGRES that answers")
     public int postgresPort = 5_440;
 
-    /** How often to look for a new snapshot. */
+    /** The interval between checks for a new snapshot. */
     public Duration snapshotInterval = Duration.ofSeconds(5);
 }

@@ -26,9 +26,9 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
 
 /**
- * One thread for media driver, archive and consensus module, and one for the service: an order passes through a node
- * with two switches of threads, and both sleep while there is nothing to do. An archive that waits for its disk has a
- * thread of its own, so that the node's voice does not wait with it.
+ * Runs the media driver, archive and consensus module on one thread, and the service on another. An order passes
+ * through a node with two thread switches, and both threads sleep when idle. An archive that syncs to disk gets its own
+ * thread, so that a slow disk does not delay the node's heartbeats and votes.
  */
 final class FewThreads implements NodeThreads {
     private static final long FOLLOWER_REST_NS = TimeUnit.MICROSECONDS.toNanos(500);
@@ -41,7 +41,7 @@ final class FewThreads implements NodeThreads {
     private AgentInvoker archiveProxy;
     private volatile boolean isLeader;
 
-    /** A copy, since the counter's memory goes with the consensus module. */
+    /** A cached copy, because the counter's memory is released when the consensus module closes. */
     private volatile long commitPosition;
 
     FewThreads(final NodeErrors errors, final ElectionTrace electionTrace, final boolean isArchiveInLoop) {
@@ -92,7 +92,7 @@ final class FewThreads implements NodeThreads {
 
     @Override
     public CompletableFuture<ConsensusModule> launch(final ConsensusModule.Context context) {
-        // Its start ends only when the service is there, which must not start before the module's settings are made.
+        // The module's launch waits for the service, which must not start until the module's context is concluded.
         final CompletableFuture<Void> isConcluded = new CompletableFuture<>();
         context.idleStrategySupplier(() -> {
             isConcluded.complete(null);
@@ -110,7 +110,7 @@ final class FewThreads implements NodeThreads {
 
     @Override
     public IdleStrategy service() {
-        // Nobody waits for what a follower's service does.
+        // A follower's service may sleep longer, because no response depends on it.
         return loop.group().newMember(() -> isLeader ? 0 : FOLLOWER_REST_NS, () -> commitPosition);
     }
 
@@ -177,7 +177,7 @@ final class FewThreads implements NodeThreads {
         }
     }
 
-    /** As the consensus module makes it by itself, but for how it waits. */
+    /** The consensus module's default archive client context, with a different idle strategy. */
     private AeronArchive.Context archiveClient(final int clusterId) {
         return new AeronArchive.Context()
                 .controlRequestChannel(AeronArchive.Configuration.localControlChannel())
@@ -187,7 +187,7 @@ final class FewThreads implements NodeThreads {
                 .idleStrategy(loop.waitInPlace());
     }
 
-    /** A client whose waiting for the driver steps the driver. */
+    /** Connects a client that runs the driver's duty cycle while it waits for the driver. */
     private Aeron client(final String name, final ErrorHandler errorHandler) {
         return Aeron.connect(new Aeron.Context()
                 .epochClock(ProcessClock.INSTANCE)

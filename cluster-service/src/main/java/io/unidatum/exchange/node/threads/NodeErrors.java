@@ -11,10 +11,7 @@ import org.agrona.concurrent.AgentTerminationException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Puts the errors of the node's components into the log and tells the node of those that ended a component. Thread
- * safe.
- */
+/** Logs the errors of the node's components and reports fatal ones to the node. Thread safe. */
 public final class NodeErrors {
     private static final Logger LOGGER = LoggerFactory.getLogger(NodeErrors.class);
 
@@ -22,15 +19,15 @@ public final class NodeErrors {
     private volatile boolean isEnding;
 
     /**
-     * Constructs it.
+     * Creates the error router.
      *
-     * @param onFatal takes what ended a component, on any thread.
+     * @param onFatal receives the error that terminated a component; may be called on any thread.
      */
     public NodeErrors(final Consumer<Throwable> onFatal) {
         this.onFatal = onFatal;
     }
 
-    /** From now on components end because the node has failed or is being closed: what they say of it is no news. */
+    /** Marks the node as failed or closing. Later errors are expected, and are logged only at debug level. */
     public void onEnding() {
         isEnding = true;
     }
@@ -41,10 +38,8 @@ public final class NodeErrors {
     }
 
     /**
-     * The threads of one component. Aeron keeps its errors in a mapped file before it tells the handler; when the disk
-     * is full, that write itself fails and ends the thread without a word.
-     *
-     * @return makes threads whose end by an error ends the node.
+     * Returns a factory for threads whose uncaught errors stop the node. Aeron writes an error to a mapped file before
+     * it calls the error handler. On a full disk, that write fails and would silently terminate the thread.
      */
     public ThreadFactory threads(final String component) {
         return task -> {
@@ -79,12 +74,12 @@ public final class NodeErrors {
         return error instanceof ClusterException cluster && cluster.category() == AeronException.Category.FATAL;
     }
 
-    /** A consensus module that cannot write down a term would try again at once, a thousand times a second. */
+    /** Detects a failure to persist a term, which the consensus module would retry a thousand times per second. */
     private static boolean isUnrecorded(final String component, final Throwable error) {
         return component.equals("consensus-module") && error instanceof IOException;
     }
 
-    /** A leader that closes in good order ends its log: the others elect, nothing is wrong. */
+    /** Detects the normal end of the log when a leader shuts down cleanly. The other members then elect a new one. */
     private static boolean isEndOfLeadersLog(final Throwable error) {
         final String message = String.valueOf(error.getMessage());
         return error instanceof AeronEvent

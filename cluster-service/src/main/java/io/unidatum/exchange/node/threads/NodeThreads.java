@@ -8,15 +8,15 @@ import io.unidatum.exchange.runtime.IdleStrategies;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.concurrent.IdleStrategy;
 
-/** How the components of a node share threads. */
+/** A threading model for the components of a node. */
 public interface NodeThreads extends AutoCloseable {
     /**
-     * Chooses by the idle strategy: threads that sleep until there is work are few; threads that have a core to
-     * themselves are one for each component.
+     * Chooses the model from the idle strategy. With the adaptive strategy, components share threads that sleep when
+     * idle; otherwise each component has a dedicated thread.
      *
-     * @param isDiskAwaited whether the archive waits until its disk has what it writes.
-     * @param electionTrace to be shown each step of an election.
-     * @return the threads; close them.
+     * @param isDiskAwaited whether the archive syncs its writes to disk.
+     * @param electionTrace samples the election state on each duty cycle.
+     * @return the threads, which the caller must close.
      */
     static NodeThreads of(
             final IdleStrategies idleStrategy,
@@ -41,16 +41,16 @@ public interface NodeThreads extends AutoCloseable {
      */
     CompletableFuture<ConsensusModule> launch(ConsensusModule.Context context);
 
-    /** The idle strategy of the service's thread, which is always its own: large commands and snapshots take time. */
+    /** The service's idle strategy. It always has a dedicated thread, because large commands and snapshots are slow. */
     IdleStrategy service();
 
-    /** Wakes threads that sleep, and keeps their sleeps short for a moment. Any thread. */
+    /** Wakes sleeping threads and briefly shortens their sleeps. Thread safe. */
     default void hurry() {}
 
-    /** Closes a component on the thread that it may be closed on; null is nothing to close. */
+    /** Closes a component on the appropriate thread. Ignores null. */
     void close(AutoCloseable component);
 
-    /** Ends the threads; their components must be closed. */
+    /** Stops the threads. Their components must already be closed. */
     @Override
     void close();
 }

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 
-/** A thread each for media driver, archive, consensus module and service: for machines with a core for each. */
+/** Runs the media driver, archive, consensus module and service on dedicated threads. Needs a core for each. */
 final class OwnThreads implements NodeThreads {
     private final Supplier<IdleStrategy> idle;
     private final NodeErrors errors;
@@ -64,6 +64,6 @@ final class OwnThreads implements NodeThreads {
 
     @Override
     public void close() {
-        // Each component ends its own.
+        // Each component stops its own thread.
     }
 }

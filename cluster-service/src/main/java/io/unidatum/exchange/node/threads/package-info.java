@@ -1,5 +1,5 @@
 /**
- * The threads that a node's components run on, and what becomes of the errors that end them.
+ * The threading models of a node's components, and the handling of their fatal errors.
  *
  * <p>May use {@code node.archive} and {@code node.election}. Start with
  * {@link io.unidatum.exchange.node.threads.NodeThreads}.
