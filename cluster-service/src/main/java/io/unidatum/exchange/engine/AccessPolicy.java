@@ -6,7 +6,7 @@ import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.GenesisDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** Who may send what, when a command is in time, and whether it was really sent by who seems to have. */
+/** Checks that a command's sender is authorised, that it has not expired, and that any required signature is valid. */
 final class AccessPolicy {
     private final ExchangeState state;
     private final CommandRouter router;
@@ -23,7 +23,7 @@ final class AccessPolicy {
         if (reason == RejectReason.NONE) {
             reason = checkValidity(command);
         }
-        // Last, because it takes by far the longest.
+        // Verify the signature last, because it is by far the most expensive check.
         return reason == RejectReason.NONE && needsProof(command) && !command.isProvenBy(principal, senders)
                 ? RejectReason.NOT_PROVEN
                 : reason;
@@ -45,7 +45,7 @@ final class AccessPolicy {
         return router.mayBeSentBy(command, role) ? RejectReason.NONE : RejectReason.NOT_AUTHORISED;
     }
 
-    /** A copy of a proven command has no second effect: its request id is remembered until its validUntil. */
+    /** Whether the command must be signed. Replaying it is harmless: its request id is kept until validUntil. */
     private boolean needsProof(final Command command) {
         return senders != SenderCheck.NONE
                 && state.knowsVersion4()

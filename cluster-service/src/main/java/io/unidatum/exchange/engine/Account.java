@@ -3,14 +3,14 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.protocol.FeeSchedule;
 import org.agrona.collections.ArrayUtil;
 
-/** An account: what it may do, what it has, and its own event sequence. */
+/** An account, with its status, limits, balances, open orders and event sequence. */
 final class Account extends Balances implements Timed {
     static final long RATE_WINDOW_NS = 1_000_000_000L;
 
     private static final Account[] NO_ACCOUNTS = {};
 
     final long id;
-    /** Dense number of it in this process; no part of the state. */
+    /** A dense index that is local to this process and not part of the replicated state. */
     final int slot;
 
     /** The master account of its firm; itself unless it is a sub-account. */
@@ -20,58 +20,58 @@ final class Account extends Balances implements Timed {
     boolean blocked;
     int feeTier;
 
-    /** Of a master account: the tier that the firm's volume has earned. */
+    /** The fee tier earned by the firm's volume. Set only on master accounts. */
     int earnedTier = FeeSchedule.NONE;
-    /** 0: the exchange's own limit. */
+    /** The maximum number of open orders; 0 means the exchange's default. */
     long maxOpenOrders;
-    /** 0: no limit. */
+    /** The order rate limit; 0 means no limit. */
     long maxOrdersPerSecond;
 
     long rateWindowStart;
     long rateWindowCount;
     int openOrders;
 
-    /** Of a master account: its own open orders and those of its sub-accounts. */
+    /** The number of open orders of the whole firm. Maintained only on master accounts. */
     int firmOrders;
 
     int openWithdrawals;
 
-    /** How many of its API keys have spending limits. */
+    /** The number of this account's API keys that have spending limits. */
     int limitedKeys;
 
-    /** Its open orders by ascending id: see {@link AccountOrders}. */
+    /** The head of the list of open orders, sorted by id; see {@link AccountOrders}. */
     EngineOrder firstOrder;
 
     EngineOrder lastOrder;
 
-    /** Wherever it has none of its own in an instrument. Null: none. */
+    /** The default limits for instruments without specific ones; null if there are none. */
     RiskLimits limits;
 
-    /** In how many instruments it has limits of its own. */
+    /** The number of instruments in which this account has specific limits. */
     int limitedInstruments;
 
-    /** The one that was looked up last: most accounts trade in few instruments. Null: none was. */
+    /** The most recently used position, or null. Cached because most accounts trade few instruments. */
     AccountPosition recentPosition;
 
-    /** Whether it or its master has limits anywhere, so that its open quantity is kept: see {@link AccountPosition}. */
+    /** Whether this account or its master has any risk limits, so that open quantities must be tracked. */
     boolean limited;
 
-    /** First of its connections: see {@link Connections}. */
+    /** The head of the list of logical connections; see {@link Connections}. */
     Connection firstConnection;
 
-    /** Of its dead-man timer, ns; 0: off. */
+    /** The dead-man timeout in ns; 0 means off. */
     long deadManTimeoutNs;
 
     /** Whether its dead-man timer also cancels the orders of its sub-accounts. */
     boolean deadManCoversFirm;
 
-    /** By ascending id. */
+    /** The sub-accounts, sorted by id. */
     Account[] subAccounts = NO_ACCOUNTS;
 
-    /** Of a sub-account. */
+    /** The name of a sub-account; empty for a master account. */
     FixedText name = FixedText.EMPTY;
 
-    /** Of a master account whose firm has traded lately; null otherwise. */
+    /** The firm's trading volume; null unless this is the master account of a firm that has traded recently. */
     FirmVolume volume;
 
     private int heapIndex = NOT_TIMED;
@@ -96,7 +96,7 @@ final class Account extends Balances implements Timed {
         heapIndex = index;
     }
 
-    /** Reads from all over it: see {@link Lookahead}. */
+    /** Prefetches this account's fields; see {@link Lookahead}. */
     long touch() {
         return sequence + openOrders + (lastOrder == null ? 1 : 0);
     }
@@ -105,12 +105,12 @@ final class Account extends Balances implements Timed {
         return master != this;
     }
 
-    /** Whether it may not trade: a blocked master blocks its whole firm. */
+    /** Whether trading is blocked. Blocking a master account blocks its whole firm. */
     boolean isBlocked() {
         return blocked || master.blocked;
     }
 
-    /** Makes a new account its sub-account. */
+    /** Attaches a new account as a sub-account of this one. */
     void adopt(final Account subAccount) {
         subAccount.master = this;
         subAccounts = ArrayUtil.add(subAccounts, subAccount);
@@ -120,7 +120,9 @@ final class Account extends Balances implements Timed {
         return ++sequence;
     }
 
-    /** Whether it and its firm may have so many more open orders, or fewer if that is negative. */
+    /**
+     * Whether the account and its firm stay within their open-order limits after this change, which may be negative.
+     */
     boolean mayOpen(final int more) {
         return master.firmOrders + more <= master.openOrderLimit() && openOrders + more <= openOrderLimit();
     }
@@ -129,7 +131,9 @@ final class Account extends Balances implements Timed {
         return maxOpenOrders == 0 ? EngineLimits.MAX_OPEN_ORDERS_PER_ACCOUNT : maxOpenOrders;
     }
 
-    /** Whether one more new or amended order is within its own rate and its firm's. Changes nothing. */
+    /**
+     * Whether one more new or amended order is within the account's and the firm's rate limits. Has no side effects.
+     */
     boolean isWithinRate(final long now) {
         return (maxOrdersPerSecond == 0
                         || now - rateWindowStart >= RATE_WINDOW_NS
@@ -137,7 +141,7 @@ final class Account extends Balances implements Timed {
                 && (master == this || master.isWithinRate(now));
     }
 
-    /** Counts an accepted new or amended order. The window is a second that begins with its first order. */
+    /** Counts an accepted new or amended order. Each one-second window begins with its first order. */
     void countOrder(final long now) {
         if (now - rateWindowStart >= RATE_WINDOW_NS) {
             rateWindowStart = now;

@@ -8,7 +8,7 @@ import io.unidatum.exchange.sbe.event.AccountChangedEncoder;
 import io.unidatum.exchange.sbe.event.ApiKeyChangedEncoder;
 import io.unidatum.exchange.sbe.event.BalanceChangedEncoder;
 
-/** Writes what is done to accounts, their keys and their balances without a trade. */
+/** Writes events for changes to accounts and API keys, and for balance changes that are not caused by trading. */
 final class AccountEvents {
     private final JournalFramer framer;
     private final OriginWriter origin;
@@ -73,7 +73,7 @@ final class AccountEvents {
         balanceChanged.counterAccount(from.id).transferId(id);
     }
 
-    /** The deposit's id is of zeros for an adjustment, the reason for a deposit. */
+    /** Writes a balance change. Adjustments have a zero deposit id, and deposits have an empty reason. */
     void balanceChanged(
             final Account account,
             final Asset asset,

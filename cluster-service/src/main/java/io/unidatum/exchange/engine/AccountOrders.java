@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** The list of an account's open orders by ascending id, chained through the orders themselves. */
+/** Maintains each account's open orders in an intrusive linked list, sorted by id. */
 final class AccountOrders {
     private AccountOrders() {}
 
-    /** Adds an order where its id belongs: nearly always at the end. */
+    /** Inserts an order in id order, searching from the tail because new orders have the highest ids. */
     static void add(final EngineOrder order) {
         final Account account = order.account;
         EngineOrder before = account.lastOrder;
@@ -18,7 +18,7 @@ final class AccountOrders {
         insertBehind(before, order);
     }
 
-    /** Adds an order at the end, whatever its id: {@link #sort} follows. */
+    /** Appends an order regardless of its id. The caller must call {@link #sort} afterwards. */
     static void append(final EngineOrder order) {
         insertBehind(order.account.lastOrder, order);
     }
@@ -39,7 +39,7 @@ final class AccountOrders {
         order.nextOfAccount = null;
     }
 
-    /** Brings appended orders into their order. Allocates. */
+    /** Sorts the account's orders by id. Allocates. */
     static void sort(final Account account) {
         if (account.firstOrder == account.lastOrder) {
             return;

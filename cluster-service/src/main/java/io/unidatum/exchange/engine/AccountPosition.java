@@ -2,13 +2,13 @@ package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.protocol.Position;
 
-/** What an account has in one instrument: its position, limits of its own, and how much it has open. */
+/** An account's state in one instrument: position, risk limits, open quantities and quotes. */
 final class AccountPosition {
     final Account account;
     final Instrument instrument;
     final Position position = new Position();
 
-    /** Null: those of the account hold. */
+    /** The limits for this instrument; null if the account's defaults apply. */
     RiskLimits limits;
 
     /** Open quantity of all buy orders, kept only while the account is {@link Account#limited}. */
@@ -17,10 +17,10 @@ final class AccountPosition {
     /** Open quantity of all sell orders, kept only while the account is {@link Account#limited}. */
     long openSellLots;
 
-    /** Those of its last mass quote; null: there never was one. */
+    /** The open orders of the last mass quote; null if there has been none. */
     Quotes quotes;
 
-    /** Null: off. */
+    /** The market-maker protection; null if it is off. */
     MakerProtection protection;
 
     AccountPosition(final Account account, final Instrument instrument) {
@@ -28,7 +28,7 @@ final class AccountPosition {
         this.instrument = instrument;
     }
 
-    /** Whether there is nothing that a snapshot would have to keep. */
+    /** Whether this position can be omitted from snapshots. */
     boolean isBlank() {
         return protection == null && !hasPositionOrLimits();
     }

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.agrona.collections.Long2ObjectHashMap;
 
-/** What accounts have in instruments. There is nothing for an account that never traded in one and has no limits. */
+/** The positions of all accounts, by account and instrument. Entries are created on first use. */
 final class AccountPositions {
     private static final int INITIAL_CAPACITY = 1024;
     private static final float LOAD_FACTOR = 0.55f;
@@ -25,7 +25,7 @@ final class AccountPositions {
         return found;
     }
 
-    /** Finds what there is, or begins it. */
+    /** Returns the position, creating it if necessary. */
     AccountPosition obtain(final Account account, final Instrument instrument) {
         AccountPosition found = get(account, instrument);
         if (found == null) {
@@ -35,7 +35,7 @@ final class AccountPositions {
         return found;
     }
 
-    /** The position of the order's account in its instrument, looked up once an order. */
+    /** Returns the position for the order's account and instrument, caching it in the order. */
     AccountPosition of(final EngineOrder order) {
         if (order.position == null) {
             order.position = obtain(order.account, order.instrument);
@@ -51,7 +51,7 @@ final class AccountPositions {
         return position.quotes;
     }
 
-    /** Everything that is not blank by account, then instrument, in a new list. */
+    /** Returns a new list of all non-blank positions, sorted by account and then instrument. */
     List<AccountPosition> sorted() {
         final List<AccountPosition> sorted = new ArrayList<>();
         byKey.forEachLong((key, position) -> {

@@ -9,8 +9,8 @@ import java.util.List;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * All accounts, the reserved ones included. Ids below 2<sup>24</sup> are found in pages, one look in memory each; ids
- * beyond, which an operator may give too, in a table.
+ * All accounts, including the reserved ones. Ids below 2<sup>24</sup> index directly into paged arrays. Higher ids,
+ * which an operator may also assign, use a hash map.
  */
 final class AccountRegistry {
     private static final int PAGE_BITS = 12;
@@ -23,7 +23,7 @@ final class AccountRegistry {
     private final List<Account> all = new ArrayList<>();
     private boolean isSorted = true;
 
-    /** No id from the first of sub-accounts up to here is free; no part of the state. */
+    /** All sub-account ids below this one are in use. A search hint that is not part of the replicated state. */
     private long searchedId = ReservedAccounts.FIRST_SUB_ACCOUNT;
 
     Account get(final long id) {
@@ -63,7 +63,7 @@ final class AccountRegistry {
         return account;
     }
 
-    /** The lowest id for a sub-account that no account has. */
+    /** Returns the lowest unused sub-account id. */
     long freeSubAccountId() {
         while (get(searchedId) != null) {
             searchedId++;
@@ -81,12 +81,12 @@ final class AccountRegistry {
         return all.size();
     }
 
-    /** An account by its place in the order of the ids, as of the last {@link #firstFrom}. */
+    /** Returns the account at an index in id order, as of the last {@link #firstFrom}. */
     Account at(final int index) {
         return all.get(index);
     }
 
-    /** Finds the first account whose id is at least the given one, and returns its place in the order of the ids. */
+    /** Returns the index, in id order, of the first account whose id is at least the given one. */
     int firstFrom(final long id) {
         sort();
         int low = 0;

@@ -27,7 +27,7 @@ final class AccountSnapshotReader {
         rules = new RiskRules(state);
     }
 
-    /** The least block length of a message, which is that of schema version 0; 0 if the message is not read here. */
+    /** Returns a message's minimum (schema version 0) block length, or 0 if this reader does not handle it. */
     int blockLength(final int templateId) {
         return switch (templateId) {
             case AccountStateDecoder.TEMPLATE_ID -> AccountStateDecoder.maxOrderQuantityEncodingOffset();
@@ -65,11 +65,11 @@ final class AccountSnapshotReader {
         }
     }
 
-    /** Brings orders into their accounts' order, and checks that what accounts have held is what holds it. */
+    /** Sorts each account's orders, and checks that held balances equal the holds of open orders and withdrawals. */
     void finish() {
         for (final Account each : state.accounts.sorted()) {
             AccountOrders.sort(each);
-            // Now that the legs of OCOs are linked.
+            // Recount now that the OCO legs are linked, because a pair counts only once.
             state.openQuantities.recountAll(each);
             for (final Asset asset : state.assets.sorted()) {
                 held[asset.slot] += each.held(asset);
@@ -104,7 +104,7 @@ final class AccountSnapshotReader {
         }
     }
 
-    /** A master with a higher id than its sub-account is named before its own message comes. */
+    /** Finds or creates an account. A sub-account can refer to a master with a higher id that has not been read yet. */
     private Account obtain(final long id) {
         final Account known = state.accounts.get(id);
         return known == null ? state.accounts.create(id) : known;
@@ -137,7 +137,7 @@ final class AccountSnapshotReader {
     }
 
     private void readRequest() {
-        // Version 1 kept requests until the second had passed; here they are forgotten already.
+        // Version 1 kept requests until the end of the second. Skip those that have already expired.
         if (RequestWheel.tick(request.validUntil()) < RequestWheel.tick(state.time)) {
             return;
         }

@@ -5,7 +5,7 @@ import io.unidatum.exchange.sbe.snapshot.AccountStateEncoder;
 import io.unidatum.exchange.sbe.snapshot.BalanceStateEncoder;
 import io.unidatum.exchange.sbe.snapshot.FirmTimerStateEncoder;
 
-/** Writes accounts, and those of their balances that are not zero. */
+/** Writes accounts and their non-zero balances to a snapshot. */
 final class AccountSnapshotWriter {
     private final AccountStateEncoder accountState = new AccountStateEncoder();
     private final BalanceStateEncoder balanceState = new BalanceStateEncoder();
@@ -15,7 +15,7 @@ final class AccountSnapshotWriter {
         this.output = output;
     }
 
-    /** Writes an account, and when its dead-man timer runs out. */
+    /** Writes an account, including the deadline of its dead-man timer. */
     void account(final Account account, final long deadManDeadline) {
         final RiskLimits limits = account.limits;
         accountState

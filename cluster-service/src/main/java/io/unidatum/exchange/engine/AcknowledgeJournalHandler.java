@@ -4,8 +4,8 @@ import io.unidatum.exchange.sbe.order.AcknowledgeJournalDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /**
- * AcknowledgeJournal: a consumer has everything up to a point, and the retention floor follows. The same point again
- * changes nothing.
+ * Handles AcknowledgeJournal, which records a consumer's progress and advances the retention floor. Repeating an
+ * acknowledgement has no effect.
  */
 final class AcknowledgeJournalHandler implements CommandHandler {
     private final AcknowledgeJournalDecoder decoder = new AcknowledgeJournalDecoder();

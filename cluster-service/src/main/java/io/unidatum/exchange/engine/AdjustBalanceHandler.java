@@ -4,7 +4,7 @@ import io.unidatum.exchange.sbe.common.BalanceChangeKind;
 import io.unidatum.exchange.sbe.order.AdjustBalanceDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** AdjustBalance: an operator's correction, either sign. */
+/** Handles AdjustBalance, with which an operator credits or debits an account as a correction. */
 final class AdjustBalanceHandler implements CommandHandler {
     private final AdjustBalanceDecoder decoder = new AdjustBalanceDecoder();
     private final FixedText reasonText = new FixedText();

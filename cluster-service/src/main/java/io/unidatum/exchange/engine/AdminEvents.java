@@ -11,7 +11,7 @@ import io.unidatum.exchange.sbe.event.InstrumentCreatedEncoder;
 import io.unidatum.exchange.sbe.event.PrincipalChangedEncoder;
 import io.unidatum.exchange.sbe.event.StateHashRecordedEncoder;
 
-/** Writes what administration does to the exchange itself. */
+/** Writes the events of administrative commands that configure the exchange. */
 final class AdminEvents {
     private final JournalFramer framer;
     private final OriginWriter origin;

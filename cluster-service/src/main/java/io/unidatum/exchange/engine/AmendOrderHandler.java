@@ -7,9 +7,9 @@ import io.unidatum.exchange.sbe.order.AmendOrderDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /**
- * AmendOrder: a smaller quantity at the same price in place; anything else out of the book and in again. An order that
- * waits for its trigger goes on waiting, unless its new trigger has been reached. An exit that is tied to other
- * orders can change its prices, but not its quantity.
+ * Handles AmendOrder. A quantity reduction at the same price keeps time priority; any other change removes the order
+ * from the book and executes it again. A conditional order keeps waiting unless its new trigger has been reached. An
+ * exit that is tied to other orders can change its prices, but not its quantity.
  */
 final class AmendOrderHandler implements CommandHandler {
     private final AmendOrderDecoder decoder = new AmendOrderDecoder();
@@ -181,11 +181,12 @@ final class AmendOrderHandler implements CommandHandler {
             return RejectReason.QUANTITY_TOO_LARGE;
         }
 
-        // Whoever does more than reduce an order answers for all of it: else a key could spend through others' orders.
+        // Unless the order is only reduced, charge all of it to the amending key. Otherwise a key could bypass its
+        // limit by amending orders placed with other keys.
         final boolean keepsBudget = inPlace || isExempt(order, command);
         final Budget budget =
                 keepsBudget ? order.budget : state.budgets.of(account, command.actor(), order.heldAsset());
-        // The hold of such an exit can still grow with its entry, which another key's limit could not refuse.
+        // An exit's hold can still grow as its entry fills, and another key's limit could not reject that growth.
         final boolean isUnbounded = budget != null && budget != order.budget && order.openEntry() != null;
         if (isUnbounded || !Budget.covers(budget, budget == order.budget ? hold - holder.hold : hold, command.now())) {
             return RejectReason.SPENDING_LIMIT;
@@ -222,13 +223,13 @@ final class AmendOrderHandler implements CommandHandler {
         if (reason != RejectReason.NONE || ticks <= order.price()) {
             return reason;
         }
-        // An exit is judged at the size that its entry can still give it.
+        // Check an exit at the maximum size that its entry can still give it.
         final EngineOrder entry = order.has(OrderFlag.PENDING) ? null : order.openEntry();
         final long lots = order.quantityLots + (entry == null ? 0 : entry.leaves());
         return riskRules.checkOrder(order.account, order.instrument, lots, order.instrument.notional(ticks, lots));
     }
 
-    /** Whether the order is an exit that this key's entry has paid for, and that does not grow. */
+    /** Whether the order is an exit funded by this key's entry, and the amendment does not enlarge it. */
     private boolean isExempt(final EngineOrder order, final Command command) {
         return order.list != null
                 && order.list.exemptKey != 0
@@ -279,12 +280,12 @@ final class AmendOrderHandler implements CommandHandler {
             execution.cascade().resume(order.instrument);
         }
         state.openQuantities.recount(order);
-        // Readers take an amendment that loses priority as the sign that a pending order has woken up.
+        // Journal readers interpret a loss of priority as the activation of a pending order.
         events.amended(order, oldTicks, oldLeaves, oldLeaves, order.has(OrderFlag.PENDING));
         outcome.order(order, order.openStatus());
     }
 
-    /** The new price in ticks; a market order's follows its trigger. OVERFLOW if that is no price. */
+    /** Returns the new price in ticks, or OVERFLOW. A market order's price is derived from its trigger. */
     private long newTicks(final EngineOrder order) {
         if (decoder.newPrice() != 0) {
             return decoder.newPrice() / order.instrument.tickSize;

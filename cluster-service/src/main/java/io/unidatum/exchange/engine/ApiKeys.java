@@ -3,11 +3,11 @@ package io.unidatum.exchange.engine;
 import java.util.Collection;
 import java.util.TreeMap;
 
-/** API keys by id. Gateways authenticate with them; what they may spend is in {@link Budgets}. */
+/** API keys by id. Gateways use them for authentication; their spending limits are in {@link Budgets}. */
 final class ApiKeys {
     /**
-     * A key as it is now. Permissions are the bits of ApiPermissions; expireTime is 0 for a key that does not expire,
-     * and no networks are all.
+     * The current state of a key. {@code permissions} holds ApiPermissions bits. An {@code expireTime} of 0 means no
+     * expiry, and an empty {@code networks} allows all networks.
      */
     record ApiKey(
             long id,
@@ -17,7 +17,7 @@ final class ApiKeys {
             boolean enabled,
             long expireTime,
             FixedText networks) {
-        /** Whether it says more than keys could before encoding version 5. */
+        /** Whether the key has an expiry or a network restriction, which requires encoding version 5. */
         boolean isRestricted() {
             return expireTime != 0 || !networks.isEmpty();
         }

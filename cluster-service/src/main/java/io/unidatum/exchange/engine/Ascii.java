@@ -3,7 +3,7 @@ package io.unidatum.exchange.engine;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
-/** Checks of fixed-length character fields. */
+/** Validates fixed-length character fields. */
 final class Ascii {
     private static final long HIGH_BITS = 0x8080_8080_8080_8080L;
     private static final int LAST_CHARACTER = 56;
@@ -11,8 +11,8 @@ final class Ascii {
     private Ascii() {}
 
     /**
-     * Whether a field is printable ASCII, spaces included, then zeros to its end; it may be all zeros. Eight characters
-     * at a time; the field has eight or more.
+     * Whether a field is zero-padded printable ASCII, possibly empty. Spaces count as printable. The check reads eight
+     * bytes at a time, so the field must be at least that long.
      */
     static boolean isPrintable(final DirectBuffer buffer, final int offset, final int length) {
         boolean ended = false;
@@ -27,12 +27,12 @@ final class Ascii {
         if (i == length) {
             return true;
         }
-        // The last characters again, less those that have been looked at.
+        // Read the last word and shift out the bytes that were already checked.
         final long rest = word(buffer, offset + length - Long.BYTES) >>> Byte.SIZE * (Long.BYTES + i - length);
         return ended ? rest == 0 : isPrintable(rest);
     }
 
-    /** Whether eight bytes are printable characters, the low ones first, then zeros. */
+    /** Whether a little-endian word consists of printable characters followed by zero padding. */
     private static boolean isPrintable(final long bytes) {
         final long used = bytes + 0x7f7f_7f7f_7f7f_7f7fL & HIGH_BITS;
         final long atLeastSpace = bytes + 0x6060_6060_6060_6060L & HIGH_BITS;
@@ -50,7 +50,7 @@ final class Ascii {
         return isZero(buffer, offset + i, length - i) ? i : 0;
     }
 
-    /** Whether a field is letters and digits, one at least, then zeros to its end. */
+    /** Whether a field consists of one or more letters and digits followed by zero padding. */
     static boolean isAddress(final DirectBuffer buffer, final int offset, final int length) {
         int i = 0;
         while (i < length && isLetterOrDigit(buffer.getByte(offset + i))) {

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine;
 
-/** An asset. Accounts keep their balances by its slot. */
+/** An asset. Account balances are indexed by its slot. */
 final class Asset {
     final int id;
     /** Eight characters, little-endian, zero padded. */

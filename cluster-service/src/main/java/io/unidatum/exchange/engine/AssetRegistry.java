@@ -19,7 +19,7 @@ final class AssetRegistry {
         return bySlot.size() >= EngineLimits.MAX_ASSETS;
     }
 
-    /** Null if no asset has this name. */
+    /** Returns the asset with this name, or null. */
     Asset named(final long name) {
         for (final Asset asset : bySlot) {
             if (asset.name == name) {
@@ -42,7 +42,7 @@ final class AssetRegistry {
         return ordered.size();
     }
 
-    /** An asset by its place in the order of the ids. */
+    /** Returns the asset at an index in id order. */
     Asset at(final int index) {
         return ordered.get(index);
     }

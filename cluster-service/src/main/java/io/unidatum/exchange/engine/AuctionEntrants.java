@@ -35,7 +35,7 @@ final class AuctionEntrants {
         }
     }
 
-    /** Takes the entrants that the auction has not filled out of the book again, unless they can rest. */
+    /** Removes unfilled entrants from the book after the auction, unless they can rest. */
     void leave(final Instrument instrument) {
         for (int i = 0; i < ids.size(); i++) {
             final EngineOrder order = state.openOrders.get(ids.getLong(i));
@@ -51,7 +51,9 @@ final class AuctionEntrants {
         }
     }
 
-    /** An auction cannot promise a complete fill, nor give a best price to measure a plain market order's band from. */
+    /**
+     * An auction cannot guarantee a complete fill, nor give a best price to measure a plain market order's band from.
+     */
     private static boolean mayEnter(final EngineOrder order) {
         return order.mayRest
                 || order.isConditional()

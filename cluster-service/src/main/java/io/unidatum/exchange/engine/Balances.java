@@ -1,8 +1,8 @@
 package io.unidatum.exchange.engine;
 
 /**
- * What an account has of each asset: available and held. An account has few of all the assets there are, so they stand
- * in a table that is addressed by the asset's slot and grows with their number: three words an asset, no object.
+ * An account's available and held balances. An account typically holds few assets, so balances are stored in a small
+ * open-addressed table keyed by asset slot, with three words and no object per asset.
  */
 abstract class Balances {
     private static final int WORDS = 3;
@@ -11,12 +11,12 @@ abstract class Balances {
     private static final int INITIAL_ASSETS = 4;
     private static final long[] NOTHING = new long[WORDS];
 
-    /** A power of 2 places: an asset's slot + 1 (0: empty), what is available, what is held. */
+    /** A power-of-two number of entries, each holding the asset slot + 1 (0 if empty), available and held. */
     private long[] table = NOTHING;
 
     private int assets;
 
-    /** Reads the first, the middle and the last word: see {@link Lookahead}. */
+    /** Prefetches the first, middle and last word of the table; see {@link Lookahead}. */
     final long touchBalances() {
         final long[] words = table;
         return words[0] + words[words.length >> 1] + words[words.length - 1];
@@ -30,7 +30,7 @@ abstract class Balances {
         return table[find(asset) + HELD];
     }
 
-    /** What is available at a place that {@link #find} has found; the places move when another asset comes. */
+    /** Returns the available balance at an index from {@link #find}. Adding an asset can invalidate the index. */
     final long availableAt(final int place) {
         return table[place + AVAILABLE];
     }
@@ -39,7 +39,7 @@ abstract class Balances {
         return table[place + HELD];
     }
 
-    /** Changes what is available; the caller has made sure that it stays at or above 0. */
+    /** Adjusts the available balance. The caller must ensure that it does not become negative. */
     final void addAvailable(final Asset asset, final long amount) {
         final int index = ensure(asset);
         table[index + AVAILABLE] += amount;
@@ -56,7 +56,7 @@ abstract class Balances {
         table[find(asset) + HELD] -= amount;
     }
 
-    /** Where the asset stands, or an empty place. At least one place is always empty. */
+    /** Returns the index of the asset's entry, or of an empty one. The table always has an empty entry. */
     final int find(final Asset asset) {
         final long[] words = table;
         final long key = asset.slot + 1L;

@@ -6,11 +6,11 @@ import io.unidatum.exchange.sbe.order.BalancesQueryDecoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Answers BalancesQuery: all balances of some accounts, by ascending account and asset. The cursor is the account to go
- * on with, so accounts that are created meanwhile do not disturb it. Changes nothing and allocates nothing.
+ * Writes the response to BalancesQuery: a page of balances, sorted by account and asset. The cursor is the next account
+ * id, so creating accounts does not disturb pagination. Does not change the state or allocate.
  */
 final class BalancesPage {
-    /** Longest answer: that of an account with very many assets. */
+    /** The maximum response length, reached by a single account with the maximum number of balances. */
     static final int MAX_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH
             + BalancesEncoder.BLOCK_LENGTH
             + BalancesEncoder.EntriesEncoder.HEADER_SIZE
@@ -29,10 +29,9 @@ final class BalancesPage {
     }
 
     /**
-     * Writes the answer.
+     * Writes the response to the buffer at offset 0.
      *
-     * @param buffer to write to, from offset 0.
-     * @return its length; 0 if one account has more balances than an answer has room for.
+     * @return its length, or 0 if one account has more balances than fit in a response.
      */
     int write(final Command command, final long lastSequence, final MutableDirectBuffer buffer) {
         query.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
@@ -55,7 +54,7 @@ final class BalancesPage {
         return MessageHeaderEncoder.ENCODED_LENGTH + answer.encodedLength();
     }
 
-    /** Finds how many accounts fit: one at least. */
+    /** Selects the accounts that fit in the page. The first account is always included. */
     private void choose(final int begin) {
         final AccountRegistry accounts = state.accounts;
         final int most = Math.min(accounts.size() - begin, EngineLimits.MAX_ACCOUNTS_SCANNED);

@@ -6,7 +6,7 @@ import io.unidatum.exchange.sbe.order.BatchDecoder;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
-/** Takes a batch apart, once all of it is known to be well formed. */
+/** Validates a whole batch and then iterates over its commands. */
 final class BatchReader {
     static final int MAX_COMMANDS = CommandRules.MAX_BATCH_COMMANDS;
 
@@ -22,10 +22,10 @@ final class BatchReader {
     }
 
     /**
-     * Reads an envelope, and stands before its first command then.
+     * Reads a batch and positions the reader at its first command.
      *
-     * @return false if it is malformed: too short, not 1 to 64 commands, a command that may not be in a batch or would
-     *     be malformed by itself, or anything behind the last.
+     * @return false if the batch is too short, does not have 1 to 64 commands, contains a command that is malformed or
+     *     not allowed in a batch, or has trailing bytes.
      */
     boolean read(final Command envelope) {
         if (envelope.blockLength() < BatchDecoder.BLOCK_LENGTH) {
@@ -59,12 +59,12 @@ final class BatchReader {
         return buffer;
     }
 
-    /** Where the next command's SBE header begins. */
+    /** The offset of the next command's SBE header. */
     int offset() {
         return offset;
     }
 
-    /** Names as many of the next commands as there is room for, and passes over none. */
+    /** Passes as many upcoming commands to the lookahead as it accepts, without advancing the reader. */
     void expect(final Lookahead lookahead, final int commands) {
         final int start = offset;
         boolean hasRoom = true;

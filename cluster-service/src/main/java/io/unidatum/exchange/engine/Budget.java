@@ -4,8 +4,8 @@ import io.unidatum.exchange.protocol.SpendingLimit;
 import io.unidatum.exchange.sbe.common.SpendingPeriod;
 
 /**
- * An API key's spending limit in one asset, and its use. Open orders reserve their whole hold, whichever period they
- * were placed in, so no fill can take what is spent beyond the limit. Proceeds give nothing back.
+ * An API key's spending limit and usage in one asset. Open orders reserve their entire hold, regardless of the period
+ * in which they were placed, so no fill can exceed the limit. Proceeds do not replenish the budget.
  */
 final class Budget {
     final long apiKeyId;
@@ -15,18 +15,18 @@ final class Budget {
     long amount;
     SpendingPeriod period = SpendingPeriod.TOTAL;
 
-    /** Counts until {@link #resetTime}. */
+    /** The amount spent in the period that ends at {@link #resetTime}. */
     long spent;
 
     long resetTime;
 
-    /** What the orders that are charged to it hold. */
+    /** The total hold of the open orders charged to this budget. */
     long reserved;
 
-    /** As readers last heard it; -1 if they must hear of this budget in any case. */
+    /** The reserved amount in the last event; -1 forces a new event. */
     long announcedReserved;
 
-    /** Whether it stands in the list of those that the present command has touched. */
+    /** Whether this budget is in the list of those modified by the current command. */
     boolean isTouched;
 
     private final Budgets budgets;
@@ -38,12 +38,12 @@ final class Budget {
         this.asset = asset;
     }
 
-    /** Whether a budget, null for no limit, has room for so much more. Less always fits. */
+    /** Whether a budget allows an additional amount. A null budget is unlimited, and a decrease is always allowed. */
     static boolean covers(final Budget budget, final long more, final long now) {
         return budget == null || more <= 0 || more <= budget.remaining(now);
     }
 
-    /** Negative if the limit was lowered below what is spent and reserved. */
+    /** The unused amount; negative if the limit was lowered below the spent and reserved total. */
     long remaining(final long now) {
         return amount - Money.addSaturating(spentAt(now), reserved);
     }
@@ -60,7 +60,7 @@ final class Budget {
         budgets.touch(this);
     }
 
-    /** What was spent in the present period is carried into the new one. */
+    /** Changes the limit. The amount spent in the current period carries over to the new period. */
     void set(final long newAmount, final SpendingPeriod newPeriod, final long now) {
         amount = newAmount;
         period = newPeriod;

@@ -7,7 +7,7 @@ import java.util.List;
 import org.agrona.collections.ArrayUtil;
 import org.agrona.collections.Long2ObjectHashMap;
 
-/** The spending limits of all API keys, and which of them the present command has touched. */
+/** Holds the spending limits of all API keys, and tracks those modified by the current command. */
 final class Budgets {
     private static final Comparator<Budget> BY_KEY_AND_ASSET =
             Comparator.<Budget>comparingLong(budget -> budget.apiKeyId).thenComparingInt(budget -> budget.asset.id);
@@ -16,12 +16,12 @@ final class Budgets {
     private final Long2ObjectHashMap<Budget[]> byKey = new Long2ObjectHashMap<>();
     private final List<Budget> touched = new ArrayList<>();
 
-    /** For assets that a limited key has no limit for. It covers nothing, so nothing is ever charged to it. */
+    /** A zero budget for assets in which a limited key has no limit. Nothing is ever charged to it. */
     private final Budget empty = new Budget(this, 0, null, null);
 
     private int size;
 
-    /** What a key's spending of an asset counts against; null if the key may spend without limit. */
+    /** Returns the budget that a key's spending of an asset is charged to, or null if the key is unlimited. */
     Budget of(final Account account, final long apiKeyId, final Asset asset) {
         if (!isLimited(account, apiKeyId)) {
             return null;
@@ -35,7 +35,7 @@ final class Budgets {
         return account.limitedKeys != 0 && ofKey(apiKeyId).length != 0 && ofKey(apiKeyId)[0].account == account;
     }
 
-    /** Null if the key has no limit for this asset. */
+    /** Returns the key's budget for an asset, or null if it has none. */
     Budget find(final long apiKeyId, final Asset asset) {
         for (final Budget budget : ofKey(apiKeyId)) {
             if (budget.asset == asset) {
@@ -62,7 +62,7 @@ final class Budgets {
         return budget;
     }
 
-    /** Forgets a key's limits; its open orders count against nothing from now on. */
+    /** Removes all of a key's limits and detaches its open orders from them. */
     void lift(final Account account, final long apiKeyId) {
         final Budget[] own = byKey.remove(apiKeyId);
         if (own == null) {
@@ -84,7 +84,7 @@ final class Budgets {
         }
     }
 
-    /** Ends a command: writes one event for each budget that it has changed. */
+    /** Writes one event for each changed budget. Called at the end of a command. */
     void announce(final SpendingEvents events) {
         if (touched.isEmpty()) {
             return;
@@ -101,7 +101,7 @@ final class Budgets {
         touched.clear();
     }
 
-    /** All of them by key and asset, in a new list. */
+    /** Returns a new list of all budgets, sorted by key and asset. */
     List<Budget> sorted() {
         return byKey.values().stream()
                 .flatMap(Arrays::stream)

@@ -3,8 +3,8 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.book.Auction;
 
 /**
- * Uncrosses a book: at the price at which the most is traded, and again at the next if reduce-only orders that were cut
- * have left it crossed.
+ * Uncrosses a book at the price that maximises volume. If cutting reduce-only orders leaves the book crossed, the
+ * auction repeats at a new price.
  */
 final class CallAuction {
     private final Auction auction = new Auction();

@@ -5,7 +5,7 @@ import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.CancelOrderDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** CancelOrder: accepted whatever the status of the account or the instrument. */
+/** Handles CancelOrder, which is accepted regardless of the status of the account or the instrument. */
 final class CancelOrderHandler implements CommandHandler {
     private final CancelOrderDecoder decoder = new CancelOrderDecoder();
     private final ClientOrderId clientOrderId = new ClientOrderId();

@@ -5,7 +5,7 @@ import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** A client order id's 36 characters as words, zero padded. Mutable, for pooled orders and for looking one up. */
+/** A 36-character, zero-padded client order id packed into words. Mutable, for reuse in pooled orders and lookups. */
 final class ClientOrderId {
     static final int LENGTH = NewOrderDecoder.clientOrderIdLength();
 
@@ -48,12 +48,12 @@ final class ClientOrderId {
         w4 = other.w4;
     }
 
-    /** Reads the first and the last of its words: see {@link Lookahead}. */
+    /** Prefetches this id's fields; see {@link Lookahead}. */
     long touch() {
         return w0 + w3;
     }
 
-    /** Whether none was given. */
+    /** Whether the client supplied no id. */
     boolean isEmpty() {
         return (w0 | w1 | w2 | w3 | w4) == 0;
     }

@@ -2,7 +2,7 @@ package io.unidatum.exchange.engine;
 
 /** Open orders by account and client order id. */
 final class ClientOrderIndex {
-    /** Instead of the hash of an order that has none. */
+    /** The sentinel hash of an order without a client order id. */
     private static final int NO_ID = 0;
 
     private final HashIndex index = new HashIndex();

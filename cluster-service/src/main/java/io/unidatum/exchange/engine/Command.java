@@ -11,7 +11,7 @@ import io.unidatum.exchange.sbe.order.ClusterTimeQueryDecoder;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
-/** The command being carried out: its envelope, and where its block stands. */
+/** A flyweight over the command being executed, with its decoded headers and the location of its SBE block. */
 final class Command {
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int HEADER_END = BLOCK + CommandHeaderDecoder.ENCODED_LENGTH;
@@ -39,10 +39,9 @@ final class Command {
     private Role role;
 
     /**
-     * Reads the envelope as far as it is there.
+     * Decodes as much of the headers as is present. Bytes after the block are not checked; see {@link #isFixed}.
      *
-     * @return false if it is malformed: too short, another schema, or an account beyond 63 bits. What stands behind the
-     *     block is not looked at: see {@link #isFixed}.
+     * @return false if the command is too short, has the wrong schema, or has an account id beyond 63 bits.
      */
     boolean read(final DirectBuffer source, final int sourceOffset, final int sourceLength, final long time) {
         buffer = source;
@@ -74,7 +73,7 @@ final class Command {
                 && account >= 0;
     }
 
-    /** Makes it no command at all: what is written now the exchange does by itself, and origins are zeros. */
+    /** Clears the command, so that events initiated by the exchange itself have an all-zero origin. */
     void clear(final long time) {
         templateId = 0;
         requestIdHigh = 0;
@@ -88,9 +87,9 @@ final class Command {
     }
 
     /**
-     * Makes a TestOrder the command that it holds, which is then only to be checked. The envelope's header stays.
+     * Unwraps a TestOrder, so that its inner command is validated but not executed. The outer command header is kept.
      *
-     * @return false if it holds no command that can be tested.
+     * @return false if it contains no command that can be tested.
      */
     boolean openTest() {
         if (tailLength() < HEADER_END) {
@@ -116,24 +115,24 @@ final class Command {
         return isTest;
     }
 
-    /** Hash of all its bytes but validUntil, which a sender may renew when it sends a command again. */
+    /** Hashes all bytes except validUntil, which a sender may extend when it retries. */
     long contentHash() {
         final long hash = ChainHash.extend(ChainHash.INITIAL, buffer, offset, VALID_UNTIL);
         return ChainHash.extend(hash, buffer, offset + VALID_UNTIL_END, length - VALID_UNTIL_END);
     }
 
-    /** Whether the block is all there is: nothing stands behind it. */
+    /** Whether the command ends with its fixed-length block. */
     boolean isFixed() {
         return blockLength == length - BLOCK;
     }
 
-    /** Whether what stands behind the block is a whole group of entries that are at least so long, and nothing else. */
+    /** Whether the block is followed by exactly one complete group, with entries of at least the given length. */
     boolean hasWholeGroup(final int entryLength) {
         final int room = tailLength() - GroupSizeEncodingDecoder.ENCODED_LENGTH;
         return room >= 0 && tailWord(0) >= entryLength && room == tailWord(0) * tailWord(1);
     }
 
-    /** Takes the proof off, if there is one: the rest is the command as it would be without. */
+    /** Excludes a trailing signature, if there is one, from the command's length. */
     void takeOffProof() {
         if (tailLength() == CommandProof.LENGTH && CommandProof.isNeeded(templateId, account)) {
             length -= CommandProof.LENGTH;
@@ -141,7 +140,7 @@ final class Command {
         }
     }
 
-    /** Whether a proof was taken off it, and is this key's. */
+    /** Whether the command carried a valid signature by this key. */
     boolean isProvenBy(final PrincipalKey sender, final SenderCheck senders) {
         return hasProof && senders.isGenuine(sender, buffer, offset, length);
     }
@@ -150,22 +149,22 @@ final class Command {
         return buffer;
     }
 
-    /** Where the block begins in the buffer. */
+    /** The buffer offset of the fixed-length block. */
     int blockOffset() {
         return offset + BLOCK;
     }
 
-    /** Where what stands behind the block begins in the buffer. */
+    /** The buffer offset of the data after the block. */
     int tailOffset() {
         return offset + BLOCK + blockLength;
     }
 
-    /** Length of what stands behind the block. */
+    /** The length of the data after the block. */
     int tailLength() {
         return length - BLOCK - blockLength;
     }
 
-    /** One of the words of 16 bits that stand behind the block. */
+    /** Reads an unsigned 16-bit word from the data after the block. */
     int tailWord(final int index) {
         return buffer.getShort(tailOffset() + index * Short.BYTES, ByteOrder.LITTLE_ENDIAN) & 0xffff;
     }
@@ -182,7 +181,7 @@ final class Command {
         return version;
     }
 
-    /** The schema version to read a block with that is this long in version 1: 0 if what came is shorter. */
+    /** Returns the schema version to decode with: 0 if the block is shorter than in version 1, else the header's. */
     int version(final int blockLengthOfVersion1) {
         return blockLength < blockLengthOfVersion1 ? 0 : version;
     }
@@ -203,7 +202,7 @@ final class Command {
         return actor;
     }
 
-    /** The logical connection that the command came by; 0 for none. */
+    /** The logical connection on which the command arrived; 0 for none. */
     long connectionId() {
         return connectionId;
     }
@@ -217,7 +216,7 @@ final class Command {
         return now;
     }
 
-    /** Session of the cluster that it came by; it says nothing of who sent it. */
+    /** The cluster session on which the command arrived. It does not identify the sender. */
     long clusterSessionId() {
         return clusterSessionId;
     }

@@ -2,13 +2,13 @@ package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** Carries out one kind of command. */
+/** Executes one type of command. */
 interface CommandHandler {
     /**
-     * Carries out a command that is well formed, authorised, in time and new.
+     * Executes a command that is well formed, authorised, unexpired and not a duplicate.
      *
-     * @param outcome takes what became of an order; sequences are filled in by the caller.
-     * @return NONE if it was done; otherwise nothing has changed and no event was written.
+     * @param outcome receives the resulting order state; the caller fills in the sequences.
+     * @return NONE on success. After a rejection, the state is unchanged and no event has been written.
      */
     RejectReason onCommand(Command command, Outcome outcome);
 }

@@ -48,7 +48,7 @@ import io.unidatum.exchange.sbe.order.SetWithdrawalRulesDecoder;
 import io.unidatum.exchange.sbe.order.TransferDecoder;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
-/** Which handler carries out which command, how long its block is at least, and which roles may send it. */
+/** Maps each command type to its handler, its minimum block length and the roles that may send it. */
 final class CommandRouter {
     private static final int MAX_TEMPLATE_ID = 63;
     private static final int OPERATOR = 1 << Role.OPERATOR.value();
@@ -57,7 +57,7 @@ final class CommandRouter {
     private static final int NODE = 1 << Role.NODE.value();
     private static final int ACCOUNTS = 1 << Role.ACCOUNTS.value();
 
-    /** Before the encoding version is switched on, the command is dormant. */
+    /** The routing entry of a command type. The command is dormant until its encoding version is enabled. */
     private record Route(CommandHandler handler, int minimumBlockLength, int roles, int encodingVersion) {}
 
     private final ExchangeState state;
@@ -146,7 +146,7 @@ final class CommandRouter {
         add(new SetVolumeTierDecoder(), 8, OPERATOR, fees::setVolumeTier);
         add(new SetMarketFeesDecoder(), 8, OPERATOR, fees::setMarketFees);
 
-        // Whether a key may send Genesis is for AccessPolicy to say: roles do not exist before it.
+        // AccessPolicy authorises Genesis specially, because no roles exist before it.
         add(new GenesisDecoder(), 1, OPERATOR, genesis);
         add(new SetPrincipalDecoder(), 1, OPERATOR, new SetPrincipalHandler(state, admin));
         add(new RecordStateHashDecoder(), 1, OPERATOR, stateHash);
@@ -159,7 +159,7 @@ final class CommandRouter {
         add(new SetRetentionDecoder(), 3, OPERATOR, new SetRetentionHandler(state, retention));
     }
 
-    /** Whether there is such a command, its block is long enough, and what stands behind that is as it must be. */
+    /** Whether the command type is known, its block is long enough, and any data after the block is valid. */
     boolean isWellFormed(final Command command) {
         final int templateId = command.templateId();
         return templateId <= MAX_TEMPLATE_ID
@@ -178,9 +178,9 @@ final class CommandRouter {
     }
 
     /**
-     * Whether a well-formed command waits for its encoding version to be switched on. Those of version 2 do so in their
-     * handlers, and what they are told is remembered; the build before version 3 took what it did not know for
-     * malformed and remembered nothing, so neither must this one.
+     * Whether a well-formed command needs an encoding version that is not enabled yet. Such a rejection must not be
+     * remembered, because builds before version 3 rejected unknown commands as malformed and remembered nothing.
+     * Commands of version 2 are instead rejected by their handlers, and those rejections are remembered.
      */
     boolean isDormant(final Command command) {
         return state.encodingVersion < routes[command.templateId()].encodingVersion() && state.initialised;
@@ -190,7 +190,10 @@ final class CommandRouter {
         return routes[command.templateId()].handler();
     }
 
-    /** Who serves people touches no firm but theirs. Gateways set the limits of sub-accounts, for their masters. */
+    /**
+     * Whether a role may send this command. The accounts service may act only on the firms of individual users.
+     * Gateways may set the limits of sub-accounts on behalf of their masters.
+     */
     boolean mayBeSentBy(final Command command, final Role role) {
         if (role == Role.GATEWAY && command.templateId() == SetAccountLimitsDecoder.TEMPLATE_ID) {
             return masterOf(command) != command.account();
@@ -210,18 +213,16 @@ final class CommandRouter {
         return genesis.operatorKey(command);
     }
 
-    /** What is done when connections are lost. */
     ConnectionWatch connectionWatch() {
         return connectionWatch;
     }
 
-    /** Nobody led the cluster for a while: what waits for a client's sign of life waits longer. */
+    /** Extends dead-man timers and connection grace periods by the time that the cluster had no leader. */
     void prolong(final long gapNs) {
         deadManTimer.prolong(gapNs);
         connectionWatch.prolong(gapNs);
     }
 
-    /** What is done when a time has come. */
     DueWork dueWork() {
         return dueWork;
     }
@@ -231,7 +232,7 @@ final class CommandRouter {
         return account == null ? command.account() : account.master.id;
     }
 
-    /** Adds a command that exists from an encoding version on: see {@link #isDormant}. */
+    /** Registers a command that is available from the given encoding version; see {@link #isDormant}. */
     private void add(
             final MessageDecoderFlyweight kind, final int version, final int roles, final CommandHandler handler) {
         final int length = minimumBlockLength(kind);
@@ -245,7 +246,7 @@ final class CommandRouter {
                 state.knowsVersion2() ? handler.onCommand(command, outcome) : RejectReason.UNSUPPORTED;
     }
 
-    /** Fields that were added later need not be there. */
+    /** Returns the block length without the optional fields that later schema versions added. */
     private static int minimumBlockLength(final MessageDecoderFlyweight kind) {
         return switch (kind.sbeTemplateId()) {
             case NewOrderDecoder.TEMPLATE_ID -> NewOrderDecoder.trailingOffsetEncodingOffset();

@@ -1,20 +1,20 @@
 package io.unidatum.exchange.engine;
 
-/** A logical connection that cancel-on-disconnect watches. */
+/** A logical connection that is subject to cancel-on-disconnect. */
 final class Connection implements Timed {
     final Account account;
-    /** Unsigned. */
+    /** The connection id, treated as unsigned. */
     final long id;
-    /** Who holds it. */
+    /** The client session that currently owns the connection. */
     long sessionId;
 
     long gracePeriodNs;
-    /** Session of the cluster that it was opened through. */
+    /** The cluster session through which the connection was opened. */
     long clusterSessionId;
-    /** Cluster time at which its orders are cancelled, ns; 0: it is not lost. */
+    /** The cluster time (ns) at which the orders of a lost connection are cancelled; 0 if it is not lost. */
     long deadline;
 
-    /** The account's next one, by ascending unsigned id. */
+    /** The account's next connection, in order of unsigned id. */
     Connection next;
 
     private int heapIndex = NOT_TIMED;
@@ -35,7 +35,7 @@ final class Connection implements Timed {
 
     @Override
     public long timedSubId() {
-        // Unsigned ids in the order of signed ones.
+        // Flip the sign bit, so that a signed comparison gives the unsigned order.
         return id ^ Long.MIN_VALUE;
     }
 

@@ -2,7 +2,7 @@ package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.sbe.common.ConnectionState;
 
-/** Cancel-on-disconnect: what happens when a connection is opened, lost or closed. */
+/** Implements cancel-on-disconnect by tracking when connections are opened, lost and closed. */
 final class ConnectionWatch {
     private final ExchangeState state;
     private final ProtectionEvents events;
@@ -34,7 +34,7 @@ final class ConnectionWatch {
         events.connectionChanged(connection, ConnectionState.OPEN);
     }
 
-    /** Begins a connection's grace period, anew if it was lost already; without one it is closed at once. */
+    /** Starts or restarts a connection's grace period. A connection without one is closed immediately. */
     void lose(final Connection connection, final long now) {
         lose(connection, connection.gracePeriodNs, now);
     }
@@ -49,7 +49,7 @@ final class ConnectionWatch {
         }
     }
 
-    /** Nobody led the cluster for a while: lost connections have as much longer. */
+    /** Extends the grace periods of lost connections by the time that the cluster had no leader. */
     void prolong(final long gapNs) {
         for (final Timed timed : state.deadlines.connections.byId()) {
             final Connection connection = (Connection) timed;
@@ -68,15 +68,15 @@ final class ConnectionWatch {
         cancellation.cancel(connection);
     }
 
-    /** A connection's grace period is over. */
+    /** Closes a connection whose grace period has expired. */
     void onDue(final Connection connection, final long now) {
         close(connection);
     }
 
     /**
-     * A session of the cluster has ended: what was opened through it is lost. That the gateway is gone, and its clients
-     * with it, is not said: a leader that was restarted ends all sessions. So a gateway has time to come back and to
-     * open those that live, also if they have no grace period or a short one.
+     * Marks the connections of a closed cluster session as lost. The gateway and its clients may still be alive,
+     * because a restarted leader closes all sessions. From encoding version 4, a minimum grace period therefore gives
+     * the gateway time to reconnect and resume them, even if their own grace period is shorter or zero.
      */
     void onSessionClosed(final long clusterSessionId, final long now) {
         final long graceNs = state.knowsVersion4() ? EngineLimits.GATEWAY_GRACE_PERIOD_NS : 0;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.TreeSet;
 import org.agrona.collections.Long2ObjectHashMap;
 
-/** The connections that are open or lost, by account and by the cluster's session that they were opened through. */
+/** The open and lost connections, indexed by account and by cluster session. */
 final class Connections {
     private static final Comparator<Connection> BY_ACCOUNT_AND_ID =
             Comparator.comparingLong(Connection::timedId).thenComparingLong(Connection::timedSubId);
@@ -21,14 +21,12 @@ final class Connections {
         return connection;
     }
 
-    /**
-     * The connection that an order sent under this id belongs to: the id itself, or 0 if there is no such connection.
-     */
+    /** Returns the id if the account has such a connection, otherwise 0. */
     long known(final Account account, final long id) {
         return id == 0 || account.firstConnection == null || get(account, id) == null ? 0 : id;
     }
 
-    /** Whether the account may open no other. */
+    /** Whether the account has the maximum number of connections. */
     boolean isFull(final Account account) {
         int count = 0;
         for (Connection connection = account.firstConnection; connection != null; connection = connection.next) {
@@ -37,7 +35,7 @@ final class Connections {
         return count >= EngineLimits.MAX_CONNECTIONS_PER_ACCOUNT;
     }
 
-    /** Begins a connection that is not there. */
+    /** Adds a connection, which must not already exist. */
     Connection open(final Account account, final long id, final long clusterSessionId) {
         final Connection opened = new Connection(account, id);
         Connection before = null;

@@ -24,7 +24,7 @@ final class CreateAccountHandler implements CommandHandler {
         if (state.accounts.get(command.account()) != null) {
             return RejectReason.ALREADY_EXISTS;
         }
-        // Other tiers are an operator's to give.
+        // Only an operator may assign a tier other than 0.
         if (!state.fees.exists(decoder.feeTier()) || command.role() == Role.ACCOUNTS && decoder.feeTier() != 0) {
             return RejectReason.UNKNOWN_FEE_TIER;
         }

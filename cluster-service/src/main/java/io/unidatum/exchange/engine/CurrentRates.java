@@ -1,8 +1,8 @@
 package io.unidatum.exchange.engine;
 
 /**
- * Gives an order that grows its firm's current fee rates. Otherwise one small order that is left open would keep a
- * promotion, a lost tier or a withdrawn rebate for any volume.
+ * Applies the firm's current fee rates to an order that is enlarged. Otherwise one small order that is left open would
+ * keep a promotion, a lost tier or a withdrawn rebate for any volume.
  */
 final class CurrentRates {
     private final ExchangeState state;
@@ -11,7 +11,7 @@ final class CurrentRates {
         this.state = state;
     }
 
-    /** What an open order would hold with a new price and open quantity, at the rates that it would then have. */
+    /** Returns the hold that an open order would need at a new price and open quantity, including any rate change. */
     long holdFor(final EngineOrder order, final long ticks, final long lots) {
         if (!isRepriced(order, lots)) {
             return order.holdFor(ticks, lots);
@@ -24,7 +24,7 @@ final class CurrentRates {
         return hold;
     }
 
-    /** To be called before an order's open quantity changes at its owner's request. */
+    /** Updates the rates if the order grows. Call before changing its open quantity at the owner's request. */
     void beforeResize(final EngineOrder order, final long lots) {
         if (isRepriced(order, lots)) {
             final Account master = order.account.master;

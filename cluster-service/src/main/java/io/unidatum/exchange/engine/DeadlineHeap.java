@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.Comparator;
 
 /**
- * What is due at a time, first the earliest, at one time by ascending ids. Items know where they stand, so any of them
- * can be moved or taken out in logarithmic time. Allocates nothing but to grow.
+ * A min-heap of items ordered by deadline and then by id. Items store their heap index, so any of them can be
+ * rescheduled or removed in logarithmic time. Allocates only to grow.
  */
 final class DeadlineHeap<T extends Timed> {
     private static final int INITIAL_CAPACITY = 64;
@@ -33,7 +33,7 @@ final class DeadlineHeap<T extends Timed> {
         return item.heapIndex() == Timed.NOT_TIMED ? Deadlines.NEVER : times[item.heapIndex()];
     }
 
-    /** Puts an item in, or moves it to another time. */
+    /** Schedules or reschedules an item. */
     void set(final T item, final long time) {
         final long before = firstTime();
         int index = item.heapIndex();
@@ -50,7 +50,7 @@ final class DeadlineHeap<T extends Timed> {
         refresh(before);
     }
 
-    /** Takes an item out, if it is in here. */
+    /** Removes an item if it is present. */
     void remove(final T item) {
         final int index = item.heapIndex();
         if (index != Timed.NOT_TIMED) {
@@ -71,7 +71,7 @@ final class DeadlineHeap<T extends Timed> {
         return first;
     }
 
-    /** All items by ascending id, whatever order they came in, in a new array. */
+    /** Returns a new array of all items sorted by id, which is independent of insertion order. */
     Timed[] byId() {
         final Timed[] sorted = Arrays.copyOf(items, size);
         Arrays.sort(sorted, Comparator.comparingLong(Timed::timedId).thenComparingLong(Timed::timedSubId));
@@ -94,7 +94,7 @@ final class DeadlineHeap<T extends Timed> {
         }
     }
 
-    /** Places an item at an index or above it, and returns whether it went above. */
+    /** Sifts an item up from an index and returns whether it moved. */
     private boolean siftUp(final int start, final Timed item, final long time) {
         int index = start;
         while (index > 0) {
@@ -109,7 +109,6 @@ final class DeadlineHeap<T extends Timed> {
         return index != start;
     }
 
-    /** Places an item at an index or below it. */
     private void siftDown(final int start, final Timed item, final long time) {
         int index = start;
         int child = 2 * index + 1;

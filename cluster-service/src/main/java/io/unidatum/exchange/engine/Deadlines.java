@@ -1,11 +1,11 @@
 package io.unidatum.exchange.engine;
 
 /**
- * Everything that the exchange will do by itself, by the time it is due. It is derived from the state, so no part of a
- * snapshot: whoever restores an order, an account or an instrument sets its deadline again.
+ * All scheduled actions of the exchange, ordered by deadline. The heaps are derived from the state and are not stored
+ * in snapshots: restoring an order, account or instrument schedules its deadline again.
  */
 final class Deadlines {
-    /** When nothing is due. */
+    /** The sentinel for no deadline. */
     static final long NEVER = Long.MAX_VALUE;
 
     final DeadlineHeap<EngineOrder> orders = new DeadlineHeap<>(this);
@@ -21,12 +21,12 @@ final class Deadlines {
         return next;
     }
 
-    /** Whether anything happens if a client gives no sign of life. */
+    /** Whether any dead-man timer or connection grace period is running. */
     boolean awaitsClients() {
         return deadManTimers.size() + connections.size() != 0;
     }
 
-    /** Called by a heap whose first has changed. */
+    /** Called by a heap when its earliest deadline changes. */
     void refresh() {
         next = Math.min(
                 Math.min(orders.firstTime(), deadManTimers.firstTime()),

@@ -5,7 +5,7 @@ import io.unidatum.exchange.sbe.common.Hash256Decoder;
 import io.unidatum.exchange.sbe.order.DepositDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** Deposit: credited once for each chain transaction, for ever. */
+/** Handles Deposit. Deposit ids are kept permanently, so each is credited at most once. */
 final class DepositHandler implements CommandHandler {
     private final DepositDecoder decoder = new DepositDecoder();
     private final ExchangeState state;

@@ -27,7 +27,7 @@ final class DepositRegistry {
         size++;
     }
 
-    /** All ids, ascending by unsigned words from the first on, in a new list of arrays of four. */
+    /** Returns a new list of all ids as four-word arrays, in unsigned lexicographic order. */
     List<long[]> sorted() {
         final List<long[]> ids = new ArrayList<>(size);
         for (int i = 0; i < table.length; i += WORDS) {

@@ -1,15 +1,14 @@
 package io.unidatum.exchange.engine;
 
 /**
- * Does what is due, kind by kind, until nothing is. Orders expire first, so that none trades that is due to expire;
- * then the dead-man timers run out; then the connections' grace; then instruments change their status; then firms
- * get the fee tier that they have earned.
+ * Runs all scheduled actions that are due. Orders expire first, so that an expired order cannot trade. They are
+ * followed by dead-man timers, connection grace periods, instrument status changes and fee tier reviews.
  */
 final class DueWork {
-    /** Does what an item was waiting for. */
+    /** The action to run when an item's deadline is reached. */
     @FunctionalInterface
     interface Action<T> {
-        /** The item is due, and has been taken off its heap. */
+        /** Called after the due item has been removed from its heap. */
         void onDue(T item, long now);
     }
 

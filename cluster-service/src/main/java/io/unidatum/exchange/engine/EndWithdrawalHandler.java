@@ -6,8 +6,8 @@ import io.unidatum.exchange.sbe.order.EndWithdrawalDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /**
- * EndWithdrawal: it has been paid, and leaves the exchange with what the chain took of its fee; or it never will be,
- * and what it held is available again. Blocked accounts' withdrawals end like all others.
+ * Handles EndWithdrawal. On completion, the amount and the network fee leave the exchange, and the house keeps the rest
+ * of the fee. On failure, the hold is released. The command is also accepted for blocked accounts.
  */
 final class EndWithdrawalHandler implements CommandHandler {
     private final EndWithdrawalDecoder decoder = new EndWithdrawalDecoder();
@@ -51,7 +51,7 @@ final class EndWithdrawalHandler implements CommandHandler {
         return RejectReason.NONE;
     }
 
-    /** The house's balance cannot overflow: what it gets has been in the exchange all along. */
+    /** The house balance cannot overflow, because the fee is already part of the asset's supply. */
     private static void complete(final Withdrawal withdrawal, final long networkFee, final Account house) {
         final Asset asset = withdrawal.asset();
         withdrawal.account().takeHeld(asset, withdrawal.hold());

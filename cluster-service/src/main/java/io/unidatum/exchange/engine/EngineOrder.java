@@ -10,30 +10,30 @@ import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
 
 /**
- * An order. Its book price is in ticks and its leaves are in lots; everything here is in the protocol's units but
- * {@link #quantityLots}. Pooled: see {@link OrderPool}. The fields here are those that only some orders have, or that
- * are not looked at while it trades.
+ * A pooled order; see {@link OrderPool}. The book price is in ticks and the leaves quantity in lots. Other values are
+ * in protocol units unless their name or comment states otherwise. This class holds the fields that only some orders
+ * use or that matching does not read; the hot fields are in {@link TradingOrder}.
  */
 final class EngineOrder extends TradingOrder implements Timed {
     private static final int BUY_CODE = Side.BUY.value();
     private static final int SELL_CODE = Side.SELL.value();
 
-    /** Trigger price now, in ticks; 0: none. */
+    /** The current trigger price in ticks; 0 if there is none. */
     long stopTicks;
 
-    /** Cluster time at which it is due to expire; 0: none. */
+    /** The cluster time at which the order expires; 0 if it does not. */
     long expireTime;
-    /** Most that a market buy may cost, fees included; 0: it is by quantity. */
+    /** The maximum cost of a market buy, including fees; 0 if the order is sized by quantity. */
     long quoteAmount;
 
-    /** Distance of a trailing stop as a price; 0: by rate. */
+    /** The trailing distance as a price offset; 0 if it is given as a rate. */
     long trailingOffset;
-    /** Distance of a trailing stop in parts per million; 0: by amount. */
+    /** The trailing distance in parts per million; 0 if it is given as an offset. */
     int trailingRate;
     /** Best last price, in ticks, since the trailing stop was accepted. */
     long trailingPeak;
 
-    /** Null unless it was placed in a list. */
+    /** The order's list membership; null unless it was placed in an order list. */
     ListPart list;
 
     int triggerIndex = NOT_TIMED;
@@ -43,10 +43,10 @@ final class EngineOrder extends TradingOrder implements Timed {
 
     private int heapIndex = NOT_TIMED;
 
-    /** Part of the open quantity there that is this order's. */
+    /** This order's contribution to the open quantity of its {@link AccountPosition}. */
     long countedLots;
 
-    /** An order of no pool, for calculations and tests. */
+    /** Creates an unpooled order, for calculations and tests. */
     EngineOrder() {
         this(NOT_TIMED);
     }
@@ -70,7 +70,7 @@ final class EngineOrder extends TradingOrder implements Timed {
         heapIndex = index;
     }
 
-    /** Where the order stands; null while it is being executed. */
+    /** Returns the order's current location, or null while it is being executed. */
     OrderPlace place() {
         return isResting() ? OrderPlace.BOOK : waitingPlace;
     }
@@ -84,12 +84,12 @@ final class EngineOrder extends TradingOrder implements Timed {
         return !OrderTypes.hasLimitPrice(type);
     }
 
-    /** Whether it is of a type that waits for its trigger first. */
+    /** Whether the order's type has a trigger. */
     boolean isConditional() {
         return OrderTypes.isConditional(type);
     }
 
-    /** Whether it is the stop of a pair: the other leg holds and counts for both. */
+    /** Whether this is the stop leg of an OCO pair. The first leg carries the hold and open quantity for both. */
     boolean isSecondLeg() {
         return linked != null && linked.id < id;
     }
@@ -122,7 +122,7 @@ final class EngineOrder extends TradingOrder implements Timed {
         return linked != null || list != null && (list.entry != null || list.exit != null);
     }
 
-    /** Whether it would rather be rejected than triggered at once, and the last price has reached this trigger. */
+    /** Whether the order has the reject-if-triggered flag and the last price has already reached this trigger. */
     boolean wouldTriggerAt(final long ticks) {
         return wouldTriggerAt(ticks, instrument.lastPrice / instrument.tickSize);
     }
@@ -135,7 +135,7 @@ final class EngineOrder extends TradingOrder implements Timed {
                 && (OrderTypes.waitsForRise(type, isBuy()) ? ticks <= last : ticks >= last);
     }
 
-    /** Another price and open quantity for an order that does not rest; all else that the book knows of it stays. */
+    /** Changes the price and open quantity of an order that is not resting, keeping its other book attributes. */
     void reopen(final long ticks, final long lots) {
         final Prevention prevention = prevention();
         final long display = display();
@@ -148,7 +148,7 @@ final class EngineOrder extends TradingOrder implements Timed {
         }
     }
 
-    /** Forgets what only special orders have. */
+    /** Resets the fields that plain orders do not use. */
     void clearSpecial() {
         special = false;
         flags = 0;
@@ -167,7 +167,7 @@ final class EngineOrder extends TradingOrder implements Timed {
         return side() == BookSide.BUY;
     }
 
-    /** Its side as a message has it. */
+    /** The order's side as encoded in messages. */
     int sideCode() {
         return isBuy() ? BUY_CODE : SELL_CODE;
     }
@@ -204,7 +204,7 @@ final class EngineOrder extends TradingOrder implements Timed {
         return leaves() == quantityLots ? OrderStatus.NEW : OrderStatus.PARTIALLY_FILLED;
     }
 
-    /** What the order must hold for this open quantity at this price; OVERFLOW if it exceeds 63 bits. */
+    /** Returns the hold required for a price and open quantity, or OVERFLOW if it exceeds 63 bits. */
     long holdFor(final long ticks, final long lots) {
         final long open = instrument.notional(ticks, lots);
         if (open == Money.OVERFLOW) {
@@ -218,12 +218,12 @@ final class EngineOrder extends TradingOrder implements Timed {
         return lifetime == Money.OVERFLOW ? Money.OVERFLOW : open + worstFee - fee;
     }
 
-    /** What a new order needs by itself; OVERFLOW if it exceeds 63 bits. */
+    /** Returns a new order's initial hold, ignoring linked orders, or OVERFLOW if it exceeds 63 bits. */
     long firstHold() {
         return quoteAmount == 0 ? holdFor(price(), leaves()) : quoteAmount;
     }
 
-    /** What the order must hold as it is now: for its own worst case, or the other leg's if that is more. */
+    /** Returns the hold currently required: the larger of this order's worst case and that of its other leg. */
     long worstHold() {
         if (quoteAmount != 0) {
             return leaves() == 0 ? 0 : quoteAmount - makerNotional - takerNotional - fee;
@@ -231,13 +231,13 @@ final class EngineOrder extends TradingOrder implements Timed {
         return holdWith(list == null ? 0 : list.promisedLots);
     }
 
-    /** What the order must hold if its entry can still wake so many more lots of it. */
+    /** Returns the hold required if the order's entry can still activate the given number of additional lots. */
     long holdWith(final long promised) {
         final long own = needWith(price(), promised);
         return linked == null || isSecondLeg() ? own : Math.max(own, linked.needWith(linked.price(), promised));
     }
 
-    /** What the {@link #holder} of a tied order must hold if this one moves to a price; OVERFLOW beyond 63 bits. */
+    /** Returns the hold that the {@link #holder} would need if this tied order moved to a new price, or OVERFLOW. */
     long tiedHoldAt(final long ticks) {
         final long promised = list == null ? 0 : holder().list.promisedLots;
         final long own = needWith(ticks, promised);
@@ -260,8 +260,8 @@ final class EngineOrder extends TradingOrder implements Timed {
     }
 
     /**
-     * What the order still holds after a fill. A buy's worst case only shrinks by it. A sell holds its base whatever
-     * its proceeds: better prices than its own may bring them beyond what {@link #holdFor} lets in.
+     * Returns the remaining hold after a fill. A fill can only reduce a buy's worst case. A sell holds just its open
+     * base quantity, and bypasses {@link #holdFor} because price improvement could make its overflow check fail.
      */
     long holdAfterFill() {
         if (quoteAmount != 0) {
@@ -283,14 +283,16 @@ final class EngineOrder extends TradingOrder implements Timed {
         return delta;
     }
 
-    /** Adds the rebate that a fill earns it as a maker, which is never more than the taker pays, and returns it. */
+    /** Credits and returns the maker rebate for a fill, capped at the taker's fee. */
     long addRebate(final long notional, final long takerFee) {
         final long earned = Math.min(Money.share(notional, -makerRate), takerFee);
         feeCredit = feeCredit < 0 ? feeCredit + earned : Money.addSaturating(feeCredit, earned);
         return earned;
     }
 
-    /** Sets the rates of its future fills. What it has paid so far stays, and setting the old rates undoes it. */
+    /**
+     * Sets the rates for future fills without changing the net fee paid so far. Reversible by setting the old rates.
+     */
     void changeRates(final int newMakerRate, final int newTakerRate) {
         final long paid = netFee();
         makerRate = newMakerRate;
@@ -299,12 +301,12 @@ final class EngineOrder extends TradingOrder implements Timed {
         feeCredit = fee - paid;
     }
 
-    /** The fee on its fills so far and a further amount, rebates apart. */
+    /** Returns the fee on the fills so far plus an additional notional, excluding rebates. */
     long feeWith(final long more, final int rate) {
         return Money.fee(makerNotional, Math.max(makerRate, 0), takerNotional, takerRate, more, rate);
     }
 
-    /** What it has cost so far, less its rebates. */
+    /** The fees paid so far, net of rebates. */
     long netFee() {
         return fee - feeCredit;
     }

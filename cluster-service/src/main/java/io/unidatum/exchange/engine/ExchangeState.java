@@ -4,7 +4,7 @@ import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 
-/** Everything that is state, apart from the journal's counters. Handlers and snapshots share it. */
+/** The entire replicated state except the journal's counters. Shared by the handlers and the snapshot code. */
 final class ExchangeState {
     final AssetRegistry assets = new AssetRegistry();
     final InstrumentRegistry instruments = new InstrumentRegistry();
@@ -28,12 +28,12 @@ final class ExchangeState {
 
     boolean initialised;
     long time;
-    /** Counts what is carried out, and what is done by itself at one time; no part of a snapshot. */
+    /** Incremented for each executed command and each run of scheduled actions. Not stored in snapshots. */
     long commandNumber;
 
     long nextOrderId = 1;
     long nextTradeId = 1;
-    /** In which the next command's events are written. */
+    /** The encoding version of the next command's events. */
     int encodingVersion = JournalFramer.FIRST_ENCODING_VERSION;
 
     private Account feeAccount;
@@ -44,42 +44,42 @@ final class ExchangeState {
         requests = new RequestStore(maxRememberedRequests, hashing);
     }
 
-    /** Whether what schema version 1 added is switched on: commands, order types, times in force, flags and fields. */
+    /** Whether the commands, order types, times in force, flags and fields of schema version 1 are enabled. */
     boolean knowsVersion2() {
         return encodingVersion >= 2;
     }
 
-    /** Whether what schema version 2 added is switched on: commands, fields, the role of nodes. */
+    /** Whether the commands, fields and node role of schema version 2 are enabled. */
     boolean knowsVersion3() {
         return encodingVersion >= 3;
     }
 
-    /** Whether what encoding version 4 brought is switched on: proofs, and a grace period for gateways. */
+    /** Whether command signatures and the gateway grace period are enabled. */
     boolean knowsVersion4() {
         return encodingVersion >= 4;
     }
 
-    /** Whether what encoding version 5 brought is switched on: people's accounts, and keys that expire. */
+    /** Whether accounts for individual users and expiring API keys are enabled. */
     boolean knowsVersion5() {
         return encodingVersion >= 5;
     }
 
-    /** Whether what encoding version 6 brought is switched on: the smallest order, and what a triggered one came to. */
+    /** Whether the minimum order size is enforced, and outcomes include the result of an immediate trigger. */
     boolean knowsVersion6() {
         return encodingVersion >= 6;
     }
 
-    /** Whether what encoding version 7 brought is switched on: spending limits, order lists, stops that refuse. */
+    /** Whether spending limits, order lists and the reject-if-triggered flag are enabled. */
     boolean knowsVersion7() {
         return encodingVersion >= EncodingVersions.LISTS_AND_LIMITS;
     }
 
-    /** Whether what encoding version 8 brought is switched on: firms, fees by volume, rebates, maker protection. */
+    /** Whether firms, volume-based fees, rebates and market-maker protection are enabled. */
     boolean knowsVersion8() {
         return encodingVersion >= EncodingVersions.FIRMS;
     }
 
-    /** Whether what encoding version 9 brought is switched on: lasting stop-losses, atomic cancel-and-replace. */
+    /** Whether persistent stop-losses and atomic cancel-and-replace are enabled. */
     boolean knowsVersion9() {
         return encodingVersion >= EncodingVersions.LASTING_STOPS;
     }

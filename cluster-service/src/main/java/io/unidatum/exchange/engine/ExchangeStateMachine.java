@@ -14,15 +14,14 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
 /**
- * The exchange as a function of its ordered commands: accounts, balances, holds, instruments, order books and what is
- * remembered of requests. It reads no clock, no random source and no configuration, so the same commands give the same
- * journal frames and the same state hash on every node.
+ * The deterministic state machine of the exchange. It holds accounts, balances, instruments, order books and the
+ * outcomes of recent requests. It reads no clock, random source or configuration, so the same commands produce the same
+ * journal frames and state hash on every node.
  *
- * <p>A command is checked in this order: its form; whether the session's key may send it; whether it is in time;
- * whether its request id is remembered; then everything that its handler checks. A reject writes no event and changes
- * nothing but what is remembered of the request.
+ * <p>A command is checked in this order: format, authorisation, expiry, duplicate request id, and then its handler's
+ * own rules. A rejected command writes no event and changes nothing except the stored outcome of the request.
  *
- * <p>Single-threaded. Allocates nothing per trading command once its tables have grown to their size.
+ * <p>Single-threaded. Trading commands do not allocate once the tables have reached their working size.
  */
 public final class ExchangeStateMachine {
     private static final long NO_SESSION = -1;
@@ -44,22 +43,19 @@ public final class ExchangeStateMachine {
     private final SnapshotWriter snapshotWriter;
     private final SnapshotReader snapshotReader;
     private final RecordStateHashHandler stateHashRecorder;
-    /** Commands still to come of those that were prepared last. */
+    /** The number of prefetched commands that have not been executed yet. */
     private int preparedCommands;
 
-    /**
-     * Creates an empty exchange with tables under a key that everybody knows, which asks for no proofs: for tests and
-     * tools.
-     */
+    /** Creates an empty exchange with a fixed hash key and no signature checks, for tests and tools. */
     public ExchangeStateMachine(final JournalSink journal) {
         this(journal, 0, SenderCheck.NONE);
     }
 
     /**
-     * Creates an empty exchange that waits for its genesis command or for the first message of a snapshot.
+     * Creates an empty exchange, ready for its genesis command or a snapshot.
      *
-     * @param hashKey keys the tables in memory, so that nobody outside can choose ids that collide there. What the
-     *     machine does does not depend on it: every node takes a random one.
+     * @param hashKey seeds the in-memory hash tables, so that clients cannot choose colliding ids. It does not affect
+     *     results, so each node uses a random value.
      */
     public ExchangeStateMachine(final JournalSink journal, final long hashKey, final SenderCheck senders) {
         this(journal, hashKey, senders, EngineLimits.MAX_REMEMBERED_REQUESTS);
@@ -91,11 +87,11 @@ public final class ExchangeStateMachine {
     }
 
     /**
-     * Carries out one command. Never throws on bad input: whatever cannot be done is answered with a reject.
+     * Executes one command. Invalid input produces a rejection, never an exception.
      *
-     * @param timestampNs the cluster's time of the command; a time before the last one counts as the last one.
-     * @param length of the command in bytes.
-     * @return length of the answer in {@link #response()}, 0 if there is none.
+     * @param timestampNs the command's cluster time, clamped so that time never moves backwards.
+     * @param length the length of the command in bytes.
+     * @return the length of the response in {@link #response()}, or 0 if there is none.
      */
     public int onCommand(
             final long timestampNs,
@@ -111,7 +107,7 @@ public final class ExchangeStateMachine {
      *
      * @param clusterSessionId session that sent it: see {@link #onSessionClosed}.
      * @param length of the command in bytes.
-     * @return length of the answer in {@link #response()}: of a batch, of all its outcomes one behind the other.
+     * @return the length of the response in {@link #response()}, which for a batch holds all outcomes in order.
      */
     public int onCommand(
             final long timestampNs,
@@ -179,7 +175,7 @@ public final class ExchangeStateMachine {
         return carryOut(contentHash);
     }
 
-    /** Anybody with a role may ask; what is answered is not remembered, since nothing changes. */
+    /** Handles BalancesQuery for a principal with any role. The query is read-only, so its outcome is not stored. */
     private int answerBalances(final PrincipalKey principal) {
         if (!command.isFixed() || command.blockLength() < BalancesQueryDecoder.BLOCK_LENGTH) {
             return reject(RejectReason.MALFORMED);
@@ -199,13 +195,13 @@ public final class ExchangeStateMachine {
 
     /**
      * Runs an order's own handler up to the point where it would accept the order. This leaves no trace, just as on an
-     * older build that calls it malformed, so it need not wait for an encoding version.
+     * older build that rejects it as malformed, so it need not wait for an encoding version.
      */
     private int answerTest(final PrincipalKey principal) {
         if (!command.openTest() || !router.isWellFormed(command)) {
             return reject(RejectReason.MALFORMED);
         }
-        // While ReplaceOrder is dormant, gateways test it and then send its two halves.
+        // While ReplaceOrder is dormant, gateways test it and then send a separate cancel and new order.
         if (router.isDormant(command) && command.templateId() != ReplaceOrderDecoder.TEMPLATE_ID) {
             return reject(RejectReason.UNSUPPORTED);
         }
@@ -218,7 +214,7 @@ public final class ExchangeStateMachine {
                 : reject(reason);
     }
 
-    /** Carries out a batch's commands, each as if it had come alone. */
+    /** Executes each command of a batch as if it had been sent on its own. */
     private int answerBatch(final PrincipalKey principal) {
         final long now = command.now();
         if (!batch.read(command)) {
@@ -241,18 +237,17 @@ public final class ExchangeStateMachine {
     }
 
     /**
-     * Does what is due by now, as {@link #onCommand} does before each command: orders expire, timers run out, halts
-     * end. Never throws.
+     * Runs the scheduled actions that are due, such as order expiry, timers and the end of halts. {@link #onCommand}
+     * does the same before each command. Never throws.
      *
-     * @param timestampNs the cluster's time; a time before the last one counts as the last one.
+     * @param timestampNs the cluster time, clamped so that time never moves backwards.
      */
     public void onTimer(final long timestampNs) {
         advance(timestampNs);
     }
 
     /**
-     * A session of the cluster has ended, by its client or for want of a sign of life: the connections that were opened
-     * through it are lost. Never throws.
+     * Marks the logical connections of a closed or timed-out cluster session as lost. Never throws.
      *
      * @param clusterSessionId the session that {@link #onCommand} was given.
      */
@@ -267,9 +262,9 @@ public final class ExchangeStateMachine {
 
     /**
      * Moves the sequence past every event that a restore or take-over may have lost, because clients use sequences as
-     * identities. Nobody knows how many were lost, and the same backup can be restored twice, so the sequence continues
-     * at the time in microseconds. That is higher unless the exchange has averaged a million events a second since its
-     * last restore, and it is still exact in JavaScript. Call this before {@link #onNewTerm}. Never throws.
+     * identities. The number of lost events is unknown, and the same backup can be restored twice, so the sequence
+     * continues at the time in microseconds. That is higher unless the exchange has averaged a million events a second
+     * since its last restore, and it is still exact in JavaScript. Call this before {@link #onNewTerm}. Never throws.
      */
     public void onRestored(final long timestampNs) {
         if (!state.knowsVersion9()) {
@@ -284,10 +279,12 @@ public final class ExchangeStateMachine {
     }
 
     /**
-     * A leader was elected. Since the last command nobody may have led, and no client could be heard: dead-man timers
-     * and the grace of lost connections run as much longer, which is never more than their whole time from now on. So
-     * an election cancels nobody's orders. Requests are remembered as much longer, too: one that reached the log just
-     * before the old leader died may be carried out only now, and its sender asks again. Never throws.
+     * Compensates for the leaderless gap before a new term. Never throws.
+     *
+     * <p>Clients may have been unable to reach the cluster since the last command. Dead-man timers and connection grace
+     * periods are extended by that gap, so an election cancels no orders; none ends up longer than its full duration
+     * from now. Stored outcomes are extended too, because a request that reached the log just before the old leader
+     * failed may only now be executed, and its sender will retry it.
      */
     public void onNewTerm(final long timestampNs) {
         final long gapNs = timestampNs - state.time;
@@ -306,20 +303,19 @@ public final class ExchangeStateMachine {
     }
 
     /**
-     * Says which command will probably be carried out next, behind those that were expected before. This is a hint: it
-     * may be of any form or none, and whether it comes true makes no difference but in time. Commands of a log are
-     * carried out several times as fast if the host expects a group of them, the first one included, then calls
-     * {@link #prepare}, and then hands them over. Never throws.
+     * Adds a command to the group that is expected next. This is only a prefetch hint: the bytes may be invalid, and a
+     * wrong hint affects only speed. Commands execute several times faster if the host passes a whole group to this
+     * method, including the first command, then calls {@link #prepare}, and then executes them. Never throws.
      *
-     * @param buffer that holds the command. It is not looked at after this call.
-     * @param length of the command in bytes.
-     * @return whether more may be expected before {@link #prepare} is called; what is beyond that is ignored.
+     * @param buffer contains the command; it is not accessed after this call.
+     * @param length the length of the command in bytes.
+     * @return whether the group has room for another command. Commands beyond its capacity are ignored.
      */
     public boolean expect(final DirectBuffer buffer, final int offset, final int length) {
         return lookahead.add(buffer, offset, length);
     }
 
-    /** Reads what the expected commands will need, so that it is in the cache when they are carried out. */
+    /** Prefetches the data that the expected commands will need into the CPU cache. */
     public void prepare() {
         preparedCommands = lookahead.read();
     }
@@ -329,7 +325,7 @@ public final class ExchangeStateMachine {
         return state.deadlines.next();
     }
 
-    /** The answer to the last command, from offset 0, with its SBE header. The next command overwrites the buffer. */
+    /** The response to the last command, from offset 0, with its SBE header. The next command overwrites the buffer. */
     public DirectBuffer response() {
         return responses.buffer();
     }
@@ -353,7 +349,7 @@ public final class ExchangeStateMachine {
         snapshotReader.onMessage(buffer, offset, length);
     }
 
-    /** Whether a whole snapshot has been restored and its checksum was right. */
+    /** Whether a whole snapshot has been restored and its checksum verified. */
     public boolean isSnapshotComplete() {
         return snapshotReader.isComplete();
     }
@@ -373,7 +369,7 @@ public final class ExchangeStateMachine {
         return framer.chainHash();
     }
 
-    /** The position in the journal just behind the last frame, in bytes; 0 at first. */
+    /** The position in the journal just after the last frame, in bytes; 0 at first. */
     public long journalPosition() {
         return framer.position();
     }
@@ -393,7 +389,7 @@ public final class ExchangeStateMachine {
         return state.time;
     }
 
-    /** Which part of the journal is still needed, and whether there is room for more; a live view. */
+    /** Returns a live view of the journal's retention floor and the nodes' disk space status. */
     public JournalRetention retention() {
         return state.retention;
     }
@@ -403,7 +399,7 @@ public final class ExchangeStateMachine {
         return state.encodingVersion;
     }
 
-    /** Whether the genesis command has been carried out. */
+    /** Whether the genesis command has been executed. */
     public boolean isInitialised() {
         return state.initialised;
     }
@@ -418,11 +414,7 @@ public final class ExchangeStateMachine {
         return state.requests.size();
     }
 
-    /**
-     * Names the keys of all enabled operators.
-     *
-     * @param consumer takes each key once, in ascending order.
-     */
+    /** Passes the key of each enabled operator to the consumer, in ascending order. */
     public void forEachOperator(final Consumer<PrincipalKey> consumer) {
         for (final Principals.Grant grant : state.principals.sorted()) {
             if (grant.enabled() && grant.role() == Role.OPERATOR) {
@@ -431,7 +423,7 @@ public final class ExchangeStateMachine {
         }
     }
 
-    /** For tests, which ask who may send what. */
+    /** Exposed for tests of the authorisation rules. */
     CommandRouter router() {
         return router;
     }
@@ -441,7 +433,7 @@ public final class ExchangeStateMachine {
         return state;
     }
 
-    /** Brings the exchange to a time and returns that time. What is due by then is done, in frames of its own. */
+    /** Advances the clock and returns the new time. Due actions are run and written in their own frames. */
     private long advance(final long timestampNs) {
         final long now = Math.max(state.time, timestampNs);
         state.time = now;
@@ -469,7 +461,7 @@ public final class ExchangeStateMachine {
         }
         outcome.rejectReason = reason.value();
         outcome.firstSequence = framer.firstOfCommand();
-        // Senders count the orders of a mass cancel by its events, so what it leads to in lists is left out.
+        // Clients count cancelled orders from this sequence range, so exclude follow-on events in order lists.
         final boolean isMassCancel = command.templateId() == MassCancelDecoder.TEMPLATE_ID
                 || command.templateId() == FirmMassCancelDecoder.TEMPLATE_ID;
         outcome.lastSequence = isMassCancel ? lastOfHandler : framer.lastOfCommand();
@@ -489,7 +481,7 @@ public final class ExchangeStateMachine {
         if (state.requests.contentHash(record) != contentHash) {
             return reject(RejectReason.REQUEST_ID_REUSED);
         }
-        // First the outcome: a record whose life is prolonged goes to another place, and another takes this one.
+        // Read the outcome first: extending a record may move it and put another record in its slot.
         state.requests.recall(record, outcome);
         state.requests.extend(record, command.validUntil());
         return responses.writeOutcome(command, outcome, true);

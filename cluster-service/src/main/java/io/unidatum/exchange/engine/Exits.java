@@ -6,15 +6,14 @@ import io.unidatum.exchange.sbe.common.OrderPlace;
 import org.agrona.collections.LongArrayQueue;
 
 /**
- * Keeps the exits of a list in step with their entry. The order book must not change while it is matched, so fills and
- * ends are only noted when they happen, and what follows from them is done before the next triggered order has its
- * turn.
+ * Keeps the exits of an order list in step with their entry. The book must not change during matching, so fills and
+ * closures are only queued when they occur. Their consequences are applied before the next triggered order executes.
  *
- * <p>The first exit holds for both. Sells that their entry buys the asset for take it with each fill; all others hold
- * their worst case from the start. So waking up never fails for want of funds.
+ * <p>The first exit carries the hold for both. A sell exit funded by its entry holds the purchased asset as each fill
+ * arrives; all other exits hold their worst case from the start. Activation therefore never fails for lack of funds.
  */
 final class Exits {
-    /** Ids of first exits, and of entries that have lost theirs. */
+    /** The ids of first exits to update, and of entries to cancel because they have lost their exits. */
     private final LongArrayQueue noted = new LongArrayQueue();
 
     private final ExchangeState state;
@@ -27,7 +26,7 @@ final class Exits {
         this.execution = execution;
     }
 
-    /** An order of a list has traded and is settled; the event is still to be written. */
+    /** Called after a list order's fill has been settled and before the trade event is written. */
     void onFill(final EngineOrder order, final long lots) {
         final EngineOrder exit = order.list.exit;
         if (exit == null) {
@@ -47,7 +46,7 @@ final class Exits {
         }
     }
 
-    /** An order of a list has come to its end. */
+    /** Called when a list order has been filled or cancelled. */
     void onClosed(final EngineOrder order) {
         final EngineOrder exit = order.list.exit;
         if (exit == null) {
@@ -58,7 +57,7 @@ final class Exits {
         }
     }
 
-    /** An order has traded, was triggered or has ended: if it is a first exit, its entry must not fill any further. */
+    /** Called when an order trades, triggers or closes. If it is a first exit, queues its entry for cancellation. */
     void onExit(final EngineOrder order) {
         final ListPart part = order.list;
         if (part == null) {
@@ -86,7 +85,7 @@ final class Exits {
         noted.offerLong(stop.id);
     }
 
-    /** Does what follows from all that was noted. The outcome takes it if it ends the command's own order. */
+    /** Applies all queued updates. If they cancel the command's own order, the outcome is updated. */
     void catchUp(final Outcome outcome) {
         while (!noted.isEmpty()) {
             final EngineOrder order = state.openOrders.get(noted.pollLong());
@@ -141,7 +140,7 @@ final class Exits {
             if (order.isConditional()) {
                 triggers.add(order);
             } else {
-                // In the queue it outlasts a halt that the entry itself has caused.
+                // Queue the exit, so that it survives a halt caused by its own entry.
                 triggers.addElected(order);
             }
         } else if (order.isResting()) {
@@ -158,7 +157,7 @@ final class Exits {
     private void announce(final EngineOrder order, final long oldLeaves) {
         events.amended(order, order.price(), oldLeaves, oldLeaves, false);
         if (order.waitingPlace == null) {
-            // It has just rested at this price, so there is nothing to match.
+            // The order was just resting at this price, so it cannot match.
             order.instrument.book.rest(order);
             events.rested(order);
         } else if (order.waitingPlace == OrderPlace.WAITING) {
@@ -168,7 +167,7 @@ final class Exits {
         }
     }
 
-    /** Frees what an exit held for more than is awake. Its terms stay: the event is for the balance. */
+    /** Releases the hold for lots that will never be activated. The amendment event only reports the new balance. */
     private void release(final EngineOrder exit) {
         exit.rehold();
         events.amended(exit, exit.price(), exit.leaves(), exit.leaves(), exit.isResting());

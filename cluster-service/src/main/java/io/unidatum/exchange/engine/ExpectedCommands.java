@@ -10,14 +10,14 @@ import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
 /**
- * What a {@link Lookahead} needs to know of a group of commands that are expected next. They have not been checked: a
- * field that is read here lies within the command, and nothing else is known of it.
+ * The fields that {@link Lookahead} needs from a group of upcoming commands. The commands have not been validated:
+ * reads are bounds checked, but the values may be arbitrary.
  */
 final class ExpectedCommands {
-    /** Most commands in a group. */
+    /** The maximum number of commands in a group. */
     static final int SIZE = 64;
 
-    /** Instead of a price: there is no level to look up. */
+    /** The sentinel for a command with no price level to prefetch. */
     static final long NO_PRICE = 0;
 
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
@@ -36,7 +36,7 @@ final class ExpectedCommands {
 
     private static final int CANCEL_END = BLOCK + CancelOrderDecoder.BLOCK_LENGTH;
     private static final int AMEND_END = BLOCK + AmendOrderDecoder.newStopPriceEncodingOffset();
-    /** The same in a cancel and an amendment. */
+    /** This offset is the same in CancelOrder and AmendOrder. */
     private static final int ORDER_ID = BLOCK + CancelOrderDecoder.orderIdEncodingOffset();
 
     private static final int CLIENT_ORDER_ID = BLOCK + CancelOrderDecoder.clientOrderIdEncodingOffset();
@@ -45,19 +45,19 @@ final class ExpectedCommands {
 
     final long[] requestHashes = new long[SIZE];
     final long[] accounts = new long[SIZE];
-    /** Where a command's order id or client order id is looked up, and the hash under which. */
+    /** The index and hash with which each command's order id or client order id is looked up. */
     final HashIndex[] indexes = new HashIndex[SIZE];
 
     final long[] orderHashes = new long[SIZE];
-    /** Whether an order is expected to be found there: not for a new one. */
+    /** Whether each command refers to an existing order. */
     final boolean[] namesOrder = new boolean[SIZE];
 
-    /** Of new orders; else {@link Long#MIN_VALUE}, which no instrument has. */
+    /** The instrument id of each new order; {@link Long#MIN_VALUE}, an invalid id, for other commands. */
     final long[] instruments = new long[SIZE];
 
     final boolean[] buys = new boolean[SIZE];
     final boolean[] takes = new boolean[SIZE];
-    /** Where a new order will stand, or an amended one. */
+    /** The price of each new or amended order. */
     final long[] prices = new long[SIZE];
 
     private final ClientOrderId clientOrderId = new ClientOrderId();
@@ -78,7 +78,7 @@ final class ExpectedCommands {
         count = 0;
     }
 
-    /** Notes a command, if it looks like one, and returns whether there is room for another. */
+    /** Adds a command, which may be malformed, and returns whether there is room for another. */
     boolean add(final DirectBuffer buffer, final int offset, final int length) {
         if (count == SIZE) {
             return false;

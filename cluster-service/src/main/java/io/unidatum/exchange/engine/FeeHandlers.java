@@ -8,7 +8,7 @@ import io.unidatum.exchange.sbe.order.SetMarketFeesDecoder;
 import io.unidatum.exchange.sbe.order.SetVolumeTierDecoder;
 import java.util.stream.IntStream;
 
-/** The commands that change the fee schedule. Open orders keep the rates that they were accepted with. */
+/** Handles the commands that change the fee schedule. Open orders keep the rates that they were accepted with. */
 final class FeeHandlers {
     private final SetFeeTierDecoder tier = new SetFeeTierDecoder();
     private final SetVolumeTierDecoder volume = new SetVolumeTierDecoder();

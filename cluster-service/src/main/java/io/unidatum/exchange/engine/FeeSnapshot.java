@@ -12,7 +12,7 @@ import io.unidatum.exchange.sbe.snapshot.VolumeTierStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.VolumeTierStateEncoder;
 import java.util.List;
 
-/** Writes and restores the volumes that earn tiers, the markets' own rates, and what firms have traded. */
+/** Writes and restores fee tier thresholds, per-market rates and the firms' trading volumes. */
 final class FeeSnapshot {
     private final ExchangeState state;
 

@@ -9,7 +9,7 @@ import io.unidatum.exchange.sbe.event.MarketFeesChangedEncoder;
 import io.unidatum.exchange.sbe.event.SubAccountChangedEncoder;
 import io.unidatum.exchange.sbe.event.VolumeTierChangedEncoder;
 
-/** Writes what happens to sub-accounts, to the fee schedule, and to the protection of market makers. */
+/** Writes events for sub-accounts, the fee schedule and market-maker protection. */
 final class FirmEvents {
     private final JournalFramer framer;
     private final OriginWriter origin;
@@ -43,7 +43,7 @@ final class FirmEvents {
         origin.write(volumeTier.origin());
     }
 
-    /** Without rates, the market's own were removed. */
+    /** Writes a change of per-market rates. Null rates mean that the override was removed. */
     void marketFeesChanged(final long instrumentId, final short tier, final FeeSchedule.Rates rates) {
         marketFees
                 .wrapAndApplyHeader(framer.buffer(), next(MarketFeesChangedEncoder.BLOCK_LENGTH), header)
@@ -73,7 +73,7 @@ final class FirmEvents {
                 .freezeNs(protection.freezeNs)
                 .frozenUntil(protection.frozenUntil)
                 .instrumentId(protection.instrument.id);
-        // What fires it is a stranger's order, whose request id is none of the maker's business.
+        // Another firm's order triggers the protection, and its request id must not be disclosed to the maker.
         if (protection.frozenUntil == 0) {
             origin.write(protectionChanged.origin());
         } else {

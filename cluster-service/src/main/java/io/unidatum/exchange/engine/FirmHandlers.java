@@ -7,7 +7,7 @@ import io.unidatum.exchange.sbe.order.SetSubAccountDecoder;
 import io.unidatum.exchange.sbe.order.TransferDecoder;
 import java.util.Arrays;
 
-/** The commands with which a master account runs its firm: SetSubAccount and Transfer. */
+/** Handles SetSubAccount and Transfer, with which a master account manages its firm. */
 final class FirmHandlers {
     private final SetSubAccountDecoder naming = new SetSubAccountDecoder();
     private final TransferDecoder transfer = new TransferDecoder();

@@ -2,7 +2,7 @@ package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.protocol.TradingVolume;
 
-/** A firm's volume while it waits for its next daily review. */
+/** A firm's trading volume, scheduled for its next daily fee tier review. */
 final class FirmVolume extends TradingVolume implements Timed {
     final Account master;
 

@@ -7,7 +7,7 @@ import io.unidatum.exchange.protocol.TradingVolume;
 import java.util.Arrays;
 import java.util.List;
 
-/** Counts what firms trade, and gives each the fee tier that it has earned, once a day. */
+/** Accumulates each firm's trading volume and reviews its fee tier once a day. */
 final class FirmVolumes {
     private final ExchangeState state;
     private final FirmEvents events;
@@ -17,14 +17,14 @@ final class FirmVolumes {
         this.events = events;
     }
 
-    /** All that wait for a review, by ascending account, in a new list. */
+    /** Returns a new list of the volumes scheduled for review, sorted by account. */
     static List<FirmVolume> all(final ExchangeState state) {
         return Arrays.stream(state.deadlines.reviews.byId())
                 .map(FirmVolume.class::cast)
                 .toList();
     }
 
-    /** Adds a trade to the volume of both firms, and returns what it added. A firm's trade with itself adds nothing. */
+    /** Adds a trade to both firms' volumes and returns the amount added. Trades within one firm do not count. */
     long count(final EngineOrder maker, final EngineOrder taker, final long quantity, final long notional) {
         final long worth = maker.owner() == taker.owner() ? 0 : worth(maker.instrument, quantity, notional);
         if (worth != 0) {
@@ -58,7 +58,7 @@ final class FirmVolumes {
         master.volume.add(TradingVolume.day(state.time), worth);
     }
 
-    /** What a trade is worth in the volume asset; 0 if no last price leads there from its quote asset. */
+    /** Returns a trade's value in the volume asset, or 0 if there is no last price to convert its quote asset. */
     private long worth(final Instrument instrument, final long quantity, final long notional) {
         final int asset = state.fees.volumeAsset();
         if (instrument.quote.id == asset) {

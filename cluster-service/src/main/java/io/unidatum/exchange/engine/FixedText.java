@@ -4,15 +4,14 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A reason's or a name's 64 characters, zero padded, copied out of a command. */
+/** A 64-byte, zero-padded text field, such as a reason or a name. */
 final class FixedText {
     static final int LENGTH = 64;
-    /** No characters at all. */
     static final FixedText EMPTY = new FixedText();
 
     private final UnsafeBuffer bytes = new UnsafeBuffer(new byte[LENGTH]);
 
-    /** A text of the program's own: up to 64 ASCII characters. */
+    /** Creates a text from a constant of up to 64 ASCII characters. */
     static FixedText of(final String text) {
         final FixedText result = new FixedText();
         result.bytes.putStringWithoutLengthAscii(0, text);

@@ -6,7 +6,7 @@ import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.GenesisDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** Genesis: the first operator, fee tier 0 and the reserved accounts. */
+/** Handles Genesis, which creates the first operator, fee tier 0 and the reserved accounts. */
 final class GenesisHandler implements CommandHandler {
     private final GenesisDecoder decoder = new GenesisDecoder();
     private final ExchangeState state;
@@ -19,7 +19,7 @@ final class GenesisHandler implements CommandHandler {
         this.accountEvents = accountEvents;
     }
 
-    /** The key that the command names as the first operator's. */
+    /** Returns the first operator's key from the command. */
     PrincipalKey operatorKey(final Command command) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
         return Keys.read(decoder.operatorKey());

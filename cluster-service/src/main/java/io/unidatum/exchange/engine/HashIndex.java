@@ -1,16 +1,16 @@
 package io.unidatum.exchange.engine;
 
 /**
- * Finds numbers of records by their hashes. Open addressing at a load of at most a half, one word a number (its hash
- * above it), so that a look-up that finds nothing reads one cache line and no record. What equal hashes mean is for the
- * caller to say.
+ * Maps hashes to record numbers, using open addressing with a load factor of at most one half. Each slot packs the hash
+ * and the number into one word, so a miss typically reads one cache line and no record. The caller resolves hash
+ * collisions by comparing the records.
  */
 final class HashIndex {
     static final int NONE = -1;
     private static final int INITIAL_CAPACITY = 1 << 12;
     private static final long LOW = 0xffff_ffffL;
 
-    /** 0: empty; else the hash's low half, above the number + 1. */
+    /** Each slot holds the hash's low 32 bits in its upper half and the record number + 1 below; 0 if empty. */
     private long[] words = new long[INITIAL_CAPACITY];
 
     private int mask = INITIAL_CAPACITY - 1;
@@ -20,12 +20,12 @@ final class HashIndex {
         return size;
     }
 
-    /** The first place that may hold the number looked for; NONE if there is none. */
+    /** Returns the first slot that matches the hash, or NONE. */
     int first(final long hash) {
         return search((int) hash & mask, hash);
     }
 
-    /** The next place that may hold it, after one that did not; NONE if there is none. */
+    /** Returns the next matching slot after the given one, or NONE. */
     int next(final int place, final long hash) {
         return search(place + 1 & mask, hash);
     }
@@ -34,7 +34,7 @@ final class HashIndex {
         return (int) words[place] - 1;
     }
 
-    /** Reads where a search for a hash begins: see {@link Lookahead}. */
+    /** Prefetches the home slot of a hash; see {@link Lookahead}. */
     long touch(final long hash) {
         return words[(int) hash & mask];
     }
@@ -46,7 +46,7 @@ final class HashIndex {
         put(word(hash, number));
     }
 
-    /** Takes out a number that is here under this hash. */
+    /** Removes a record number, which must be present under this hash. */
     void remove(final long hash, final int number) {
         int hole = place(hash, number);
         int place = hole;
@@ -56,7 +56,7 @@ final class HashIndex {
             if (word == 0) {
                 break;
             }
-            // It may move into the hole unless that lies before the place where its search begins.
+            // Shift the entry back into the hole, unless the hole is before its home slot.
             final int home = (int) (word >>> Integer.SIZE) & mask;
             if ((place - home & mask) >= (place - hole & mask)) {
                 words[hole] = word;

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine;
 
-/** Hashes of keys of several words, for tables in memory. They reach neither messages nor the state hash. */
+/** Hashes multi-word keys for in-memory tables. The hashes appear in neither messages nor the state hash. */
 final class Hashing {
     private static final long PRIME = 0x9E3779B97F4A7C15L;
 

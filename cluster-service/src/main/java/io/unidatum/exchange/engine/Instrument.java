@@ -10,7 +10,7 @@ import org.agrona.DirectBuffer;
 /** An instrument and its book. The book counts prices in ticks and quantities in lots. */
 final class Instrument implements Timed {
     final long id;
-    /** Dense number of it in this process; no part of the state. */
+    /** A dense index that is local to this process and not part of the replicated state. */
     final int slot;
 
     final Asset base;
@@ -22,39 +22,39 @@ final class Instrument implements Timed {
     /** Quote base units in one tick times one lot, so that a notional is ticks x lots x this, exactly. */
     final long notionalPerTickLot;
 
-    /** Ticks times lots of the smallest order. */
+    /** The minimum order notional, expressed as ticks times lots. */
     private final long leastTickLots;
 
     final MatchingBook<EngineOrder> book;
     long sequence;
-    /** 0: never traded. */
+    /** The last trade price; 0 if the instrument has never traded. */
     long lastPrice;
 
     long maxOrderQuantity;
-    /** Parts per million. */
+    /** The price protection band of market orders, in parts per million. */
     int protectionBand;
-    /** Parts per million of the last price; 0: none. */
+    /** The price collar in parts per million of the last price; 0 if there is none. */
     int collar;
-    /** How long a halt by the collar lasts, ns; 0: until told. */
+    /** The duration of a halt caused by the collar; 0 means until an operator ends it. */
     long haltDurationNs;
-    /** How long the auction after a timed halt lasts, ns; 0: there is none. */
+    /** The duration of the auction after a timed halt; 0 if there is none. */
     long auctionDurationNs;
 
     InstrumentStatus status = InstrumentStatus.OPEN;
-    /** Whether it is not OPEN, or has a collar: orders are looked at closer only then. */
+    /** Whether the instrument is not OPEN or has a collar. Otherwise orders skip those checks. */
     boolean isRestricted;
 
-    /** The last price that the collar is measured from, and the number of the command that this is for. */
+    /** The collar's reference price, and the number of the command for which it was captured. */
     long collarReference;
 
     long collarCommand;
 
     final TriggerBook triggers = new TriggerBook();
-    /** Lowest and highest price of the execution in hand, in ticks; the highest is 0 if it has not traded. */
+    /** Lowest and highest price of the current execution, in ticks; the highest is 0 if it has not traded. */
     long lowestTraded = Long.MAX_VALUE;
 
     long highestTraded;
-    /** Its place among those whose triggered orders have their turn: see {@link TriggerCascade}. */
+    /** Membership of the queue of instruments with triggered orders to execute; see {@link TriggerCascade}. */
     boolean inCascade;
 
     Instrument nextInCascade;
@@ -96,7 +96,7 @@ final class Instrument implements Timed {
         isRestricted = status != InstrumentStatus.OPEN || collar != 0;
     }
 
-    /** Sets what an operator may change: quantity in the protocol's unit, parts per million, and ns. */
+    /** Sets the configurable rules. The quantity is in protocol units; band and collar are in parts per million. */
     void rules(
             final long newMaxOrderQuantity,
             final int newProtectionBand,
@@ -111,14 +111,14 @@ final class Instrument implements Timed {
         isRestricted = status != InstrumentStatus.OPEN || collar != 0;
     }
 
-    /** Takes over the price of a trade, in ticks. */
+    /** Records a trade price, given in ticks. */
     void traded(final long ticks) {
         lastPrice = price(ticks);
         lowestTraded = Math.min(lowestTraded, ticks);
         highestTraded = Math.max(highestTraded, ticks);
     }
 
-    /** Reads from all over it: see {@link Lookahead}. */
+    /** Prefetches this instrument's fields; see {@link Lookahead}. */
     long touch() {
         return tickSize + collarReference + (isRestricted ? 1 : 0) + (triggers == null ? 1 : 0);
     }
@@ -139,18 +139,18 @@ final class Instrument implements Timed {
         return Money.multiply(Money.multiply(ticks, lots), notionalPerTickLot);
     }
 
-    /** Whether an order is worth less than one may be. */
+    /** Whether an order is below the minimum notional. */
     boolean isTooSmall(final long ticks, final long lots) {
-        // Neither factor is above 1,000 when they are multiplied.
+        // The product cannot overflow, because neither factor exceeds 1,000 at that point.
         return ticks < leastTickLots && lots < leastTickLots && ticks * lots < leastTickLots;
     }
 
-    /** Whether a quantity can come to rest without the side's total, with what waits to rest, exceeding 63 bits. */
+    /** Whether more lots can be added without the side's resting and waiting quantity exceeding 63 bits. */
     boolean hasRoomFor(final EngineOrder order, final long moreLots) {
         return hasRoomFor(order.side(), moreLots);
     }
 
-    /** As above; less than now always fits. */
+    /** As above, for a given side. A decrease always fits. */
     boolean hasRoomFor(final BookSide side, final long moreLots) {
         final long open = Money.add(book.openQuantity(side), triggers.lotsToRest(side));
         return moreLots <= 0 || Money.multiply(Money.add(open, moreLots), lotSize) != Money.OVERFLOW;

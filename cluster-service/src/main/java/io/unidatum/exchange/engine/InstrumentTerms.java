@@ -2,7 +2,7 @@ package io.unidatum.exchange.engine;
 
 import org.agrona.DirectBuffer;
 
-/** What an instrument is created with. The symbol is 20 characters, zero padded, in a buffer of its own. */
+/** The parameters of a new instrument. The symbol is 20 characters, zero padded, in a buffer of its own. */
 record InstrumentTerms(
         long id,
         DirectBuffer symbol,

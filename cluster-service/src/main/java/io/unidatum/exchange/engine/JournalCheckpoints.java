@@ -1,8 +1,8 @@
 package io.unidatum.exchange.engine;
 
 /**
- * Where the journal was at some times, oldest first: they tell which part of it is older than the margin of retention.
- * A fixed number of places.
+ * A bounded list of timestamped journal positions, oldest first. It determines which part of the journal is older than
+ * the retention margin.
  */
 final class JournalCheckpoints {
     private static final long MIN_INTERVAL_NS = 1_000_000_000L;
@@ -30,12 +30,12 @@ final class JournalCheckpoints {
         return positions[index];
     }
 
-    /** Whether the newest is so old that another one is wanted. */
+    /** Whether enough time has passed since the newest checkpoint to add another. */
     boolean isDue(final long now, final long marginNs) {
         return size == 0 || now - times[size - 1] >= Math.max(MIN_INTERVAL_NS, marginNs / INTERVALS_A_MARGIN);
     }
 
-    /** Adds the newest. If there is no room, the oldest but one makes it. */
+    /** Appends a checkpoint, evicting the second oldest if the list is full. */
     void add(final long time, final long sequence, final long position) {
         if (size == times.length) {
             remove(1, 2);
@@ -56,7 +56,7 @@ final class JournalCheckpoints {
         return NONE;
     }
 
-    /** Drops those below a sequence but the newest of them. */
+    /** Drops the checkpoints below a sequence, except for the newest of them. */
     void dropBelow(final long sequence) {
         int below = 0;
         while (below < size && sequences[below] < sequence) {

@@ -4,7 +4,7 @@ import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** A registered consumer of the journal: its name's 16 characters as words, and what it has acknowledged. */
+/** A registered journal consumer, with its 16-character name packed into words and its acknowledged position. */
 final class JournalConsumer {
     static final int NAME_LENGTH = 16;
 
@@ -29,13 +29,13 @@ final class JournalConsumer {
         nameLow = other.nameLow;
     }
 
-    /** Compares the names by their characters, as a comparator does. */
+    /** Compares the names lexicographically. */
     int compareName(final JournalConsumer other) {
         final int order = Long.compareUnsigned(nameHigh, other.nameHigh);
         return order == 0 ? Long.compareUnsigned(nameLow, other.nameLow) : order;
     }
 
-    /** Whether the name is lower-case letters, digits and hyphens, one at least, then zeros. */
+    /** Whether a field consists of one or more lower-case letters, digits and hyphens followed by zero padding. */
     static boolean isName(final DirectBuffer buffer, final int offset) {
         int length = 0;
         while (length < NAME_LENGTH && isNameCharacter(buffer.getByte(offset + length))) {

@@ -13,26 +13,21 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Numbers the events, fills them into frames and hands those to the sink. The frames are a function of the commands
- * alone: one command's events share no frame with another's.
+ * Assigns sequences to events, packs them into frames and passes the frames to the sink. Framing is deterministic, and
+ * a frame never contains events of more than one command.
  */
 final class JournalFramer {
-    /** Of events that use what schema version 1 added. */
+    /** Schema versions for event headers. An event is marked with the version whose additions it uses. */
     static final int VERSION_1 = 1;
 
-    /** Of events that use what schema version 2 added. */
     static final int VERSION_2 = 2;
 
-    /** Of events that use what schema version 3 added. */
     static final int VERSION_3 = 3;
 
-    /** Of events that use what schema version 4 added. */
     static final int VERSION_4 = 4;
 
-    /** Of events that use what schema version 5 added. */
     static final int VERSION_5 = 5;
 
-    /** Of events that use what schema version 6 added. */
     static final int VERSION_6 = 6;
 
     private static final int VERSION_0 = 0;
@@ -58,7 +53,7 @@ final class JournalFramer {
     private int eventOffset;
     private int eventBlockLength;
     private int eventVersion;
-    /** Whether the last event's header still says what its encoder wrote there. */
+    /** Whether the last event's header still needs its block length and version overwritten. */
     private boolean isUnsealed;
 
     private int encodingVersion;
@@ -91,16 +86,16 @@ final class JournalFramer {
     }
 
     /**
-     * Makes room for the next event, of schema version 0, and gives it its sequence. Its header will say this block
-     * length and version 0, whatever the encoder wrote there: what version 0 knows is encoded as it always was.
+     * Reserves space and a sequence for the next event, in schema version 0. The header written by the encoder is later
+     * overwritten with this block length and version 0, so that existing events keep their original encoding.
      *
-     * @return where its SBE header goes in the buffer.
+     * @return the buffer offset of the event's SBE header.
      */
     int next(final int blockLength) {
         return next(blockLength, VERSION_0);
     }
 
-    /** As {@link #next(int)}, for an event that uses what a later schema version added. */
+    /** As {@link #next(int)}, for an event that needs a later schema version. */
     int next(final int blockLength, final int version) {
         final int at = reserve(blockLength);
         eventBlockLength = blockLength;
@@ -110,22 +105,22 @@ final class JournalFramer {
     }
 
     /**
-     * Makes room for the next event, of schema version 0, gives it its sequence and writes its header.
+     * Reserves space and a sequence for the next event, in schema version 0, and writes its header.
      *
-     * @return where its block goes in {@link #bytes()}.
+     * @return the offset of the event's block in {@link #bytes()}.
      */
     int event(final int templateId, final int blockLength) {
         return event(templateId, blockLength, VERSION_0);
     }
 
-    /** As {@link #event(int, int)}, for an event that uses what a later schema version added. */
+    /** As {@link #event(int, int)}, for an event that needs a later schema version. */
     int event(final int templateId, final int blockLength, final int version) {
         final int at = reserve(blockLength);
         putLong(bytes, at, LittleEndian.header(blockLength, templateId, JournalFrameEncoder.SCHEMA_ID, version));
         return at + MessageHeaderEncoder.ENCODED_LENGTH;
     }
 
-    /** The frame in hand. Events that {@link #event} made room for are written into it. */
+    /** The current frame, into which callers write the events reserved by {@link #event}. */
     byte[] bytes() {
         return bytes;
     }

@@ -5,15 +5,15 @@ import static io.unidatum.exchange.protocol.JournalLayout.TERM_LENGTH;
 
 import org.agrona.BitUtil;
 
-/** Where frames stand in the journal's recording, by Aeron's rule, so that positions are part of the state. */
+/** Computes journal positions with Aeron's framing rules, so that positions can be part of the replicated state. */
 final class JournalPositions {
     private static final int FRAME_ALIGNMENT = 32;
 
     private JournalPositions() {}
 
     /**
-     * The position behind a frame: header and payload, aligned to 32 bytes; what does not fit into the rest of the term
-     * goes to the next, and the rest is padding.
+     * Returns the position after a frame. Header and payload are aligned to 32 bytes. A frame that does not fit in the
+     * current term starts the next one, after padding.
      *
      * @param position before the frame.
      * @param payloadLength of the frame in bytes.

@@ -3,11 +3,11 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 
 /**
- * Which part of the journal is needed: what its registered consumers have acknowledged, the retention floor that
- * follows from it, and which nodes have little room left for more. Part of the state.
+ * The replicated state of journal retention: the consumers' acknowledgements, the resulting retention floor, and the
+ * nodes that are low on disk space.
  *
- * <p>The floor is the smallest acknowledged point of all consumers, but no younger than the margin; it never goes down,
- * and without a consumer it stays where it is.
+ * <p>The floor is the lowest point acknowledged by any consumer, but is always at least as old as the margin. It never
+ * decreases, and does not advance while there are no consumers.
  */
 public final class JournalRetention {
     private final JournalConsumer[] consumers = new JournalConsumer[EngineLimits.MAX_JOURNAL_CONSUMERS];
@@ -17,33 +17,32 @@ public final class JournalRetention {
     private long floorPosition;
     private long marginNs = ProtocolLimits.DEFAULT_RETENTION_MARGIN_NS;
     private int scarceMembers = ProtocolLimits.DEFAULT_SCARCE_MEMBERS;
-    /** A bit a member. */
+    /** A bit set of the members that are low on disk space. */
     private int scarce;
 
     private boolean isSuspended;
 
     JournalRetention() {}
 
-    /** The retention floor: the sequence of the last event that nobody needs; 0 at first. */
+    /** The retention floor: the sequence of the last event that no consumer needs; 0 at first. */
     public long floorSequence() {
         return floorSequence;
     }
 
-    /** The journal position just behind that event's frame, in bytes. */
+    /** The journal position just after that event's frame, in bytes. */
     public long floorPosition() {
         return floorPosition;
     }
 
-    /** Whether so many nodes are short of space that nothing may be opened or enlarged. */
+    /** Whether enough nodes are low on disk space that new and enlarged orders are rejected. */
     public boolean isOrderEntrySuspended() {
         return isSuspended;
     }
 
     /**
-     * Whether a node is short of room, as far as it has been reported.
+     * Whether a node has reported low disk space.
      *
-     * @param memberId 0 to 15.
-     * @return true if so.
+     * @param memberId the member's id, from 0 to 15.
      */
     public boolean isScarce(final int memberId) {
         return (scarce >>> memberId & 1) != 0;
@@ -69,7 +68,7 @@ public final class JournalRetention {
         return size == consumers.length;
     }
 
-    /** A consumer by its place in the order of the names. */
+    /** Returns the consumer at an index in name order. */
     JournalConsumer get(final int index) {
         return consumers[index];
     }
@@ -84,7 +83,7 @@ public final class JournalRetention {
         return null;
     }
 
-    /** Registers a consumer that has acknowledged the floor. */
+    /** Registers a consumer, with the current floor as its acknowledged position. */
     JournalConsumer add(final JournalConsumer name) {
         final JournalConsumer consumer = new JournalConsumer();
         consumer.copyName(name);
@@ -125,14 +124,14 @@ public final class JournalRetention {
         floorPosition = position;
     }
 
-    /** Notes where the journal is, if that has not been noted for long. */
+    /** Records the journal's position if a checkpoint is due. */
     void checkpoint(final long now, final long sequence, final long position) {
         if (checkpoints.isDue(now, marginNs)) {
             checkpoints.add(now, sequence, position);
         }
     }
 
-    /** Moves the floor up to where it may be by now. */
+    /** Advances the floor as far as the acknowledgements and the margin allow. */
     void updateFloor(final long now) {
         if (size == 0) {
             return;

@@ -2,11 +2,11 @@ package io.unidatum.exchange.engine;
 
 import org.agrona.DirectBuffer;
 
-/** Takes the frames of the event journal as the state machine finishes them, in order, on the machine's own thread. */
+/** Receives completed journal frames in order, on the state machine's thread. */
 @FunctionalInterface
 public interface JournalSink {
     /**
-     * One finished frame. The bytes are good only during the call.
+     * Called for each completed frame. The buffer is valid only during the call.
      *
      * @param length of the frame in bytes, at most JournalLayout.MAX_FRAME_LENGTH.
      * @param firstSequence global sequence of the frame's first event.

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine;
 
 /**
- * Hashes for tables in memory, under a key: who does not know it cannot choose ids that collide. The hashes reach
- * neither messages nor the state hash, and nothing is ever written in the order of a table, so machines with different
- * keys do the same.
+ * A keyed hash function for in-memory tables, which prevents clients from choosing colliding ids. The hashes appear in
+ * neither messages nor the state hash, and no output depends on table order, so nodes with different keys produce
+ * identical results.
  */
 final class KeyedHash {
     private static final long P0 = 0xa0761d6478bd642fL;

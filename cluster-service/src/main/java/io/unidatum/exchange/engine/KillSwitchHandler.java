@@ -4,7 +4,7 @@ import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.order.KillSwitchDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** KillSwitch: blocks an account and cancels all that it and its sub-accounts have open. */
+/** Handles KillSwitch, which blocks an account and cancels its open orders and those of its sub-accounts. */
 final class KillSwitchHandler implements CommandHandler {
     private final KillSwitchDecoder decoder = new KillSwitchDecoder();
     private final FixedText reasonText = new FixedText();

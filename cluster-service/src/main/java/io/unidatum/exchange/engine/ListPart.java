@@ -2,7 +2,7 @@ package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.sbe.common.ListType;
 
-/** What only an order of a list has. Pooled: see {@link OrderPool}. */
+/** The additional state of an order that belongs to an order list. Pooled; see {@link OrderPool}. */
 final class ListPart {
     final ClientOrderId clientListId = new ClientOrderId();
 
@@ -12,19 +12,19 @@ final class ListPart {
     ListType type;
     int size;
 
-    /** Of an entry: its first exit, until that trades, is triggered or ends. */
+    /** For an entry, its first exit. Cleared when that exit trades, triggers or closes. */
     EngineOrder exit;
 
-    /** Of a first exit: its entry, for as long as that can wake more of it. */
+    /** For a first exit, its entry. Cleared when the entry can activate no more lots. */
     EngineOrder entry;
 
-    /** Of a first exit: what it holds for beyond what is awake. */
+    /** For a first exit, the lots that its hold covers but that are not active yet. */
     long promisedLots;
 
-    /** Of them, those that wake up before the command ends. */
+    /** The part of {@link #promisedLots} that will be activated before the current command ends. */
     long dueLots;
 
-    /** The API key whose entry paid for this exit, and which can therefore move it outside its limits; 0 for none. */
+    /** The API key whose entry funded this exit, and which may reprice it regardless of spending limits; 0 for none. */
     long exemptKey;
 
     ListPart nextInPool;

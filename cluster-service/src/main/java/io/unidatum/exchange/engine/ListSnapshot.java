@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
 
-/** Writes and restores which list an open order is in. */
+/** Writes and restores the list membership of open orders. */
 final class ListSnapshot {
     private final ListedOrderStateDecoder decoder = new ListedOrderStateDecoder();
     private final ExchangeState state;
@@ -55,7 +55,7 @@ final class ListSnapshot {
         part.exemptKey = version < ListedOrderStateDecoder.exemptKeySinceVersion() ? 0 : decoder.exemptKey();
         part.promisedLots = decoder.promisedQuantity() / order.instrument.lotSize;
         part.clientListId.read(buffer, block + ListedOrderStateDecoder.clientListIdEncodingOffset());
-        // An entry never outlasts the command that parts it from its exit.
+        // An open entry is always linked to its exit, because the command that unlinks it also cancels it.
         final EngineOrder entry = state.openOrders.get(part.listId);
         if (order.isExit() && !order.isSecondLeg() && entry != null) {
             SnapshotReader.check(entry.list != null, "an exit's entry is in no list");

@@ -4,11 +4,11 @@ import java.nio.ByteOrder;
 import org.agrona.UnsafeApi;
 
 /**
- * Writes numbers into an array, in the byte order of the messages. What is written most often is written with this
- * instead of an encoder over a buffer: of a buffer the compiler does not know whether its memory is that of some object
- * on the heap, so after each field it reads everything again that it had in registers.
+ * Writes little-endian values to a byte array. The most frequent messages use this instead of an SBE encoder. The JIT
+ * compiler must assume that a buffer's memory can alias any heap object, so with an encoder it reloads all values held
+ * in registers after each field.
  *
- * <p>Indexes are not checked: callers have made sure that there is room for the whole message.
+ * <p>There are no bounds checks: callers must reserve space for the whole message.
  */
 final class LittleEndian {
     private static final long BASE = UnsafeApi.arrayBaseOffset(byte[].class);
@@ -32,7 +32,7 @@ final class LittleEndian {
         UnsafeApi.putByte(bytes, BASE + index, (byte) value);
     }
 
-    /** A message's SBE header as one number. */
+    /** Packs an SBE message header into one word. */
     static long header(final int blockLength, final int templateId, final int schemaId, final int version) {
         return blockLength | (long) templateId << 16 | (long) schemaId << 32 | (long) version << 48;
     }

@@ -6,13 +6,12 @@ import io.unidatum.exchange.book.BookSide;
 import org.agrona.DirectBuffer;
 
 /**
- * Reads what the next commands will need before they are carried out, so that the processor fetches it from memory for
- * many of them at the same time. Carried out one by one, each look-up would wait for the one before: with a million
- * accounts and orders hardly any of it is in a cache.
+ * Prefetches the data that upcoming commands will need, so that their cache misses overlap. With a million accounts and
+ * orders, little of the state is cached, and executing commands one by one would serialise the misses.
  *
- * <p>It goes by stages. Each is a short loop over the whole group that reads where the stage before has led to, so the
- * loads of one stage do not wait for each other. It changes nothing, and nothing depends on what it reads: the commands
- * are hints, and what they are about may be gone when they are carried out.
+ * <p>Prefetching runs in stages. Each stage is a short loop over the whole group that follows the references loaded by
+ * the previous stage, so the loads within a stage are independent. It does not change the state, and no result depends
+ * on it: the commands are only hints, and the objects they refer to may be gone by the time they execute.
  */
 final class Lookahead {
     private static final int SIZE = ExpectedCommands.SIZE;
@@ -26,7 +25,7 @@ final class Lookahead {
     private final AccountPosition[] positions = new AccountPosition[SIZE * (MAKERS + 1)];
     private final EngineOrder[] orders = new EngineOrder[SIZE * MAKERS];
     private int orderCount;
-    /** Keeps what is read from being optimised away. */
+    /** Accumulates the loaded values, so that the compiler cannot eliminate the loads. */
     private long sum;
 
     Lookahead(final ExchangeState state) {
@@ -34,12 +33,12 @@ final class Lookahead {
         commands = new ExpectedCommands(state.openOrders, state.hashing);
     }
 
-    /** Notes a command and returns whether there is room for another. */
+    /** Adds a command and returns whether there is room for another. */
     boolean add(final DirectBuffer buffer, final int offset, final int length) {
         return commands.add(buffer, offset, length);
     }
 
-    /** Reads what the noted commands need, forgets them, and returns how many there were. */
+    /** Prefetches for the added commands, clears the group and returns its size. */
     int read() {
         final int count = commands.count();
         commands.clear();
@@ -59,12 +58,12 @@ final class Lookahead {
         return count;
     }
 
-    /** Something that depends on all that was read. */
+    /** Returns a value that depends on every load. */
     long sum() {
         return sum;
     }
 
-    /** What is addressed by the commands themselves. */
+    /** Prefetches the table slots that the commands address directly. */
     private long readTables(final int count) {
         long read = 0;
         for (int i = 0; i < count; i++) {
@@ -173,7 +172,7 @@ final class Lookahead {
         }
     }
 
-    /** Of takers and makers, whose positions change. */
+    /** Prefetches the positions of the expected takers and makers. */
     private long readPositions(final int count) {
         if (!state.knowsVersion2()) {
             return 0;

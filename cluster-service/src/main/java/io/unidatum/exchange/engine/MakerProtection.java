@@ -3,8 +3,8 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.protocol.RollingSum;
 
 /**
- * A market maker's protection in one instrument: its terms, and what its quotes were filled for lately. The window
- * slides in sixteenths, so a fill counts for the whole window and at most a sixteenth longer.
+ * A market maker's protection in one instrument: its settings and the recently filled quantity of its quotes. The
+ * window slides in sixteenths, so a fill counts for the whole window and at most a sixteenth longer.
  */
 final class MakerProtection extends RollingSum {
     static final int SLOTS = 16;
@@ -14,13 +14,13 @@ final class MakerProtection extends RollingSum {
     final long quantity;
     final long windowNs;
 
-    /** 0: until it is set again. */
+    /** The duration of a freeze; 0 means until the protection is set again. */
     final long freezeNs;
 
     /** Cluster time until which quotes are refused; 0 if it has never fired. */
     long frozenUntil;
 
-    /** Whether it fires as soon as the order in hand has been matched. */
+    /** Whether the protection will fire once the current order has been matched. */
     boolean isDue;
 
     MakerProtection(
@@ -37,7 +37,7 @@ final class MakerProtection extends RollingSum {
         this.freezeNs = freezeNs;
     }
 
-    /** Whether an account's quotes in an instrument are refused; its position there may be null. */
+    /** Whether quotes are currently rejected for a position, which may be null. */
     static boolean isFrozen(final AccountPosition position, final long now) {
         return position != null && position.protection != null && now < position.protection.frozenUntil;
     }

@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Market-maker protection, and the command that sets it. An incoming order is matched whole first: the order book must
- * not change meanwhile, and a fill-or-kill order relies on what it has seen. Quotes are gone before any order that its
- * trades trigger has its turn.
+ * Implements market-maker protection and handles SetMakerProtection. Protection fires only after the incoming order has
+ * finished matching, because the book must not change during matching and a fill-or-kill order relies on the liquidity
+ * it has seen. The quotes are cancelled before any order triggered by those trades executes.
  */
 final class MakerProtections implements CommandHandler {
     private final SetMakerProtectionDecoder decoder = new SetMakerProtectionDecoder();
@@ -50,7 +50,7 @@ final class MakerProtections implements CommandHandler {
         return RejectReason.NONE;
     }
 
-    /** A quote of a protected maker has been filled. */
+    /** Records a fill of a protected maker's quote. */
     void onFill(final MakerProtection protection, final long quantity) {
         if (protection.fill(quantity, state.time) && !protection.isDue) {
             protection.isDue = true;
@@ -58,7 +58,7 @@ final class MakerProtections implements CommandHandler {
         }
     }
 
-    /** An order has been matched: freezes and cancels the quotes of the makers whose limit it has reached. */
+    /** Freezes each maker that has reached its limit and cancels its quotes. Called after an order has been matched. */
     void fire() {
         for (int i = 0; i < due.size(); i++) {
             final MakerProtection protection = due.get(i);

@@ -7,7 +7,7 @@ import io.unidatum.exchange.sbe.snapshot.MakerProtectionStateEncoder;
 import java.util.List;
 import java.util.Objects;
 
-/** Writes and restores the protection of market makers, with the fills that still count. */
+/** Writes and restores market-maker protection, including the fills in the current window. */
 final class MakerSnapshot {
     private final ExchangeState state;
 

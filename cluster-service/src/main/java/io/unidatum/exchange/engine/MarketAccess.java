@@ -5,18 +5,18 @@ import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** What an instrument's status lets through. OPEN lets all through, so it need be asked only of others. */
+/** Checks orders against an instrument's trading status. OPEN allows everything, so callers may skip it then. */
 final class MarketAccess {
     private MarketAccess() {}
 
     /**
-     * A new order.
+     * Checks a new order.
      *
-     * @param waits whether it waits for a trigger first.
-     * @param mayRest whether what is not matched at once rests.
-     * @param postOnly whether it is flagged so: then would-be takers have a reject of their own.
-     * @param ticks its limit price, if it has one.
-     * @return NONE, or the reject.
+     * @param waits whether the order waits for a trigger.
+     * @param mayRest whether an unmatched remainder would rest in the book.
+     * @param postOnly whether the order is post-only. Such an order gets a different rejection if it would take.
+     * @param ticks the limit price, if any.
+     * @return NONE, or the reject reason.
      */
     static RejectReason checkNew(
             final Instrument instrument,
@@ -47,10 +47,10 @@ final class MarketAccess {
     }
 
     /**
-     * An amendment.
+     * Checks an amendment.
      *
-     * @param keepsPriority whether it rests and is only made smaller.
-     * @return NONE, or the reject.
+     * @param keepsPriority whether it only reduces a resting order.
+     * @return NONE, or the reject reason.
      */
     static RejectReason checkAmend(
             final EngineOrder order,
@@ -65,7 +65,7 @@ final class MarketAccess {
         return checkNew(instrument, waits, true, postOnly, order.side(), newTicks);
     }
 
-    /** Whether an order at a price would trade at once: the other side's best is at it or within it. */
+    /** Whether an order at this price would trade immediately against the best opposite level. */
     static boolean wouldTake(final Instrument instrument, final BookSide side, final long ticks) {
         return wouldTake(instrument, instrument.book.best(side.opposite()), side, ticks);
     }

@@ -5,7 +5,7 @@ import io.unidatum.exchange.sbe.event.AuctionUncrossedEncoder;
 import io.unidatum.exchange.sbe.event.InstrumentRulesChangedEncoder;
 import io.unidatum.exchange.sbe.event.InstrumentStatusChangedEncoder;
 
-/** Writes what happens to an instrument as a market: status, rules, auctions. */
+/** Writes events for an instrument's status, rules and auctions. */
 final class MarketEvents {
     /** Length of the block in schema version 0. */
     private static final int STATUS_LENGTH_0 = InstrumentStatusChangedEncoder.untilEncodingOffset();
@@ -22,7 +22,7 @@ final class MarketEvents {
         this.origin = origin;
     }
 
-    /** The status has changed, until a time if that is not {@link Deadlines#NEVER}; by a command or by itself. */
+    /** Writes a status change. {@code until} is the end of a timed status, or {@link Deadlines#NEVER}. */
     void statusChanged(final Instrument instrument, final long until, final FixedText reason, final boolean byCommand) {
         final int offset = until == Deadlines.NEVER
                 ? framer.next(STATUS_LENGTH_0)
@@ -62,7 +62,7 @@ final class MarketEvents {
                 rulesChanged.buffer(), rulesChanged.offset() + InstrumentRulesChangedEncoder.reasonEncodingOffset());
     }
 
-    /** An auction's result, in ticks and lots; its trades follow. */
+    /** Writes an auction's result, given in ticks and lots. Its trades follow as separate events. */
     void uncrossed(final Instrument instrument, final long ticks, final long volumeLots, final long surplusLots) {
         uncrossed
                 .wrapAndApplyHeader(

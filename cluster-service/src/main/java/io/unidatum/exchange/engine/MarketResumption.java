@@ -1,10 +1,10 @@
 package io.unidatum.exchange.engine;
 
-/** What waits for an instrument to trade again, and for the prices of its auctions. */
+/** Notified when an auction has traded or an instrument resumes trading, so that conditional orders can trigger. */
 interface MarketResumption {
-    /** Elects what waits for a price within these, in ticks, which an auction's trades had. */
+    /** Elects the conditional orders that are triggered by the auction's price range, in ticks. */
     void onAuctionTraded(Instrument instrument, long lowestTicks, long highestTicks);
 
-    /** The instrument is open, or post-only, now: what has been elected has its turn. */
+    /** Called when the instrument becomes open or post-only, so that elected orders can execute. */
     void onResumed(Instrument instrument);
 }

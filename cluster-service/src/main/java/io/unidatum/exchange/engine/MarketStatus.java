@@ -3,7 +3,7 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** Leads instruments from one status to another: told to, by the collar, or because the time has come. */
+/** Changes an instrument's status on an operator's command, on a collar breach, or when a timed status expires. */
 final class MarketStatus {
     private static final FixedText BY_COLLAR = FixedText.of("price collar");
     private static final FixedText HALT_IS_OVER = FixedText.of("halt is over");
@@ -25,13 +25,13 @@ final class MarketStatus {
         this.resumption = resumption;
     }
 
-    /** Whether an instrument may go to a status. Changes nothing. */
+    /** Checks whether an instrument may change to a status. Has no side effects. */
     static RejectReason check(final Instrument instrument, final InstrumentStatus status) {
         final boolean matches = trades(status) && instrument.status != InstrumentStatus.AUCTION;
         return matches && instrument.book.isCrossed() ? RejectReason.BOOK_CROSSED : RejectReason.NONE;
     }
 
-    /** Does what a command asks for, which {@link #check} lets through. */
+    /** Applies a requested status change that has passed {@link #check}. */
     void set(
             final Instrument instrument, final InstrumentStatus status, final long durationNs, final FixedText reason) {
         change(instrument, status, durationNs, reason, true);
@@ -42,7 +42,7 @@ final class MarketStatus {
         change(instrument, InstrumentStatus.HALTED, instrument.haltDurationNs, BY_COLLAR, false);
     }
 
-    /** Ends a status whose time is over: a halt leads to an auction, if there is to be one, and that to trading. */
+    /** Ends an expired status. A halt is followed by an auction if one is needed, and then by continuous trading. */
     void onDue(final Instrument instrument) {
         final boolean wasHalted = instrument.status == InstrumentStatus.HALTED;
         if (wasHalted && (instrument.auctionDurationNs != 0 || instrument.book.isCrossed())) {

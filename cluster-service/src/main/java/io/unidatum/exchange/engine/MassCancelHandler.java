@@ -7,8 +7,8 @@ import io.unidatum.exchange.sbe.order.MassCancelDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /**
- * MassCancel and FirmMassCancel, which have the same layout. They are accepted whatever the status of the account or
- * the instrument, and if there is nothing to cancel.
+ * Handles MassCancel and FirmMassCancel, which have the same layout. They are accepted regardless of the status of the
+ * account or the instrument, even if there is nothing to cancel.
  */
 final class MassCancelHandler implements CommandHandler {
     private final MassCancelDecoder decoder = new MassCancelDecoder();

@@ -4,8 +4,8 @@ import io.unidatum.exchange.sbe.common.CancelReason;
 import java.util.Arrays;
 
 /**
- * Cancels many orders by ascending order id. Which ones is settled before the first is cancelled; one that the cancel
- * of another has ended, as an OCO's partner, is passed over.
+ * Cancels a set of orders in ascending id order. The set is determined before the first cancellation. An order that an
+ * earlier cancellation has already closed, such as the other leg of an OCO, is skipped.
  */
 final class MassCancellation {
     private static final int INITIAL_CAPACITY = 1024;
@@ -25,7 +25,7 @@ final class MassCancellation {
         cancel(account, null, OrderSides.BOTH, reason);
     }
 
-    /** Cancels an account's open orders of an instrument, null for all, and of some sides. */
+    /** Cancels an account's open orders on the given sides. A null instrument means all instruments. */
     void cancel(final Account account, final Instrument instrument, final OrderSides sides, final CancelReason reason) {
         count = 0;
         for (EngineOrder order = account.firstOrder; order != null; order = order.nextOfAccount) {
@@ -34,7 +34,7 @@ final class MassCancellation {
         cancelGathered(reason);
     }
 
-    /** Cancels every account's open orders of an instrument, null for all, and of some sides. */
+    /** Cancels all accounts' open orders on the given sides. A null instrument means all instruments. */
     void cancelEverybodys(final Instrument instrument, final OrderSides sides, final CancelReason reason) {
         count = 0;
         state.openOrders.forEach(order -> gather(order, instrument, sides));

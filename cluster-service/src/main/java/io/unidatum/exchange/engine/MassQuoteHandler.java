@@ -5,13 +5,13 @@ import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.order.MassQuoteDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** MassQuote: replaces all quotes of an account in an instrument, or changes nothing. */
+/** Handles MassQuote, which atomically replaces all of an account's quotes in an instrument. */
 final class MassQuoteHandler implements CommandHandler {
     private static final ClientOrderId NO_CLIENT_ORDER_ID = new ClientOrderId();
 
     private final MassQuoteDecoder decoder = new MassQuoteDecoder();
     private final QuoteLevels levels = new QuoteLevels();
-    /** Nobody asks what becomes of a single level. */
+    /** A scratch outcome, because the results of individual levels are not reported. */
     private final Outcome unasked = new Outcome();
 
     private final ExchangeState state;
@@ -149,7 +149,7 @@ final class MassQuoteHandler implements CommandHandler {
         }
     }
 
-    /** Before any is raised, so that what they release is there for it. */
+    /** Reduces quotes before any is increased, so that the released funds are available for the increases. */
     private void reduceKept(final Quotes present) {
         for (int i = 0; i < present.size(); i++) {
             final EngineOrder order = present.get(i);
@@ -180,7 +180,7 @@ final class MassQuoteHandler implements CommandHandler {
         }
     }
 
-    /** The open quantity is what it is to be: the total follows, and the hold. */
+    /** Updates the total quantity and the hold after the open quantity has changed. */
     private static void resize(final EngineOrder order, final long moreLots) {
         order.quantityLots += moreLots;
         final long hold = order.holdFor(order.price(), order.leaves());

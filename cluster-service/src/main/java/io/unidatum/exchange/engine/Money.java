@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine;
 
-/** Exact arithmetic on amounts that are never negative. Overflow is a result of its own, never a wrap. */
+/** Exact arithmetic on non-negative amounts. Overflow returns a sentinel instead of wrapping. */
 final class Money {
     static final long OVERFLOW = -1;
 
@@ -27,7 +27,7 @@ final class Money {
         return sum < 0 ? OVERFLOW : sum;
     }
 
-    /** Sum of two amounts, or the largest amount there is if it would exceed that. */
+    /** The sum of two amounts, saturating at {@code Long.MAX_VALUE}. */
     static long addSaturating(final long a, final long b) {
         final long sum = a + b;
         return sum < 0 ? Long.MAX_VALUE : sum;
@@ -52,8 +52,8 @@ final class Money {
     }
 
     /**
-     * The fee on what was made, taken and may still come: ceil((made x makerRate + taken x takerRate + rest x
-     * restRate) / 10^6), exact although the products exceed 64 bits.
+     * The fee on the maker, taker and remaining notional: ceil((made x makerRate + taken x takerRate + rest x restRate)
+     * / 10^6), exact although the products exceed 64 bits.
      *
      * @return the fee; at most 3/10 of 2^63, so never an overflow.
      */
@@ -73,7 +73,7 @@ final class Money {
         return whole + (parts + PARTS_PER_MILLION - 1) / PARTS_PER_MILLION;
     }
 
-    /** The part of a whole, rounded down: value x partsPerMillion / 10^6 for at most a million parts. */
+    /** Returns value x partsPerMillion / 10^6, rounded down. The rate must not exceed one million. */
     static long share(final long value, final int partsPerMillion) {
         return value / PARTS_PER_MILLION * partsPerMillion
                 + value % PARTS_PER_MILLION * partsPerMillion / PARTS_PER_MILLION;

@@ -7,8 +7,8 @@ import io.unidatum.exchange.sbe.order.NewOcoDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /**
- * NewOco: a limit order and a stop order of which one cancels the other. The limit leg holds what the costlier of the
- * two needs; the stop leg holds nothing while it is linked.
+ * Handles NewOco, which places a limit order and a stop order that cancel each other. The limit leg carries the larger
+ * of the two holds; the stop leg holds nothing while it is linked.
  */
 final class NewOcoHandler implements CommandHandler {
     private final NewOcoDecoder decoder = new NewOcoDecoder();

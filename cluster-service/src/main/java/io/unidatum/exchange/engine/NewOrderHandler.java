@@ -5,8 +5,8 @@ import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /**
- * NewOrder: checks it, holds its worst case, accepts it and has it executed, or wait for its trigger. A replacement
- * takes the same steps: see {@link ReplaceOrderHandler}.
+ * Handles NewOrder: validates the order, holds funds for its worst case, and then executes it or adds it to the trigger
+ * book. {@link ReplaceOrderHandler} uses the same steps.
  */
 final class NewOrderHandler implements CommandHandler {
     final OrderDraft draft;
@@ -39,7 +39,7 @@ final class NewOrderHandler implements CommandHandler {
         return reason == RejectReason.NONE ? place(command, account, instrument, null, outcome) : reason;
     }
 
-    /** Checks what the draft's decoder says. The account and the instrument are null if they are unknown. */
+    /** Validates the draft's fields. The account and the instrument are null if they are unknown. */
     RejectReason checkForm(final Command command, final Account account, final Instrument instrument) {
         if (account == null) {
             return AccountRegistry.whyNoCustomer(command.account());
@@ -56,7 +56,7 @@ final class NewOrderHandler implements CommandHandler {
     /**
      * Makes the remaining checks, and places the order if it passes them.
      *
-     * @param replaced the order to cancel once nothing can go wrong; null for none.
+     * @param replaced the order to cancel once all checks have passed; null for none.
      */
     RejectReason place(
             final Command command,

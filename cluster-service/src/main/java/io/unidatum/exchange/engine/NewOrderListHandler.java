@@ -7,7 +7,7 @@ import io.unidatum.exchange.sbe.order.NewOrderListDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.Arrays;
 
-/** NewOrderList: a pair of which one cancels the other, or an entry with one or two exits. All or nothing. */
+/** Handles NewOrderList, which atomically places an OCO pair, or an entry with one or two exits. */
 final class NewOrderListHandler implements CommandHandler {
     private static final int MAX_ORDERS = 3;
 
@@ -21,13 +21,13 @@ final class NewOrderListHandler implements CommandHandler {
     private ListType type;
     private int size;
 
-    /** Null in a list that is only a pair. */
+    /** The entry order; null in an OCO list. */
     private EngineOrder entry;
 
-    /** The first order behind the entry, which holds for the stop too. */
+    /** The first order other than the entry. It also carries the stop's hold. */
     private EngineOrder lead;
 
-    /** Null if there is no pair. */
+    /** The stop leg; null if the list has no OCO pair. */
     private EngineOrder stop;
 
     NewOrderListHandler(
@@ -149,7 +149,7 @@ final class NewOrderListHandler implements CommandHandler {
         long sellLots = 0;
         for (int i = 0; i < size; i++) {
             final ClientOrderId id = drafts[i].clientOrderId;
-            // Of two or three orders, each one and the next are all the pairs there are.
+            // With at most three orders, comparing each with its cyclic successor covers all pairs.
             if (!id.isEmpty() && id.matches(drafts[(i + 1) % size].clientOrderId)) {
                 return RejectReason.DUPLICATE_CLIENT_ORDER_ID;
             }
@@ -185,7 +185,7 @@ final class NewOrderListHandler implements CommandHandler {
             lead.hold = 0;
         }
         final long first = entry == null ? 0 : entry.hold;
-        // The entry's need counts twice if both hold the same asset: by itself, and in the sum.
+        // If the entry and the exits hold the same asset, the balance must also cover the sum of their holds.
         final long second = entry != null && entry.side() == lead.side() ? Money.add(first, lead.hold) : lead.hold;
         final EngineOrder head = orders[0];
         if (second == Money.OVERFLOW

@@ -10,7 +10,7 @@ import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import org.agrona.DirectBuffer;
 
-/** Which values of a NewOrder go together, whatever the state of the exchange. */
+/** Validates the combinations of fields in a NewOrder, independently of balances and the order book. */
 final class NewOrderRules {
 
     private static final int SIDE = NewOrderDecoder.sideEncodingOffset();
@@ -35,7 +35,7 @@ final class NewOrderRules {
                 | (state.knowsVersion9() ? OrderFlag.PERSISTENT | OrderFlag.KEEP_ON_DISCONNECT : 0);
     }
 
-    /** Every enumeration holds a value that there is. */
+    /** Whether every enum field and flag has a known value. */
     static boolean areEnumsKnown(final NewOrderDecoder order, final int knownFlags) {
         return order.side() != Side.SBE_UNKNOWN
                 && order.side() != Side.NULL_VAL
@@ -48,9 +48,8 @@ final class NewOrderRules {
     }
 
     /**
-     * Whether it is what nearly every order is: a limit order, GTC or IOC, and nothing else. Then all enumerations are
-     * known, it is plain, and of its values only price, quantity and client order id are left to check. Bytes are
-     * compared, since finding the constant of each would take longer.
+     * Detects the common case: a GTC or IOC limit order with no other options. Only its price, quantity and client
+     * order id remain to be checked. Raw bytes are compared because decoding the enums is slower.
      */
     static boolean isPlainLimit(final NewOrderDecoder order) {
         final DirectBuffer buffer = order.buffer();
@@ -65,7 +64,7 @@ final class NewOrderRules {
                 && others(order) == 0;
     }
 
-    /** Whether it is what encoding version 1 knows: limit or market, GTC or IOC, and nothing else. */
+    /** Whether the order uses only features of encoding version 1: limit or market, GTC or IOC, and no options. */
     static boolean isPlain(final NewOrderDecoder order) {
         final OrderType type = order.orderType();
         final TimeInForce timeInForce = order.timeInForce();
@@ -76,7 +75,7 @@ final class NewOrderRules {
                 && others(order) == 0;
     }
 
-    /** Zero if nothing is set that only special orders have. */
+    /** Returns zero if no optional field or flag is set. */
     private static long others(final NewOrderDecoder order) {
         return order.stopPrice()
                 | order.displayQuantity()
@@ -87,7 +86,7 @@ final class NewOrderRules {
                 | trailingRate(order);
     }
 
-    /** Whether type, time in force and flags go together. */
+    /** Whether type, time in force and flags are compatible. */
     static boolean isSupported(final NewOrderDecoder order) {
         if (order.flags().persistent() && !OrderTypes.stopsLoss(order.orderType())) {
             return false;
@@ -99,7 +98,7 @@ final class NewOrderRules {
                 order.quoteAmount() != 0);
     }
 
-    /** Price, stop price, trailing distance, display quantity and expiry, in this order. */
+    /** Checks the price, stop price, trailing distance, display quantity and expiry, in this order. */
     static RejectReason checkPrices(final NewOrderDecoder order, final Instrument instrument, final long now) {
         final OrderType type = order.orderType();
         RejectReason reason = RejectReason.NONE;
@@ -125,7 +124,7 @@ final class NewOrderRules {
                 now);
     }
 
-    /** By quantity, or by quote amount. */
+    /** Checks the order's size, which is either a quantity or a quote amount. */
     static RejectReason checkQuantity(final NewOrderDecoder order, final Instrument instrument) {
         if (order.quoteAmount() == 0) {
             return OrderRules.checkQuantity(instrument, order.quantity());

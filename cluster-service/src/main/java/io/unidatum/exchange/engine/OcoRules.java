@@ -6,7 +6,7 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.NewOcoDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** Which values of a NewOco go together, whatever the state of the exchange. */
+/** Validates the combinations of fields in a NewOco, independently of balances and the order book. */
 final class OcoRules {
     private OcoRules() {}
 

@@ -22,7 +22,7 @@ final class OpenOrders {
         this.quantities = quantities;
     }
 
-    /** Whether so many more orders fit in; no more, or fewer, always do. */
+    /** Whether there is capacity for additional orders. Always true for zero or a negative number. */
     boolean hasRoomFor(final int more) {
         return more <= 0 || byId.size() + more <= EngineLimits.MAX_OPEN_ORDERS;
     }
@@ -46,17 +46,17 @@ final class OpenOrders {
         return clientOrderId.isEmpty() ? null : byClientId.find(account, clientOrderId);
     }
 
-    /** Where ids of orders are looked up: see {@link Lookahead}. */
+    /** The index by order id, exposed for {@link Lookahead}. */
     HashIndex byIdIndex() {
         return byId.index();
     }
 
-    /** Where client order ids are looked up: see {@link Lookahead}. */
+    /** The index by client order id, exposed for {@link Lookahead}. */
     HashIndex byClientIdIndex() {
         return byClientId.index();
     }
 
-    /** Reads what taking an order out reads, apart from the book: see {@link Lookahead}. */
+    /** Prefetches the index slots and list links needed to remove an order; see {@link Lookahead}. */
     long touch(final EngineOrder order) {
         long read = byId.index().touch(OrderIndex.hash(order.id))
                 + byClientId.index().touch(order.clientHash);
@@ -69,7 +69,7 @@ final class OpenOrders {
         return read;
     }
 
-    /** Goes through all open orders, in no order. */
+    /** Visits all open orders in an unspecified order. */
     void forEach(final Consumer<EngineOrder> consumer) {
         for (int number = 0; number < orders.count(); number++) {
             if (orders.get(number).registered) {
@@ -84,7 +84,7 @@ final class OpenOrders {
         quantities.recount(order);
     }
 
-    /** Adds an order of a snapshot; {@link AccountOrders#sort} brings those of an account into their order then. */
+    /** Adds an order from a snapshot. The caller must call {@link AccountOrders#sort} after loading all orders. */
     void restore(final EngineOrder order) {
         index(order);
         AccountOrders.append(order);

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.engine;
 
 /**
- * How much accounts have open in each instrument and side, for limits of positions. Kept only for accounts that have
- * limits; whoever changes an open order's leaves calls {@link #recount} when it is done.
+ * Tracks each account's open quantity by instrument and side, for position limits. Only accounts with limits are
+ * tracked. Code that changes an open order's leaves quantity must call {@link #recount} afterwards.
  */
 final class OpenQuantities {
     private final AccountPositions positions;
@@ -11,7 +11,7 @@ final class OpenQuantities {
         this.positions = positions;
     }
 
-    /** Counts an order as it is now: its leaves if it is open, nothing if it is not. */
+    /** Updates an order's contribution, which is its leaves quantity while it is open and zero afterwards. */
     void recount(final EngineOrder order) {
         if (order.account.limited) {
             count(order, order.registered ? openLots(order) : 0);
@@ -25,7 +25,7 @@ final class OpenQuantities {
         }
     }
 
-    /** Begins to keep an account's open quantities, or ends it. */
+    /** Starts or stops tracking an account's open quantities. */
     void keep(final Account account, final boolean limited) {
         if (account.limited == limited) {
             return;
@@ -36,7 +36,7 @@ final class OpenQuantities {
         }
     }
 
-    /** A pair counts once. */
+    /** An OCO pair is counted once, through its first leg. */
     private static long openLots(final EngineOrder order) {
         return order.isSecondLeg() ? 0 : order.leaves();
     }

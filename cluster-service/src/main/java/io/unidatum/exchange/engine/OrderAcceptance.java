@@ -2,7 +2,7 @@ package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** Accepts orders that have passed every check, and has them wait, or be executed. */
+/** Accepts validated orders: assigns their ids, places their holds and writes the acceptance events. */
 final class OrderAcceptance {
     private final ExchangeState state;
     private final OrderEvents events;
@@ -19,7 +19,7 @@ final class OrderAcceptance {
         return state.budgets.of(order.account, command.actor(), order.heldAsset());
     }
 
-    /** Whether the command's API key may spend what an order is to hold. */
+    /** Checks the order's hold against the spending limit of the command's API key. */
     RejectReason checkSpending(final EngineOrder order, final Command command) {
         return Budget.covers(budgetOf(order, command), order.hold, command.now())
                 ? RejectReason.NONE
@@ -42,12 +42,12 @@ final class OrderAcceptance {
         order.clientOrderId.copy(clientOrderId);
     }
 
-    /** Has an order count against the spending limit of the command's key. */
+    /** Charges an order to the spending limit of the command's API key. */
     void charge(final EngineOrder order, final Command command) {
         order.chargeTo(budgetOf(order, command));
     }
 
-    /** Takes an order's hold, and says that it has been accepted. */
+    /** Places the order's hold and writes its acceptance events. */
     void announce(final EngineOrder order) {
         order.account.hold(order.heldAsset(), order.hold);
         events.accepted(order);

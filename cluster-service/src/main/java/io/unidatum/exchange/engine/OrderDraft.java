@@ -13,7 +13,7 @@ import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderListDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** A new order on its way from a command to its acceptance: all its checks but those of what it is to hold. */
+/** Decodes and validates a new order. It performs every check except those of funds and spending limits. */
 final class OrderDraft {
     private static final long DAY_NS = 86_400_000_000_000L;
 
@@ -45,7 +45,7 @@ final class OrderDraft {
     }
 
     /**
-     * Checks what the decoder says, whatever the state of the market.
+     * Validates the decoded fields, independently of the state of the market.
      *
      * @param isSized false for an exit that gets its quantity from its entry.
      */
@@ -76,7 +76,7 @@ final class OrderDraft {
         return reason == RejectReason.NONE ? NewOrderRules.checkPrices(decoder, instrument, now) : reason;
     }
 
-    /** Makes the order once its form is right. Whoever does not accept it gives it back to the pool. */
+    /** Creates the order from validated fields. The caller must release it to the pool if it is rejected. */
     EngineOrder create(final Account account, final Instrument instrument, final long now) {
         final EngineOrder order = orders.create(
                 account,
@@ -119,7 +119,7 @@ final class OrderDraft {
         return reason == RejectReason.NONE ? riskRules.check(order, replaced.countedLots(order.side())) : reason;
     }
 
-    /** Checks an order that is to wait for an entry, whose price stands in for the market's. */
+    /** Checks an exit that will wait for its entry, using the entry's price in place of the market price. */
     RejectReason checkPending(final EngineOrder order, final EngineOrder entry) {
         if (isTooSmall(order, order.price())) {
             return RejectReason.ORDER_TOO_SMALL;
@@ -173,7 +173,7 @@ final class OrderDraft {
         return timeInForce == TimeInForce.DAY ? (now / DAY_NS + 1) * DAY_NS : goodTill;
     }
 
-    /** Judges an order at its limit, or a market order at the best price; at 0 nobody knows what it will trade at. */
+    /** Whether the order is below the minimum notional at a price. A price of 0 means unknown, and passes. */
     private static boolean isTooSmall(final EngineOrder order, final long ticks) {
         return order.quoteAmount != 0
                 ? order.quoteAmount < ProtocolLimits.MIN_NOTIONAL
@@ -200,7 +200,7 @@ final class OrderDraft {
         return isOneTooMany ? RejectReason.TOO_MANY_TRAILING_STOPS : RejectReason.NONE;
     }
 
-    /** A market order's protection price, a trailing stop's first trigger, and how much a quote amount buys. */
+    /** Computes a market order's protection price, a trailing stop's initial trigger, and a quote amount's quantity. */
     private RejectReason findPrice(final EngineOrder order, final boolean isTest) {
         final Instrument instrument = order.instrument;
         long from = order.stopTicks;

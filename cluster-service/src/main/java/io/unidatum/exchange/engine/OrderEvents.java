@@ -14,8 +14,8 @@ import io.unidatum.exchange.sbe.event.OrderCancelledEncoder;
 import io.unidatum.exchange.sbe.event.OrderRestedEncoder;
 
 /**
- * Writes what happens to orders, trades apart. Every event is written after the state has changed, field by field into
- * the frame: see {@link LittleEndian}.
+ * Writes order events other than trades. Each event is written after the state change, directly into the frame; see
+ * {@link LittleEndian}.
  */
 final class OrderEvents {
     /** Length of the block in schema version 0. */
@@ -72,7 +72,7 @@ final class OrderEvents {
         putByte(to, at + OrderRestedEncoder.sideEncodingOffset(), order.sideCode());
     }
 
-    /** Its hold has been released. An iceberg that rested says what it displayed. */
+    /** Writes a cancellation after the hold was released. For a resting iceberg it includes the displayed quantity. */
     void cancelled(
             final EngineOrder order,
             final CancelReason reason,
@@ -115,7 +115,7 @@ final class OrderEvents {
         }
     }
 
-    /** The order and the account are as they are after the amendment. Waiting orders touch no level. */
+    /** Writes an amendment after it was applied. Orders outside the book consume no instrument sequence. */
     void amended(
             final EngineOrder order,
             final long oldTicks,

@@ -7,7 +7,7 @@ import io.unidatum.exchange.sbe.common.OrderPlace;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 
-/** Brings an accepted, amended or triggered order to the book and to its end, if it has come to that. */
+/** Executes accepted, amended and triggered orders against the book, and then rests, cancels or closes them. */
 final class OrderExecution implements MarketResumption {
     private final ExchangeState state;
     private final OrderEvents events;
@@ -17,7 +17,7 @@ final class OrderExecution implements MarketResumption {
     private final StopLosses stopLosses;
     private final MakerProtections protections;
     private MarketStatus market;
-    /** What the last self-trade took off the order in hand. */
+    /** The lots that self-trade prevention last removed from the order being executed. */
     private long decrementedLots;
 
     OrderExecution(
@@ -50,7 +50,7 @@ final class OrderExecution implements MarketResumption {
         return exits;
     }
 
-    /** Has an accepted order executed, or wait for its trigger first. */
+    /** Executes an accepted order, or adds it to the trigger book if it is conditional. */
     void begin(final EngineOrder order, final Outcome outcome) {
         if (order.isConditional()) {
             startWaiting(order);
@@ -61,7 +61,7 @@ final class OrderExecution implements MarketResumption {
         }
     }
 
-    /** The same for a pair. Its stop looks at the last price only once the other order has had its turn. */
+    /** Starts an OCO pair. The stop is checked against the last price only after the first leg has been started. */
     void beginPair(final EngineOrder first, final EngineOrder stop, final Outcome outcome) {
         startWaiting(stop);
         final long stopId = stop.id;
@@ -72,19 +72,19 @@ final class OrderExecution implements MarketResumption {
         }
     }
 
-    /** Lets an accepted order wait for its entry. */
+    /** Registers an accepted exit as pending until its entry fills. */
     void startPending(final EngineOrder order) {
         order.instrument.triggers.addPending(order);
         register(order);
     }
 
-    /** Lets an accepted order wait for its trigger, which has not been looked at yet. */
+    /** Adds an accepted order to the trigger book without checking its trigger. */
     private void startWaiting(final EngineOrder order) {
         order.instrument.triggers.add(order);
         register(order);
     }
 
-    /** What halts an instrument; set once. */
+    /** Injects the component that halts instruments. Called once. */
     void market(final MarketStatus marketStatus) {
         market = marketStatus;
     }
@@ -99,7 +99,7 @@ final class OrderExecution implements MarketResumption {
         cascade.resume(instrument);
     }
 
-    /** Matches the order, then rests or closes it. Its hold is in place and its event written. */
+    /** Matches the order, then rests or closes it. The caller has already placed its hold and written its event. */
     void execute(final EngineOrder order, final Outcome outcome) {
         final Instrument instrument = order.instrument;
         if (!order.special || mayGoOn(order, outcome)) {
@@ -120,7 +120,7 @@ final class OrderExecution implements MarketResumption {
                 return;
             }
             if (instrument.status == InstrumentStatus.HALTED) {
-                // The collar has halted it earlier in this very command: a mass quote has more levels to place.
+                // An earlier level of the same mass quote has breached the collar and halted the instrument.
                 cancel(order, CancelReason.PRICE_COLLAR, outcome);
                 return;
             }
@@ -162,18 +162,18 @@ final class OrderExecution implements MarketResumption {
         market.haltByCollar(instrument);
     }
 
-    /** Cancels what could not be matched of an order that cannot rest. */
+    /** Cancels the unmatched remainder of an order that cannot rest. */
     void cancelRemainder(final EngineOrder order, final Outcome outcome) {
         cancel(order, remainderReason(order), outcome);
     }
 
     /**
-     * The one way in which what is left of an order ends: takes it out from wherever it stands, releases its hold and
-     * writes OrderCancelled; then the same for the other leg, if one cancels the other. The order must not be used
-     * afterwards.
+     * Cancels an order's remaining quantity: removes it from the order book or trigger book, releases its hold and
+     * writes OrderCancelled. A linked OCO leg is cancelled too, unless it is a stop-loss that survives. The order must
+     * not be used afterwards.
      *
-     * @param order that is open, or being executed.
-     * @param outcome takes what became of it; null if the command is not about this order.
+     * @param order an order that is open or being executed.
+     * @param outcome receives the order's final state; null if the command is not about this order.
      */
     void cancel(final EngineOrder order, final CancelReason reason, final Outcome outcome) {
         final boolean wasResting = order.isResting();
@@ -185,17 +185,17 @@ final class OrderExecution implements MarketResumption {
         end(order, reason, wasResting, outcome);
     }
 
-    /** As {@link #cancel}, for an order that has just left the place where it stood. */
+    /** As {@link #cancel}, for an order that has already been removed from its book. */
     void end(final EngineOrder order, final CancelReason reason, final boolean wasResting, final Outcome outcome) {
         end(order, reason, wasResting, order.leaves(), order.visible(), outcome);
     }
 
-    /** Ends an order that the book dropped because all its leaves were taken off it. */
+    /** Cancels an order that the book removed because its leaves quantity was decremented to zero. */
     void endEmpty(final EngineOrder order, final CancelReason reason, final long lots, final long displayedLots) {
         end(order, reason, true, lots, displayedLots, null);
     }
 
-    /** Takes a quantity off an order that stays open, which the book has done already if it rests. */
+    /** Updates an open order's total quantity and hold after its leaves quantity was reduced, and writes the event. */
     void reduced(final EngineOrder order, final CancelReason reason, final long lots, final long displayedLots) {
         order.quantityLots -= lots;
         order.rehold();
@@ -205,18 +205,18 @@ final class OrderExecution implements MarketResumption {
         specialEvents.reduced(order, reason, lots, displayedLots);
     }
 
-    /** Self-trade prevention took a quantity off the order that is being executed. */
+    /** Called when self-trade prevention has decremented the order being executed. */
     void decrementedTaker(final EngineOrder order, final long lots) {
         decrementedLots = lots;
         if (order.leaves() == 0) {
-            // What is cancelled is what it had left: execution comes to that next.
+            // Nothing is left. The order is cancelled when matching returns, with this as the cancelled quantity.
             order.quantityLots -= lots;
         } else {
             reduced(order, CancelReason.SELF_TRADE, lots, 0);
         }
     }
 
-    /** Forgets an order of which nothing is left. It must not be used afterwards. */
+    /** Unregisters a finished order and returns it to the pool. It must not be used afterwards. */
     void close(final EngineOrder order) {
         if (order.registered) {
             state.openOrders.remove(order);
@@ -273,7 +273,7 @@ final class OrderExecution implements MarketResumption {
         return true;
     }
 
-    /** Whether a triggered or woken order would take where it may not: others are rejected before. */
+    /** Whether a triggered or activated order would violate a post-only rule. Other orders are rejected on entry. */
     private static boolean mayOnlyRest(final EngineOrder order) {
         final boolean postOnlyMarket = order.instrument.status == InstrumentStatus.POST_ONLY;
         return postOnlyMarket && !order.mayRest

@@ -4,7 +4,7 @@ import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 
-/** Makes orders that have not been accepted yet: without id and hold, at the rates of their firm. */
+/** Creates orders with their firm's fee rates. The id and hold are assigned later, on acceptance. */
 final class OrderFactory {
     private final ExchangeState state;
 
@@ -12,9 +12,7 @@ final class OrderFactory {
         this.state = state;
     }
 
-    /**
-     * Makes an order; prices are in ticks, quantities in lots. Whoever does not accept it gives it back to the pool.
-     */
+    /** Acquires and initialises an order. The caller must release it to the pool if it is rejected. */
     EngineOrder create(
             final Account account,
             final Instrument instrument,
@@ -25,7 +23,7 @@ final class OrderFactory {
             final long lots) {
         final EngineOrder order = state.orderPool.acquire();
         final Account master = account.master;
-        // The order book keeps orders of one owner from trading with each other.
+        // The firm is the owner for the purposes of self-trade prevention.
         order.open(side, ticks, lots, master.id);
         order.account = account;
         order.instrument = instrument;

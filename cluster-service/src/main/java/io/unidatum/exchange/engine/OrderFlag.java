@@ -2,7 +2,7 @@ package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.sbe.common.OrderFlagsEncoder;
 
-/** The bits of an order's flags as the schema has them. */
+/** The bits of an order's flags, as defined by the SBE schema. */
 final class OrderFlag {
     private static final short NONE = 0;
 

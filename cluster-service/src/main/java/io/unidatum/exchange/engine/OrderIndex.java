@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine;
 
-/** Open orders by id. Orders of neighbouring ids stand in one cache line, since ids are given one after the other. */
+/** Indexes open orders by id. Ids are sequential, so the hash keeps neighbouring ids in the same cache line. */
 final class OrderIndex {
     private static final long PRIME = 0x9E3779B97F4A7C15L;
     private static final int NEIGHBOUR_BITS = 3;

@@ -5,11 +5,11 @@ import io.unidatum.exchange.sbe.common.ListType;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** Which orders go together in a list. Of two that cancel each other, the stop comes second; without one it is null. */
+/** Validates the combinations of orders in a list. In an OCO pair, the stop is always the second order. */
 final class OrderListRules {
     private OrderListRules() {}
 
-    /** Whether an order can wait for an entry: all that it will hold must be known now. */
+    /** Whether an order can wait for an entry, which requires its full hold to be known in advance. */
     static boolean mayBePending(final EngineOrder order) {
         return order.type != OrderType.TRAILING_STOP
                 && order.quoteAmount == 0
@@ -51,7 +51,7 @@ final class OrderListRules {
     static RejectReason checkMove(final EngineOrder order, final long ticks, final long stopTicks) {
         final long level = order.isConditional() ? stopTicks : ticks;
         final EngineOrder entry = order.openEntry();
-        // A stop-loss that is awake may pass its entry's price, to lock in a profit.
+        // An active stop-loss may pass its entry's price, to lock in a profit.
         final boolean isBoundByEntry = entry != null
                 && order.list.type == ListType.BRACKET
                 && (order.has(OrderFlag.PENDING) || takesProfit(order));
@@ -69,7 +69,7 @@ final class OrderListRules {
         return apart ? RejectReason.NONE : RejectReason.INVALID_OCO;
     }
 
-    /** Whether an order closes what an entry opens: with a profit if it waits for a better price, else with a loss. */
+    /** Whether an order is a valid exit: opposite to the entry, and priced at a profit or, for a stop, at a loss. */
     static boolean isExitOf(final EngineOrder exit, final EngineOrder entry) {
         return isExitOf(exit, level(exit), entry);
     }
@@ -86,7 +86,7 @@ final class OrderListRules {
                                 && (entry.isMarket() || isBetter(exit, level, entry.price())));
     }
 
-    /** The price that an order waits for, in ticks. */
+    /** The order's trigger price if it is conditional, otherwise its limit price, in ticks. */
     private static long level(final EngineOrder order) {
         return order.isConditional() ? order.stopTicks : order.price();
     }

@@ -3,7 +3,7 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.sbe.common.ListType;
 import java.util.Arrays;
 
-/** Orders to use again, so that none is allocated once there have been as many as there will be. */
+/** A pool of reusable orders. It allocates only when the number of orders in use reaches a new peak. */
 final class OrderPool {
     private static final int INITIAL_CAPACITY = 1024;
 
@@ -12,12 +12,12 @@ final class OrderPool {
     private EngineOrder head;
     private ListPart freeParts;
 
-    /** The order of a number, as {@link EngineOrder#number} says. */
+    /** Returns the order with the given {@link EngineOrder#number}. */
     EngineOrder get(final int number) {
         return orders[number];
     }
 
-    /** How many there are, in use or not; their numbers are below it. */
+    /** The number of orders allocated, whether in use or free. All order numbers are below it. */
     int count() {
         return count;
     }
@@ -32,7 +32,7 @@ final class OrderPool {
         return order;
     }
 
-    /** Makes an order part of a list; its id follows when the list is accepted. */
+    /** Attaches list state to an order. The list id is assigned when the list is accepted. */
     ListPart enlist(final EngineOrder order, final ListType type, final int size) {
         final ListPart part = freeParts == null ? new ListPart() : freeParts;
         freeParts = part.nextInPool;

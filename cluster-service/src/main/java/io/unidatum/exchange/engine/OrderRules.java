@@ -24,7 +24,7 @@ final class OrderRules {
         return price % instrument.tickSize != 0 ? RejectReason.PRICE_NOT_ON_TICK : RejectReason.NONE;
     }
 
-    /** Whether elected orders have their turn. */
+    /** Whether the instrument's status allows triggered orders to execute. */
     static boolean letsTriggeredIn(final Instrument instrument) {
         return OrderTypes.letsTriggeredIn(instrument.status);
     }

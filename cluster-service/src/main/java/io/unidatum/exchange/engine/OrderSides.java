@@ -2,7 +2,7 @@ package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.sbe.common.Side;
 
-/** One side, or both. */
+/** A filter that selects the buy side, the sell side or both. */
 enum OrderSides {
     BUY,
     SELL,

@@ -10,7 +10,7 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.snapshot.OrderStateDecoder;
 import org.agrona.DirectBuffer;
 
-/** Restores open orders to where they stood: in the book, waiting, or in the queue of the triggered. */
+/** Restores open orders to their places in the order book or the trigger book. */
 final class OrderSnapshotReader {
     private final OrderStateDecoder decoder = new OrderStateDecoder();
     private final long[] held = new long[EngineLimits.MAX_ASSETS];
@@ -21,12 +21,12 @@ final class OrderSnapshotReader {
         this.state = state;
     }
 
-    /** What the orders so far hold of an asset. */
+    /** The total hold in an asset of the orders read so far. */
     long held(final Asset asset) {
         return held[asset.slot];
     }
 
-    /** Whether every leg of an OCO has found the other. */
+    /** Whether every OCO leg has been linked to its partner. */
     boolean areLegsLinked() {
         return openLegs == 0;
     }
@@ -98,7 +98,7 @@ final class OrderSnapshotReader {
         }
     }
 
-    /** Whichever leg comes second finds the other. */
+    /** Links an OCO pair when the second of its legs is read. */
     private void link(final EngineOrder order) {
         final EngineOrder other = state.openOrders.get(decoder.linkedOrderId());
         if (other == null) {

@@ -7,9 +7,8 @@ import io.unidatum.exchange.sbe.snapshot.OrderStateEncoder;
 import java.util.List;
 
 /**
- * Writes the open orders of an instrument: bids then asks, best price first, then in the order of the queue; then those
- * that wait for their trigger by id; then the triggered in the order of their queue; then those on standby; then
- * the pending.
+ * Writes an instrument's open orders in canonical order: bids and then asks in price-time priority, waiting orders by
+ * id, triggered orders in queue order, standby orders, and finally pending orders.
  */
 final class OrderSnapshotWriter {
     private final OrderStateEncoder encoder = new OrderStateEncoder();

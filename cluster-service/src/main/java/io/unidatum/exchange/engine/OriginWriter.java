@@ -2,7 +2,7 @@ package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.sbe.common.OriginEncoder;
 
-/** Says in an event which command caused it. */
+/** Writes an event's origin, which identifies the command that caused it. */
 final class OriginWriter {
     private final Command command;
 
@@ -10,7 +10,7 @@ final class OriginWriter {
         this.command = command;
     }
 
-    /** Says that the exchange did it by itself. */
+    /** Writes an all-zero origin, for an event initiated by the exchange itself. */
     void writeNone(final OriginEncoder encoder) {
         encoder.requestIdHigh(0).requestIdLow(0).actor(0);
     }

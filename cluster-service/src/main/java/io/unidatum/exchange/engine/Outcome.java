@@ -4,9 +4,9 @@ import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** What became of a command, of fixed size, so that it can be remembered. */
+/** The result of a command. It has a fixed size, so that it can be stored for retries. */
 final class Outcome {
-    /** Set only by a test of an order, which is not remembered. */
+    /** Set only by TestOrder, whose outcome is not stored. */
     final TestedTerms tested = new TestedTerms();
 
     int rejectReason;
@@ -21,7 +21,7 @@ final class Outcome {
     long lastSequence;
     long time;
 
-    /** Forgets the command before. */
+    /** Clears the result of the previous command. */
     void reset(final long now) {
         rejectReason = RejectReason.NONE.value();
         orderStatus = OrderStatus.NULL_VAL.value();
@@ -36,7 +36,7 @@ final class Outcome {
         time = now;
     }
 
-    /** Takes over an order that is open, or filled. */
+    /** Copies the state of an open or filled order. */
     void order(final EngineOrder order, final OrderStatus status) {
         orderStatus = status.value();
         orderId = order.id;
@@ -46,7 +46,7 @@ final class Outcome {
         fee = order.netFee();
     }
 
-    /** Takes over an order whose open quantity has just been cancelled. */
+    /** Copies the state of an order whose remaining quantity has just been cancelled. */
     void cancelledOrder(final EngineOrder order, final CancelReason reason) {
         order(order, reason == CancelReason.EXPIRED ? OrderStatus.EXPIRED : OrderStatus.CANCELLED);
         leavesQuantity = 0;

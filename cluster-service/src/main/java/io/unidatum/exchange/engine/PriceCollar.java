@@ -4,14 +4,15 @@ import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.book.PriceLevel;
 
 /**
- * How far from the last price an instrument trades before it halts. The last price is that at the start of the command,
- * so that all of a cascade within one command is measured from where it began; only an auction gives a new one.
+ * Limits how far an instrument can trade from its reference price before it halts. The reference is the last price at
+ * the start of the command, so a whole trigger cascade is measured from its starting point. Within a command, only an
+ * auction sets a new reference.
  */
 final class PriceCollar {
     private PriceCollar() {}
 
     /**
-     * The worst price at which an order may trade: its own, or the collar's if that comes first. To be asked before
+     * Returns the worst price at which an order may trade: the tighter of its own limit and the collar. Call before
      * each execution in an instrument that has a collar.
      */
     static long worstTicks(final EngineOrder order, final long commandNumber) {
@@ -27,7 +28,7 @@ final class PriceCollar {
         final long width = Money.share(reference, instrument.collar);
         final long highest = Money.addSaturating(reference, width) / instrument.tickSize;
         final long lowest = -Math.floorDiv(width - reference, instrument.tickSize);
-        // What is offered too cheaply is as far from the last price as what is too dear: not even the best trades.
+        // The collar applies in both directions. If the best opposite price is too favourable, nothing trades.
         final PriceLevel best = instrument.book.best(order.side().opposite());
         if (order.side() == BookSide.BUY) {
             return best != null && best.price() < lowest
@@ -40,9 +41,9 @@ final class PriceCollar {
     }
 
     /**
-     * Whether an order that has been matched as far as the collar would go on trading beyond it.
+     * Whether the collar stopped an order that could otherwise have kept trading.
      *
-     * @param order that has open quantity left and does not rest.
+     * @param order a matched order that has open quantity and is not resting.
      */
     static boolean hasStopped(final EngineOrder order, final long worstTicks) {
         return worstTicks != order.price() && reaches(order);

@@ -4,7 +4,7 @@ import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * An authenticated Ed25519 public key as four words, the form in which it stands in messages and in state.
+ * An authenticated Ed25519 public key as four words, the form used in messages and in state.
  *
  * @param w0 bytes 0 to 7, little-endian.
  * @param w1 bytes 8 to 15, little-endian.
@@ -14,14 +14,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 public record PrincipalKey(long w0, long w1, long w2, long w3) {
     public static final int LENGTH = 32;
 
-    /** Stands for a session without an authenticated key: no role is ever given to it. */
+    /** The key of an unauthenticated session. It can never be granted a role. */
     public static final PrincipalKey NONE = new PrincipalKey(0, 0, 0, 0);
 
     /**
-     * Makes the key of a session's principal.
+     * Creates the key of a session's principal.
      *
      * @param bytes the 32 bytes of the public key.
-     * @return the key, or {@link #NONE} if the length is another.
+     * @return the key, or {@link #NONE} if the length is wrong.
      */
     public static PrincipalKey fromBytes(final byte[] bytes) {
         if (bytes == null || bytes.length != LENGTH) {

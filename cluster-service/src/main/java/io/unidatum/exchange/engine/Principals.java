@@ -6,14 +6,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Which public key has which role. */
+/** Maps public keys to roles. */
 final class Principals {
-    /** A key's role; a key that was taken its role away stays, disabled. */
+    /** A key's role. A revoked key is kept as a disabled grant. */
     record Grant(PrincipalKey key, Role role, boolean enabled) {}
 
     private final Map<PrincipalKey, Grant> grants = new HashMap<>();
 
-    /** Looked up last: few sessions send nearly all commands, each always with the same object. */
+    /** Caches the last lookup by identity. A few sessions send most commands, and each reuses its key object. */
     private PrincipalKey lastKey;
 
     private Grant lastGrant;
@@ -26,7 +26,7 @@ final class Principals {
         return grants.containsKey(key);
     }
 
-    /** The key's present role; null if it has none. */
+    /** The key's current role; null if it has none. */
     Role roleOf(final PrincipalKey key) {
         if (key != lastKey) {
             lastGrant = grants.get(key);
@@ -42,7 +42,7 @@ final class Principals {
         grants.put(key, new Grant(key, role, enabled));
     }
 
-    /** Whether this change would leave nobody to operate the exchange. */
+    /** Whether this change would leave the exchange without an enabled operator. */
     boolean wouldRemoveLastOperator(final PrincipalKey key, final Role role, final boolean enabled) {
         if (role == Role.OPERATOR && enabled) {
             return false;
@@ -55,7 +55,7 @@ final class Principals {
         return true;
     }
 
-    /** All grants by ascending key, words compared as unsigned numbers from the first on. */
+    /** Returns all grants, sorted by the unsigned words of their keys. */
     List<Grant> sorted() {
         final List<Grant> sorted = new ArrayList<>(grants.values());
         sorted.sort((a, b) -> compare(a.key(), b.key()));

@@ -2,15 +2,15 @@ package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.book.BookSide;
 
-/** The price that a market order does not trade beyond. */
+/** Computes a market order's protection price, the worst price at which it may trade. */
 final class Protection {
     private Protection() {}
 
     /**
-     * A price and the instrument's band beyond it, rounded to the tick towards that price.
+     * Offsets a reference price by the instrument's protection band, rounding towards the reference.
      *
-     * @param ticks the best opposite price, or a trigger.
-     * @return in ticks; {@link Money#OVERFLOW} if it is no price.
+     * @param ticks the best opposite price or the trigger price.
+     * @return the price in ticks, or {@link Money#OVERFLOW} if it is out of range.
      */
     static long ticks(final Instrument instrument, final BookSide side, final long ticks) {
         final long band = Money.share(ticks, instrument.protectionBand);

@@ -7,7 +7,7 @@ import io.unidatum.exchange.sbe.event.AccountLimitsChangedEncoder;
 import io.unidatum.exchange.sbe.event.ConnectionChangedEncoder;
 import io.unidatum.exchange.sbe.event.DeadManTimerSetEncoder;
 
-/** Writes what protects accounts: their limits, connections and dead-man timers. */
+/** Writes events for account risk limits, logical connections and dead-man timers. */
 final class ProtectionEvents {
     private final JournalFramer framer;
     private final OriginWriter origin;
@@ -21,7 +21,7 @@ final class ProtectionEvents {
         this.origin = origin;
     }
 
-    /** Limits in an instrument, or with instrument id 0 those elsewhere; null: none. */
+    /** Writes a change of limits. Instrument id 0 means the account's defaults, and null means no limits. */
     void limitsChanged(
             final Account account, final long instrumentId, final RiskLimits limits, final FixedText reason) {
         limitsChanged

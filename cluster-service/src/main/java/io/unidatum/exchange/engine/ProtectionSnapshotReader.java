@@ -19,7 +19,7 @@ final class ProtectionSnapshotReader {
         this.rules = new RiskRules(state);
     }
 
-    /** The least block length of a message; 0 if the message is not read here. */
+    /** Returns a message's minimum block length, or 0 if this reader does not handle it. */
     int blockLength(final int templateId) {
         return switch (templateId) {
             case PositionStateDecoder.TEMPLATE_ID -> PositionStateDecoder.BLOCK_LENGTH;

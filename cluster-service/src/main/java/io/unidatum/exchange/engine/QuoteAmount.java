@@ -5,20 +5,20 @@ import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.book.Prevention;
 import io.unidatum.exchange.book.PriceLevel;
 
-/** How much a market buy by quote amount can buy, fees included. */
+/** Converts the quote amount of a market buy, including fees, into a quantity. */
 final class QuoteAmount {
     private QuoteAmount() {}
 
     /**
-     * The lots that an amount pays for: level by level up to the worst price, and beyond what is there at that price.
-     * Orders that may not trade when it comes to it do not count, so that what it trades never costs more: reduce-only
-     * ones, and the account's own if they are to be cancelled.
+     * Returns the lots that the order's quote amount can buy. It walks the asks up to the worst price, and converts any
+     * remainder at that price. Makers that might not trade are ignored, so the actual cost never exceeds the amount.
+     * These are reduce-only orders, and the firm's own orders if they would be cancelled.
      *
-     * @param order that is to be executed; it says amount, side, owner, rate and prevention.
-     * @param worstTicks it may trade at.
-     * @param maxLots it may have.
-     * @param displayedOnly whether to leave out what other firms hide, which a test of an order must not reveal.
-     * @return 0 if not even one lot.
+     * @param order supplies the amount, owner, fee rate and self-trade prevention mode.
+     * @param worstTicks the highest price at which the order may trade.
+     * @param maxLots the upper bound on the result.
+     * @param displayedOnly whether to ignore other firms' hidden quantity, which a test order must not reveal.
+     * @return the number of lots; 0 if the amount does not cover one.
      */
     static long lots(
             final EngineOrder order,
@@ -31,7 +31,7 @@ final class QuoteAmount {
         long lots = 0;
         PriceLevel level = instrument.book.best(BookSide.SELL);
         while (level != null && level.price() <= worstTicks && lots < maxLots) {
-            // No overflow: something rests here, so that one lot at this price is within 63 bits.
+            // This cannot overflow: an order rests here, so one lot at this price fits in 63 bits.
             final long lotPrice = level.price() * instrument.notionalPerTickLot;
             final long affordable = rest / lotPrice;
             final long onOffer = onOffer(level, order, affordable, replaced, displayedOnly);
@@ -47,13 +47,13 @@ final class QuoteAmount {
         return lots >= maxLots ? maxLots : lots + Math.min(beyond, maxLots - lots);
     }
 
-    /** The largest notional that, with its fee, an amount pays for. */
+    /** Returns the largest notional whose cost, including the fee, is covered by the amount. */
     static long notional(final long amount, final int rate) {
         final long whole = Money.PARTS_PER_MILLION + rate;
         return amount / whole * Money.PARTS_PER_MILLION + amount % whole * Money.PARTS_PER_MILLION / whole;
     }
 
-    /** What a level offers, counted no further than to be more than what can be paid. */
+    /** Sums a level's tradable lots, stopping as soon as they exceed the affordable quantity. */
     private static long onOffer(
             final PriceLevel level,
             final EngineOrder order,

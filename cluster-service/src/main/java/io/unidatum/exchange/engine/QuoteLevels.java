@@ -7,7 +7,7 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.MassQuoteDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** The levels of the mass quote in hand, in ticks and lots, and the present quote that each level keeps. */
+/** The levels of the mass quote being processed, in ticks and lots, and the existing quote that each level reuses. */
 final class QuoteLevels {
     private final BookSide[] sides = new BookSide[Quotes.MAX];
     private final long[] ticks = new long[Quotes.MAX];
@@ -40,7 +40,7 @@ final class QuoteLevels {
         return lots[index];
     }
 
-    /** The present quote at the level's price; null if there is none. */
+    /** The existing quote at the level's price; null if there is none. */
     EngineOrder kept(final int index) {
         return kept[index];
     }
@@ -57,7 +57,7 @@ final class QuoteLevels {
                 lots[index]);
     }
 
-    /** Reads the levels and checks each by itself, then how they are to each other. */
+    /** Reads and validates each level, then checks for duplicate or crossed levels. */
     RejectReason read(final MassQuoteDecoder decoder, final Instrument instrument) {
         size = 0;
         final MassQuoteDecoder.QuotesDecoder levels = decoder.quotes();
@@ -71,7 +71,7 @@ final class QuoteLevels {
         return count > Quotes.MAX || areDouble() || areCrossed() ? RejectReason.INVALID_QUOTE : RejectReason.NONE;
     }
 
-    /** Whether any level is worth less than an order may be. */
+    /** Whether any level is below the minimum notional. */
     boolean isAnyTooSmall(final Instrument instrument) {
         for (int i = 0; i < size; i++) {
             if (instrument.isTooSmall(ticks[i], lots[i])) {
@@ -81,7 +81,7 @@ final class QuoteLevels {
         return false;
     }
 
-    /** Finds the present quote that each level keeps. */
+    /** Pairs each level with the existing quote at the same side and price, if any. */
     void match(final Quotes present) {
         for (int i = 0; i < size; i++) {
             kept[i] = null;
@@ -94,7 +94,7 @@ final class QuoteLevels {
         }
     }
 
-    /** The quantity that a present quote is to have open; 0 if it is not kept. */
+    /** Returns the new open quantity of an existing quote, or 0 if it is to be cancelled. */
     long lots(final EngineOrder present) {
         for (int i = 0; i < size; i++) {
             if (kept[i] == present) {

@@ -6,7 +6,7 @@ import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** Checks a mass quote as a whole: what the account would have open and hold once it has replaced the present one. */
+/** Validates a mass quote as a whole, based on the open quantities and holds that would result from it. */
 final class QuoteRules {
     private final ExchangeState state;
     private final CurrentRates rates;
@@ -26,7 +26,7 @@ final class QuoteRules {
         this.levels = levels;
     }
 
-    /** Whether a level would trade with an order that is none of the quotes to be replaced. */
+    /** Whether a level would trade with an order other than the quotes to be replaced. */
     boolean wouldTake(final Account account, final Instrument instrument) {
         if (instrument.status == InstrumentStatus.AUCTION) {
             return false;
@@ -39,7 +39,7 @@ final class QuoteRules {
         return false;
     }
 
-    /** Limits, room and funds. */
+    /** Checks risk limits, order capacity and funds. */
     RejectReason check(final AccountPosition position) {
         final Account account = position.account;
         final Instrument instrument = position.instrument;
@@ -62,7 +62,7 @@ final class QuoteRules {
                 : RejectReason.QUANTITY_TOO_LARGE;
     }
 
-    /** Whether the sender's key may spend it all, after {@link #check}. Quotes that are kept become that key's. */
+    /** Checks the sending key's spending limits, to which reused quotes are moved. Call after {@link #check}. */
     RejectReason checkSpending(final AccountPosition position, final Command command) {
         final boolean fits = isCovered(position, command, position.instrument.quote, buyHold)
                 && isCovered(position, command, position.instrument.base, sellHold);
@@ -80,14 +80,14 @@ final class QuoteRules {
         return Budget.covers(budget, more, command.now());
     }
 
-    /** Works out by side how much more would be open and held, and returns false if a hold exceeds 63 bits. */
+    /** Computes the net change in open quantity and hold per side. Returns false if a hold exceeds 63 bits. */
     private boolean sumUp(final AccountPosition position) {
         final Quotes present = position.quotes;
         buyHold = 0;
         sellHold = 0;
         moreBuyLots = 0;
         moreSellLots = 0;
-        // What is given back comes first, so that the sums stay within 64 bits.
+        // Subtract the existing quotes first, so that the sums stay within 64 bits.
         for (int i = 0; i < present.size(); i++) {
             final EngineOrder order = present.get(i);
             add(order.side(), -order.hold, -order.leaves());

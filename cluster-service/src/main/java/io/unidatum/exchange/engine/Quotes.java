@@ -2,7 +2,7 @@ package io.unidatum.exchange.engine;
 
 /** The open orders of an account's last mass quote in one instrument, by ascending id. */
 final class Quotes {
-    /** Most levels of a mass quote. */
+    /** The maximum number of levels in a mass quote. */
     static final int MAX = 64;
 
     private final EngineOrder[] orders = new EngineOrder[MAX];

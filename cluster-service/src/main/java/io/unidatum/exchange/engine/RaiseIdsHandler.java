@@ -4,11 +4,11 @@ import io.unidatum.exchange.sbe.order.RaiseIdsDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /**
- * RaiseIds: a restored exchange numbers on above what the lost one had given, so that nobody meets an id twice. The
- * hash of the state says in the journal what has changed.
+ * Handles RaiseIds, which advances the id counters of a restored exchange past the ids issued before the loss, so that
+ * none is reused. The change appears in the journal as a recorded state hash.
  */
 final class RaiseIdsHandler implements CommandHandler {
-    /** More than any exchange gives in a year: a slip must not use the numbers up. */
+    /** More ids than any exchange issues in a year. The limit keeps a typing error from exhausting the id space. */
     private static final long MAX_GAP = 1L << 50;
 
     private final RaiseIdsDecoder decoder = new RaiseIdsDecoder();

@@ -2,7 +2,7 @@ package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** RecordStateHash: the hash of the state as it is before this command's event. */
+/** Handles RecordStateHash, which journals the hash of the state as it was before this command's event. */
 final class RecordStateHashHandler implements CommandHandler {
     private static final int ALGORITHM = 1;
 

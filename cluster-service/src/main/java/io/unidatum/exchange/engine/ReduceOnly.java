@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine;
 
-/** How far a reduce-only order may go: to where there is no position. */
+/** Limits a reduce-only order to the quantity that closes the account's position. */
 final class ReduceOnly {
     private ReduceOnly() {}
 

@@ -11,7 +11,7 @@ import io.unidatum.exchange.sbe.snapshot.PrincipalStateDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Restores what administration has set up. */
+/** Restores fee tiers, assets, instruments, principals and API keys. */
 final class RegistrySnapshotReader {
     private final FeeTierStateDecoder feeTier = new FeeTierStateDecoder();
     private final AssetStateDecoder asset = new AssetStateDecoder();
@@ -26,7 +26,7 @@ final class RegistrySnapshotReader {
         this.settlement = settlement;
     }
 
-    /** The least block length of a message, which is that of schema version 0; 0 if the message is not read here. */
+    /** Returns a message's minimum (schema version 0) block length, or 0 if this reader does not handle it. */
     int blockLength(final int templateId) {
         return switch (templateId) {
             case FeeTierStateDecoder.TEMPLATE_ID -> FeeTierStateDecoder.BLOCK_LENGTH;

@@ -8,7 +8,7 @@ import io.unidatum.exchange.sbe.snapshot.FeeTierStateEncoder;
 import io.unidatum.exchange.sbe.snapshot.InstrumentStateEncoder;
 import io.unidatum.exchange.sbe.snapshot.PrincipalStateEncoder;
 
-/** Writes what administration has set up. */
+/** Writes fee tiers, assets, instruments, principals and API keys to a snapshot. */
 final class RegistrySnapshotWriter {
     private final FeeTierStateEncoder feeTier = new FeeTierStateEncoder();
     private final AssetStateEncoder asset = new AssetStateEncoder();
@@ -43,7 +43,7 @@ final class RegistrySnapshotWriter {
         output.emit(AssetStateEncoder.BLOCK_LENGTH);
     }
 
-    /** The time is that until which its status lasts by itself. */
+    /** Writes an instrument. {@code until} is the end of its timed status, or {@link Deadlines#NEVER}. */
     void instrument(final Instrument value, final long until) {
         instrument
                 .wrapAndApplyHeader(output.buffer(), 0, output.header())

@@ -4,14 +4,14 @@ import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
 
-/** ReplaceOrder: cancels an order and places another, or changes nothing. */
+/** Handles ReplaceOrder, which atomically cancels one order and places another. */
 final class ReplaceOrderHandler implements CommandHandler {
     private final ReplaceOrderDecoder decoder = new ReplaceOrderDecoder();
     private final ClientOrderId clientOrderId = new ClientOrderId();
     private final ExchangeState state;
     private final StopLosses stopLosses;
 
-    /** Not the instance that handles NewOrder, whose draft must never treat an order as cancelled. */
+    /** A separate instance from the NewOrder handler, whose draft must never treat an order as cancelled. */
     private final NewOrderHandler newOrder;
 
     ReplaceOrderHandler(

@@ -65,7 +65,7 @@ final class ReplacedOrders {
         return false;
     }
 
-    /** How much of an asset becomes available. */
+    /** The amount of an asset that the cancellation would release. */
     long released(final Asset asset) {
         long sum = survivor != null && survivor.heldAsset() == asset ? releasedBySurvivor : 0;
         for (int i = 0; i < count; i++) {
@@ -74,7 +74,7 @@ final class ReplacedOrders {
         return sum;
     }
 
-    /** How much of a spending limit becomes available. */
+    /** The amount of a spending limit that the cancellation would release. */
     long released(final Budget budget) {
         long sum = survivor != null && survivor.budget == budget ? releasedBySurvivor : 0;
         for (int i = 0; i < count; i++) {
@@ -110,7 +110,7 @@ final class ReplacedOrders {
         return false;
     }
 
-    /** The best level that a new order would meet once these are gone; null if there is none. */
+    /** The best opposite level for a new order, ignoring the replaced orders; null if there is none. */
     PriceLevel bestFor(final EngineOrder taker) {
         final BookSide side = taker.side().opposite();
         PriceLevel level = taker.instrument.book.best(side);

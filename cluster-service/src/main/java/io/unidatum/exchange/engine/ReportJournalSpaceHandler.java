@@ -4,7 +4,7 @@ import io.unidatum.exchange.sbe.common.SpaceState;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.ReportJournalSpaceDecoder;
 
-/** ReportJournalSpace: a node's disk has become scarce or ample. A report of what is known changes nothing. */
+/** Handles ReportJournalSpace, which updates a node's disk space status. An unchanged status has no effect. */
 final class ReportJournalSpaceHandler implements CommandHandler {
     private final ReportJournalSpaceDecoder decoder = new ReportJournalSpaceDecoder();
     private final JournalRetention retention;

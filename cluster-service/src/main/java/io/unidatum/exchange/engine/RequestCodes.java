@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine;
 
-/** The small codes of a remembered outcome, packed into one word. */
+/** Packs a stored outcome's template id, reject reason, order status and cancel reason into one word. */
 final class RequestCodes {
     private static final int REASON_SHIFT = 16;
     private static final int STATUS_SHIFT = 32;

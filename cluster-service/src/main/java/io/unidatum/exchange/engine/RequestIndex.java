@@ -3,17 +3,18 @@ package io.unidatum.exchange.engine;
 import java.util.Arrays;
 
 /**
- * Finds records of requests by their ids. The table is made of lines of eight words: seven for records, and the tick
- * until which some record that belongs here stands in the next line for want of room. A record's word holds a part of
- * its hash, the tick in which it expires and its number. So nothing needs to be taken out when a tick has passed: what
- * has expired is room for others, and forgetting a tick's requests costs nothing here.
+ * A hash index from request ids to records, with lazy expiry.
+ *
+ * <p>The table consists of lines of eight words. Seven are entries, each packing part of the hash, the expiry tick and
+ * the record number. The remaining word holds the tick until which the line has overflowed into the next one. An
+ * expired entry counts as free, so expiring a tick's requests requires no removals from the index.
  */
 final class RequestIndex {
     static final int NONE = -1;
     private static final int LINE_SHIFT = 3;
     private static final int LINE_WORDS = 1 << LINE_SHIFT;
     private static final int INITIAL_LINES = 1 << 9;
-    /** Records a line on average, before the table grows. */
+    /** The average number of records per line above which the table grows. */
     private static final int MEAN_RECORDS = 4;
 
     private static final int NUMBER_BITS = 24;
@@ -31,9 +32,7 @@ final class RequestIndex {
         this.table = table;
     }
 
-    /**
-     * Finds a request that is still remembered in this tick, and returns its record's number; NONE if there is none.
-     */
+    /** Returns the record number of a request that has not expired, or NONE. */
     int find(final long hash, final long idHigh, final long idLow, final long currentTick) {
         final long[] lines = words;
         int line = (int) hash & lineMask;
@@ -51,13 +50,13 @@ final class RequestIndex {
         }
     }
 
-    /** Reads the line that a hash belongs to: see {@link Lookahead}. */
+    /** Prefetches the line for a hash; see {@link Lookahead}. */
     long touch(final long hash) {
         final int start = ((int) hash & lineMask) << LINE_SHIFT;
         return words[start] + words[start + LINE_WORDS - 1];
     }
 
-    /** Adds a record that is not there. */
+    /** Adds a record, which must not already be present. */
     void add(final long hash, final int number, final long tick, final long currentTick) {
         final long word = hash & HASH_MASK | (tick & TICK_MASK) << NUMBER_BITS | number;
         int line = (int) hash & lineMask;
@@ -74,7 +73,7 @@ final class RequestIndex {
         }
     }
 
-    /** Takes out a record that is there. */
+    /** Removes a record, which must be present. */
     void remove(final long hash, final int number) {
         int line = (int) hash & lineMask;
         while (true) {
@@ -90,8 +89,8 @@ final class RequestIndex {
     }
 
     /**
-     * Empties what has expired of one line, each time of the next: long before its tick, of which only the low bits are
-     * kept, would seem to be ahead again.
+     * Clears the expired entries of one line, cycling through the table. Entries store only the low bits of their tick,
+     * so they must be cleared before wrap-around makes them appear live again.
      */
     void sweep(final long currentTick) {
         final int start = sweptLine << LINE_SHIFT;
@@ -107,19 +106,19 @@ final class RequestIndex {
         Arrays.fill(words, 0);
     }
 
-    /** Whether the table should grow before it takes so many records. */
+    /** Whether the table must grow to hold this many records. */
     boolean isSmallFor(final int records) {
         return records > (lineMask + 1) * MEAN_RECORDS;
     }
 
-    /** Forgets all and has more room; what is remembered is to be added again. */
+    /** Replaces the table with an empty one of twice the size. The caller must add all records again. */
     void grow() {
         words = new long[words.length * 2];
         lineMask = words.length / LINE_WORDS - 1;
         sweptLine = 0;
     }
 
-    /** The record itself says whether it is still remembered: its word may be as old as the table. */
+    /** Checks the id and expiry in the record itself, because the index entry may be stale. */
     private boolean isRecord(final long word, final long idHigh, final long idLow, final long currentTick) {
         final int number = (int) (word & NUMBER_MASK);
         return word != 0
@@ -129,7 +128,7 @@ final class RequestIndex {
     }
 
     private static boolean isRoom(final long word, final long currentTick) {
-        // No tick is further ahead than the wheel is long, so what seems to be has passed.
+        // A live entry is at most one wheel turn ahead, so a larger difference means that it has expired.
         return word == 0 || ((word >>> NUMBER_BITS) - currentTick & TICK_MASK) > RequestWheel.TICKS;
     }
 }

@@ -1,11 +1,11 @@
 package io.unidatum.exchange.engine;
 
 /**
- * Remembers requests and their outcomes until validUntil has passed: a record goes once the cluster's time has reached
- * the tick after the one validUntil lies in ({@link RequestWheel}).
+ * Stores the outcomes of requests until their validUntil has passed, so that a retry returns the original outcome. A
+ * record expires when cluster time reaches the tick after its validUntil; see {@link RequestWheel}.
  *
- * <p>Time in which nobody led does not count ({@link #prolong}). The records' own times stand still meanwhile: they are
- * the cluster's, less {@code pausedNs}. So an election moves no record, however many there are.
+ * <p>Time without a leader does not count; see {@link #prolong}. Records store cluster time minus {@code pausedNs}, so
+ * an election extends all of them in constant time.
  */
 final class RequestStore {
     private final RequestTable table = new RequestTable();
@@ -14,7 +14,7 @@ final class RequestStore {
     private final KeyedHash hashing;
     private final int capacity;
     private long currentTick;
-    /** Whole ticks, so that a record is in the same list of a wheel whether or not a snapshot was between. */
+    /** The accumulated leaderless time, in whole ticks so that records group identically after a snapshot is loaded. */
     private long pausedNs;
 
     private int size;
@@ -24,7 +24,7 @@ final class RequestStore {
         this.hashing = hashing;
     }
 
-    /** Forgets what is due by now. */
+    /** Removes the records that have expired. */
     void expire(final long now) {
         final long tick = RequestWheel.tick(now - pausedNs);
         if (tick == currentTick) {
@@ -45,9 +45,9 @@ final class RequestStore {
     }
 
     /**
-     * Remembers everything for longer.
+     * Extends the lifetime of all records.
      *
-     * @param gapNs that just passed without a leader: from the last time that {@link #expire} was given until now.
+     * @param gapNs the leaderless time since the last call to {@link #expire}.
      */
     void prolong(final long gapNs) {
         if (size != 0) {
@@ -68,7 +68,7 @@ final class RequestStore {
         return index.find(hashing.of(idHigh, idLow), idHigh, idLow, currentTick);
     }
 
-    /** Reads what finding an id of this hash reads: see {@link Lookahead}. */
+    /** Prefetches the index line for a hash; see {@link Lookahead}. */
     long touch(final long hash) {
         return index.touch(hash);
     }
@@ -81,12 +81,12 @@ final class RequestStore {
         return table.get(record, RequestTable.CONTENT_HASH);
     }
 
-    /** The cluster time, in ns, until which a request is remembered, provided that there is a leader all the time. */
+    /** The cluster time (ns) until which a request is kept, assuming no further leaderless gap. */
     long validUntil(final int record) {
         return table.get(record, RequestTable.VALID_UNTIL) + pausedNs;
     }
 
-    /** Remembers a request longer, because it was sent again with a later validUntil. */
+    /** Extends a record's lifetime after the request was retried with a later validUntil. */
     void extend(final int record, final long clusterValidUntil) {
         final long validUntil = clusterValidUntil - pausedNs;
         final long before = table.get(record, RequestTable.VALID_UNTIL);
@@ -96,7 +96,7 @@ final class RequestStore {
             table.set(record, RequestTable.VALID_UNTIL, validUntil);
             if (later != slot) {
                 move(record, wheel.append(later));
-                // The last of its list takes its place there.
+                // Fill the vacated slot with the last record of the old list.
                 final int last = wheel.last(slot);
                 if (last != record) {
                     move(last, record);

@@ -3,9 +3,9 @@ package io.unidatum.exchange.engine;
 import java.util.Arrays;
 
 /**
- * Fixed-size records of remembered requests in large arrays of longs: no object a record, nothing for the collector to
- * walk. Records live in pages of {@value #PAGE_RECORDS}, and pages are chained, so that requests which expire together
- * lie together. This class knows the layout alone; {@link RequestStore} knows what the records mean.
+ * Stores fixed-size request records in large long arrays, so that the garbage collector has no objects to trace.
+ * Records are grouped in chained pages of {@value #PAGE_RECORDS}, which keeps requests that expire together close in
+ * memory. This class defines only the layout; {@link RequestStore} interprets the records.
  */
 final class RequestTable {
     static final int NONE = -1;
@@ -44,12 +44,12 @@ final class RequestTable {
         chunks[record >>> CHUNK_BITS][((record & CHUNK_RECORDS - 1) << RECORD_BITS) + field] = value;
     }
 
-    /** The array that a record stands in. */
+    /** Returns the array that contains a record. */
     long[] words(final int record) {
         return chunks[record >>> CHUNK_BITS];
     }
 
-    /** Where in {@link #words} a record begins. */
+    /** Returns a record's offset in its {@link #words} array. */
     static int start(final int record) {
         return (record & CHUNK_RECORDS - 1) << RECORD_BITS;
     }
@@ -63,7 +63,7 @@ final class RequestTable {
                 RECORD_WORDS);
     }
 
-    /** Takes a page for records; its first is the page times {@link #PAGE_RECORDS}. */
+    /** Allocates a page linked to {@code next}. Its first record number is the page times {@link #PAGE_RECORDS}. */
     int acquirePage(final int next) {
         int page = freePages;
         if (page == NONE) {
@@ -80,12 +80,12 @@ final class RequestTable {
         return page;
     }
 
-    /** The page that was named when this one was taken. */
+    /** Returns the page to which this one was linked when it was allocated. */
     int nextPage(final int page) {
         return nextPages[page];
     }
 
-    /** Gives back a chain of pages, from the one that was taken last to the one that was taken first. */
+    /** Frees a chain of pages, which is linked from the last allocated to the first. */
     void releasePages(final int last, final int first) {
         nextPages[first] = freePages;
         freePages = last;

@@ -4,8 +4,8 @@ import static io.unidatum.exchange.engine.RequestTable.NONE;
 import static io.unidatum.exchange.engine.RequestTable.PAGE_RECORDS;
 
 /**
- * Records by the tick in which they expire, each tick's in a list. A tick is 2<sup>20</sup> ns, a little over a
- * millisecond; the wheel turns round in 34 s, longer than a validUntil may lie ahead.
+ * A timing wheel with one list of records per expiry tick. A tick is 2<sup>20</sup> ns, just over a millisecond. A full
+ * turn takes 34 s, which exceeds the maximum validity of a request.
  */
 final class RequestWheel {
     static final int TICK_SHIFT = 20;
@@ -14,7 +14,7 @@ final class RequestWheel {
     private final RequestTable table;
     /** The page with a list's first record. */
     private final int[] firstPages = new int[TICKS];
-    /** The page with its last record; it names the page before. */
+    /** The page with a list's last record. Each page links to the previous one. */
     private final int[] lastPages = new int[TICKS];
     /** Records in a list. All its pages but the last are full. */
     private final int[] sizes = new int[TICKS];
@@ -31,7 +31,7 @@ final class RequestWheel {
         return (int) tick & TICKS - 1;
     }
 
-    /** Makes room at the end of a list and returns the record's number. */
+    /** Allocates a record at the end of a list and returns its number. */
     int append(final int slot) {
         final int inPage = sizes[slot]++ % PAGE_RECORDS;
         if (inPage == 0) {
@@ -44,12 +44,11 @@ final class RequestWheel {
         return lastPages[slot] * PAGE_RECORDS + inPage;
     }
 
-    /** The last of a list that is not empty. */
+    /** Returns the last record of a non-empty list. */
     int last(final int slot) {
         return lastPages[slot] * PAGE_RECORDS + (sizes[slot] - 1) % PAGE_RECORDS;
     }
 
-    /** Takes the last of a list away. */
     void removeLast(final int slot) {
         if (--sizes[slot] % PAGE_RECORDS == 0) {
             final int page = lastPages[slot];
@@ -68,7 +67,7 @@ final class RequestWheel {
         return size;
     }
 
-    /** Copies a list, first record first, and returns the index behind the last. */
+    /** Copies a list's record numbers in order, and returns the index after the last one. */
     int copy(final int slot, final int[] records, final int index) {
         final int end = index + sizes[slot];
         int page = lastPages[slot];

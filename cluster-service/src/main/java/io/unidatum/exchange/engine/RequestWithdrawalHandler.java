@@ -3,7 +3,7 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.RequestWithdrawalDecoder;
 
-/** RequestWithdrawal: holds the amount and the fee until EndWithdrawal says what has become of it. */
+/** Handles RequestWithdrawal, which holds the amount and the fee until EndWithdrawal completes or fails it. */
 final class RequestWithdrawalHandler implements CommandHandler {
     private final RequestWithdrawalDecoder decoder = new RequestWithdrawalDecoder();
     private final ExchangeState state;

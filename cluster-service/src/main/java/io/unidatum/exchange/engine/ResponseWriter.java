@@ -12,7 +12,7 @@ import io.unidatum.exchange.sbe.order.OrderTestedEncoder;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Writes the answers to commands: of a batch, one behind the other. */
+/** Encodes the responses to commands. The outcomes of a batch are concatenated. */
 final class ResponseWriter {
     private static final int OUTCOME_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + CommandOutcomeEncoder.BLOCK_LENGTH;
     private static final int CAPACITY = Math.max(BatchReader.MAX_COMMANDS * OUTCOME_LENGTH, BalancesPage.MAX_LENGTH);
@@ -36,12 +36,12 @@ final class ResponseWriter {
         return buffer;
     }
 
-    /** Forgets the answers to the command before. */
+    /** Discards the response to the previous command. */
     void clear() {
         length = 0;
     }
 
-    /** Writes an outcome behind those of the same batch, and returns the length of all answers so far. */
+    /** Appends an outcome and returns the total length of the response so far. */
     int writeOutcome(final Command command, final Outcome outcome, final boolean replayed) {
         if (length > CAPACITY - OUTCOME_LENGTH) {
             throw new IllegalStateException("no room for another response");

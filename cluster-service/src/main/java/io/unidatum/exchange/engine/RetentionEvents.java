@@ -8,7 +8,7 @@ import io.unidatum.exchange.sbe.event.JournalAcknowledgedEncoder;
 import io.unidatum.exchange.sbe.event.JournalSpaceChangedEncoder;
 import io.unidatum.exchange.sbe.event.RetentionChangedEncoder;
 
-/** Writes what becomes of the journal's consumers, of its retention and of the room for it. */
+/** Writes events for journal consumers, retention settings and the nodes' disk space. */
 final class RetentionEvents {
     private final JournalFramer framer;
     private final OriginWriter origin;

@@ -22,7 +22,7 @@ final class RetentionSnapshotReader {
         this.retention = state.retention;
     }
 
-    /** The least block length of a message; 0 if the message is not read here. */
+    /** Returns a message's minimum block length, or 0 if this reader does not handle it. */
     int blockLength(final int templateId) {
         return switch (templateId) {
             case RetentionStateDecoder.TEMPLATE_ID -> RetentionStateDecoder.BLOCK_LENGTH;

@@ -6,7 +6,7 @@ import io.unidatum.exchange.sbe.snapshot.JournalCheckpointStateEncoder;
 import io.unidatum.exchange.sbe.snapshot.JournalSpaceStateEncoder;
 import io.unidatum.exchange.sbe.snapshot.RetentionStateEncoder;
 
-/** Writes the journal's retention: from encoding version 3 on. */
+/** Writes the journal's retention state, which snapshots include from encoding version 3 on. */
 final class RetentionSnapshotWriter {
     private final RetentionStateEncoder retentionState = new RetentionStateEncoder();
     private final ConsumerStateEncoder consumerState = new ConsumerStateEncoder();

@@ -1,14 +1,14 @@
 package io.unidatum.exchange.engine;
 
 /**
- * Limits of an account, everywhere or in one instrument; 0: none.
+ * An account's default or per-instrument risk limits. A value of 0 means no limit.
  *
- * @param maxOrderQuantity of one order, base units.
- * @param maxOrderNotional of one order at its price, quote units.
- * @param maxPosition either way, base units.
+ * @param maxOrderQuantity the maximum quantity of one order, in base units.
+ * @param maxOrderNotional the maximum notional of one order at its price, in quote units.
+ * @param maxPosition the maximum long or short position, in base units.
  */
 record RiskLimits(long maxOrderQuantity, long maxOrderNotional, long maxPosition) {
-    /** Creates limits of which 0 means none; null if all are 0. */
+    /** Creates the limits, or returns null if all are 0 (unlimited). */
     static RiskLimits of(final long maxOrderQuantity, final long maxOrderNotional, final long maxPosition) {
         return (maxOrderQuantity | maxOrderNotional | maxPosition) == 0
                 ? null

@@ -4,8 +4,8 @@ import io.unidatum.exchange.protocol.Position;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /**
- * The limits of accounts: of an order's quantity and notional, and of the position that open orders could lead to. A
- * master's limits bind its whole firm, or a sub-account would be a way around them.
+ * Enforces account limits on order quantity, order notional and the position that open orders could produce. A master's
+ * limits apply to its whole firm, so that a sub-account cannot be used to bypass them.
  */
 final class RiskRules {
     private final ExchangeState state;
@@ -14,7 +14,7 @@ final class RiskRules {
         this.state = state;
     }
 
-    /** Checks a new order that replaces so many open lots, and returns the limit that it exceeds, or NONE. */
+    /** Checks a new order, net of the open lots that it replaces. Returns the reject reason, or NONE. */
     RejectReason check(final EngineOrder order, final long replacedLots) {
         if (!order.account.limited) {
             return RejectReason.NONE;
@@ -25,7 +25,7 @@ final class RiskRules {
         return check(order, lots, lots - replacedLots, notional);
     }
 
-    /** Checks an open order as an amendment would make it, and returns the limit that it would exceed, or NONE. */
+    /** Checks an open order as it would be after an amendment. Returns the reject reason, or NONE. */
     RejectReason checkAmended(
             final EngineOrder order, final long newTicks, final long newTotalLots, final long newOpenLots) {
         return order.account.limited
@@ -33,7 +33,7 @@ final class RiskRules {
                 : RejectReason.NONE;
     }
 
-    /** Replaces an account's limits in an instrument, null for wherever it has none of its own there. */
+    /** Replaces an account's limits in an instrument, or its default limits if the instrument is null. */
     void set(final Account account, final Instrument instrument, final RiskLimits limits) {
         if (instrument == null) {
             account.limits = limits;
@@ -48,7 +48,7 @@ final class RiskRules {
         }
     }
 
-    /** Has an account's open quantities kept if any limits bind it. */
+    /** Enables tracking of an account's open quantities if any limits apply to it, and disables it otherwise. */
     void refresh(final Account account) {
         state.openQuantities.keep(account, hasLimits(account) || hasLimits(account.master));
     }
@@ -61,7 +61,7 @@ final class RiskRules {
                 : reason;
     }
 
-    /** Checks that positions stay within their limits if all open orders of a side trade, and so many more lots. */
+    /** Checks the position limits, assuming that all open orders on a side and the additional lots are filled. */
     RejectReason checkPosition(
             final Account account, final Instrument instrument, final boolean buy, final long moreLots) {
         return hasRoom(account, instrument, buy, moreLots)
@@ -80,7 +80,7 @@ final class RiskRules {
         if (!order.has(OrderFlag.REDUCE_ONLY)) {
             return checkPosition(order.account, order.instrument, order.isBuy(), moreLots);
         }
-        // What reduces one account's position can enlarge its firm's.
+        // An order that reduces one account's position can still increase its firm's.
         final Account master = order.account.master;
         return master.subAccounts.length == 0
                 ? RejectReason.NONE
@@ -99,7 +99,7 @@ final class RiskRules {
                 : RejectReason.NONE;
     }
 
-    /** Judges the position of an account and its sub-accounts together. */
+    /** Checks the combined position of an account and its sub-accounts. */
     private boolean hasRoom(
             final Account account, final Instrument instrument, final boolean buy, final long moreLots) {
         final RiskLimits limits = limits(account, instrument);
@@ -121,7 +121,7 @@ final class RiskRules {
         return open != Money.OVERFLOW && open <= room;
     }
 
-    /** An account's own limits in an instrument, else those that it has everywhere; null if there are none. */
+    /** Returns an account's limits in an instrument, falling back to its defaults; null if there are none. */
     private RiskLimits limits(final Account account, final Instrument instrument) {
         final AccountPosition position = state.positions.get(account, instrument);
         return position == null || position.limits == null ? account.limits : position.limits;

@@ -3,11 +3,10 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.book.Prevention;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 
-/** Self-trade prevention in the book's words and in the protocol's. */
+/** Converts self-trade prevention modes between the order book's enum and the protocol's. */
 final class SelfTrades {
     private SelfTrades() {}
 
-    /** The protocol's value. */
     static SelfTradePrevention protocol(final Prevention prevention) {
         return switch (prevention) {
             case CANCEL_NEWEST -> SelfTradePrevention.CANCEL_NEWEST;
@@ -28,7 +27,7 @@ final class SelfTrades {
         };
     }
 
-    /** As above for a stop-loss, which by default does not give way to the orders of its own firm. */
+    /** As above for a stop-loss, which by default cancels its firm's resting order instead of itself. */
     static Prevention ofStopLoss(final SelfTradePrevention value) {
         return value == SelfTradePrevention.NULL_VAL ? Prevention.CANCEL_OLDEST : prevention(value);
     }

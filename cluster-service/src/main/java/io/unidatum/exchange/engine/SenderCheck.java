@@ -3,19 +3,18 @@ package io.unidatum.exchange.engine;
 import org.agrona.DirectBuffer;
 
 /**
- * Checks a command's proof of who sent it. Must give the same answer for the same bytes on every node and in every
- * replay.
+ * Verifies a command's signature. The result for the same bytes must be identical on every node and in every replay.
  */
 @FunctionalInterface
 public interface SenderCheck {
-    /** No command needs a proof: for tests and tools, whose keys are made up. */
+    /** Disables signature checks, for tests and tools that use dummy keys. */
     SenderCheck NONE = (sender, buffer, offset, length) -> true;
 
     /**
-     * Checks a proof, which stands behind the command.
+     * Verifies the signature that follows a command.
      *
-     * @param length of it in bytes without the proof.
-     * @return true if the proof is the sender's, over this very command.
+     * @param length the length of the command in bytes, excluding the signature.
+     * @return true if the sender signed exactly this command.
      */
     boolean isGenuine(PrincipalKey sender, DirectBuffer buffer, int offset, int length);
 }

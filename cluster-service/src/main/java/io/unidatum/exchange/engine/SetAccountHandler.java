@@ -4,7 +4,7 @@ import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetAccountDecoder;
 
-/** SetAccount: status, fee tier and limits, all at once. */
+/** Handles SetAccount, which sets an account's status, fee tier and order limits together. */
 final class SetAccountHandler implements CommandHandler {
     private final SetAccountDecoder decoder = new SetAccountDecoder();
     private final FixedText reasonText = new FixedText();

@@ -4,7 +4,7 @@ import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetAccountLimitsDecoder;
 
-/** SetAccountLimits: an account's limits in one instrument, or wherever it has none of its own. */
+/** Handles SetAccountLimits, which sets an account's default or per-instrument risk limits. */
 final class SetAccountLimitsHandler implements CommandHandler {
     private final SetAccountLimitsDecoder decoder = new SetAccountLimitsDecoder();
     private final FixedText reasonText = new FixedText();
@@ -47,7 +47,7 @@ final class SetAccountLimitsHandler implements CommandHandler {
         return RejectReason.NONE;
     }
 
-    /** A sub-account's limits are its master's to set. An operator's would only hold until the master lifts them. */
+    /** Only the master may set a sub-account's limits, since it could remove any that an operator had set. */
     private RejectReason checkMaster(final Account master, final Command command) {
         if (command.role() != Role.GATEWAY) {
             return RejectReason.MASTER_ACCOUNT_ONLY;

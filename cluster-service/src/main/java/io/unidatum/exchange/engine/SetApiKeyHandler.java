@@ -66,7 +66,8 @@ final class SetApiKeyHandler implements CommandHandler {
         if (state.budgets.countOf(key.id()) != 0
                 && before.generation() != key.generation()
                 && command.role() == Role.ACCOUNTS) {
-            // The id of a person's ended key is used for a new one. An operator who rolls a secret keeps the key.
+            // The accounts service reuses the id of a retired key for a new one, which must not inherit its limits. An
+            // operator's secret rotation keeps them.
             limits.lift(account, key.id());
         }
         return RejectReason.NONE;

@@ -5,7 +5,7 @@ import io.unidatum.exchange.sbe.common.ConnectionState;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetConnectionDecoder;
 
-/** SetConnection: opens, resumes, loses or closes a logical connection. */
+/** Handles SetConnection, which opens, resumes or closes a logical connection, or marks it as lost. */
 final class SetConnectionHandler implements CommandHandler {
     private final SetConnectionDecoder decoder = new SetConnectionDecoder();
     private final ExchangeState state;

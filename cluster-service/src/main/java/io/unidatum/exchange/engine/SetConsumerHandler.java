@@ -4,7 +4,7 @@ import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetConsumerDecoder;
 
-/** SetConsumer: registers a consumer of the journal, at the retention floor, or forgets it. */
+/** Handles SetConsumer, which registers a journal consumer at the retention floor or removes it. */
 final class SetConsumerHandler implements CommandHandler {
     private final SetConsumerDecoder decoder = new SetConsumerDecoder();
     private final JournalConsumer name = new JournalConsumer();

@@ -5,7 +5,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetDeadManTimerDecoder;
 import io.unidatum.exchange.sbe.order.SetFirmDeadManTimerDecoder;
 
-/** SetDeadManTimer and SetFirmDeadManTimer, which have the same layout, and what happens when a timer runs out. */
+/** Handles SetDeadManTimer and SetFirmDeadManTimer, which have the same layout, and the expiry of their timers. */
 final class SetDeadManTimerHandler implements CommandHandler {
     private final SetDeadManTimerDecoder decoder = new SetDeadManTimerDecoder();
     private final ExchangeState state;
@@ -45,7 +45,7 @@ final class SetDeadManTimerHandler implements CommandHandler {
         return RejectReason.NONE;
     }
 
-    /** Nobody led the cluster for a while: timers run as much longer. */
+    /** Extends all timers by the time that the cluster had no leader. */
     void prolong(final long gapNs) {
         for (final Timed timed : state.deadlines.deadManTimers.byId()) {
             final Account account = (Account) timed;
@@ -55,7 +55,7 @@ final class SetDeadManTimerHandler implements CommandHandler {
         }
     }
 
-    /** An account's timer has run out: it is off then. */
+    /** Disarms an expired timer and cancels the orders that it covers. */
     void onDue(final Account account, final long now) {
         final boolean coversFirm = account.deadManCoversFirm;
         account.deadManCoversFirm = false;

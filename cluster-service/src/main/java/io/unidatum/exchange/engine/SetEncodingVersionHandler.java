@@ -3,7 +3,7 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetEncodingVersionDecoder;
 
-/** SetEncodingVersion: from the next frame on, events are written in this version. There is no way back. */
+/** Handles SetEncodingVersion, which takes effect from the next frame. The version can never be lowered. */
 final class SetEncodingVersionHandler implements CommandHandler {
     private final SetEncodingVersionDecoder decoder = new SetEncodingVersionDecoder();
     private final ExchangeState state;

@@ -3,7 +3,7 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetInstrumentRulesDecoder;
 
-/** SetInstrumentRules: what of an instrument may change. Open orders stay as they are. */
+/** Handles SetInstrumentRules, which changes an instrument's trading rules. Open orders are not affected. */
 final class SetInstrumentRulesHandler implements CommandHandler {
     private final SetInstrumentRulesDecoder decoder = new SetInstrumentRulesDecoder();
     private final FixedText reasonText = new FixedText();

@@ -4,7 +4,7 @@ import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetInstrumentStatusDecoder;
 
-/** SetInstrumentStatus: of one instrument or all. */
+/** Handles SetInstrumentStatus for one instrument or for all of them. */
 final class SetInstrumentStatusHandler implements CommandHandler {
     private final SetInstrumentStatusDecoder decoder = new SetInstrumentStatusDecoder();
     private final FixedText reasonText = new FixedText();
@@ -56,7 +56,7 @@ final class SetInstrumentStatusHandler implements CommandHandler {
         return reason;
     }
 
-    /** Those that cannot go there stay as they are. */
+    /** Sets the status of all instruments, skipping those that cannot make the transition. */
     private RejectReason setAll(final InstrumentStatus status, final long duration) {
         RejectReason first = RejectReason.NONE;
         boolean anyDone = false;

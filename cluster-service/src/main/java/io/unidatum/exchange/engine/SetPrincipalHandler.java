@@ -5,7 +5,7 @@ import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetPrincipalDecoder;
 
-/** SetPrincipal: which public key may do what. */
+/** Handles SetPrincipal, which grants or revokes the role of a public key. */
 final class SetPrincipalHandler implements CommandHandler {
     private final SetPrincipalDecoder decoder = new SetPrincipalDecoder();
     private final ExchangeState state;

@@ -3,7 +3,10 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetRetentionDecoder;
 
-/** SetRetention: how long the journal is kept in any case, and how many scarce disks suspend order entry. */
+/**
+ * Handles SetRetention, which sets the journal's minimum retention time and the number of nodes low on disk space at
+ * which order entry is suspended.
+ */
 final class SetRetentionHandler implements CommandHandler {
     private final SetRetentionDecoder decoder = new SetRetentionDecoder();
     private final FixedText reasonText = new FixedText();

@@ -5,7 +5,7 @@ import io.unidatum.exchange.sbe.common.SpendingPeriod;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetSpendingLimitDecoder;
 
-/** SetSpendingLimit: gives an API key a limit in one asset, or lifts all that it has. */
+/** Handles SetSpendingLimit, which sets an API key's limit in one asset or removes all of its limits. */
 final class SetSpendingLimitHandler implements CommandHandler {
     private final SetSpendingLimitDecoder decoder = new SetSpendingLimitDecoder();
     private final ExchangeState state;

@@ -4,7 +4,7 @@ import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetWithdrawalRulesDecoder;
 
-/** SetWithdrawalRules: on which terms an asset can be withdrawn. Open withdrawals keep their fee. */
+/** Handles SetWithdrawalRules, which sets an asset's withdrawal fee and limits. Open withdrawals keep their fee. */
 final class SetWithdrawalRulesHandler implements CommandHandler {
     private final SetWithdrawalRulesDecoder decoder = new SetWithdrawalRulesDecoder();
     private final FixedText reasonText = new FixedText();

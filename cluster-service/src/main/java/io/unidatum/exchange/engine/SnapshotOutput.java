@@ -5,7 +5,7 @@ import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Where the messages of one snapshot go: counted, hashed and handed to the sink. */
+/** Counts and hashes the messages of one snapshot, and passes them to the sink. */
 final class SnapshotOutput {
     private static final int CAPACITY = 512;
 
@@ -17,16 +17,16 @@ final class SnapshotOutput {
     private long count;
 
     /**
-     * Creates it.
+     * Creates the output for one snapshot.
      *
-     * @param version of the snapshot: each is written as the first build that knew it wrote it.
+     * @param version the snapshot version. Each is encoded exactly as in the build that introduced it.
      */
     SnapshotOutput(final SnapshotSink sink, final int version) {
         this.sink = sink;
         this.version = version;
     }
 
-    /** Where the next message is to be written, from offset 0. */
+    /** The buffer into which the next message is encoded, at offset 0. */
     MutableDirectBuffer buffer() {
         return buffer;
     }
@@ -40,12 +40,12 @@ final class SnapshotOutput {
         return version;
     }
 
-    /** Hands on the message that has been written: as much of its block as this version of the snapshot has. */
+    /** Emits the encoded message with the block length that applies to this snapshot version. */
     void emit(final int blockLengthOfVersion0, final int blockLength) {
         emit(version > 1 ? blockLength : blockLengthOfVersion0);
     }
 
-    /** Hands on the message that has been written. */
+    /** Emits the encoded message. */
     void emit(final int blockLength) {
         header.wrap(buffer, 0).blockLength(blockLength).version(version - 1);
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + blockLength;

@@ -2,11 +2,11 @@ package io.unidatum.exchange.engine;
 
 import org.agrona.DirectBuffer;
 
-/** Takes the messages of a snapshot in their order, on the state machine's own thread. */
+/** Receives the messages of a snapshot in order, on the state machine's thread. */
 @FunctionalInterface
 public interface SnapshotSink {
     /**
-     * One message of the snapshot schema. The bytes are good only during the call.
+     * Called for each snapshot message. The buffer is valid only during the call.
      *
      * @param length header and block, in bytes.
      */

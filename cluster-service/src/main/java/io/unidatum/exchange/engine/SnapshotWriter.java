@@ -13,10 +13,10 @@ import java.util.stream.Collectors;
 final class SnapshotWriter {
     static final int FIRST_VERSION = 1;
 
-    /** The first with the terms of API keys. */
+    /** The first snapshot version with API key expiry and network restrictions. */
     static final int WITH_KEY_TERMS = 4;
 
-    /** The first with sub-accounts. */
+    /** The first snapshot version with sub-accounts. */
     static final int WITH_FIRMS = 6;
 
     static final int WITH_LASTING_STOPS = 7;
@@ -84,9 +84,8 @@ final class SnapshotWriter {
     }
 
     /**
-     * Each is written once an encoding version is switched on: the first three with that of the same number, the fourth
-     * with the fifth, the fifth with the seventh, the sixth with the eighth, the seventh with the ninth. So an older
-     * log still gives the same state hashes.
+     * Returns the snapshot version, which follows the encoding version so that replaying an old log yields the same
+     * state hashes. Snapshot versions 1 to 7 start at encoding versions 1, 2, 3, 5, 7, 8 and 9 respectively.
      */
     private int version() {
         if (state.knowsVersion9()) {

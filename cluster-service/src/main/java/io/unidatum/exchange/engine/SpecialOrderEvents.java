@@ -7,7 +7,7 @@ import io.unidatum.exchange.sbe.event.OrderRefilledEncoder;
 import io.unidatum.exchange.sbe.event.OrderTermsEncoder;
 import io.unidatum.exchange.sbe.event.OrderTriggeredEncoder;
 
-/** Writes what only happens to orders that are not plain. Every event is written after the state has changed. */
+/** Writes the events of advanced orders, such as stops and icebergs. Each is written after the state change. */
 final class SpecialOrderEvents {
     private final JournalFramer framer;
     private final OriginWriter origin;
@@ -22,7 +22,7 @@ final class SpecialOrderEvents {
         this.origin = origin;
     }
 
-    /** Says what OrderAccepted has no room for, if there is anything. */
+    /** Writes OrderTerms if the order has attributes that OrderAccepted does not carry. */
     void terms(final EngineOrder order) {
         final long linkedOrderId = order.linked == null ? 0 : order.linked.id;
         if ((order.stopTicks | order.display() | order.expireTime | order.quoteAmount | linkedOrderId) == 0
@@ -77,7 +77,7 @@ final class SpecialOrderEvents {
                 .side(order.protocolSide());
     }
 
-    /** Open quantity was taken off an order that stays open; its hold is already what it is now. */
+    /** Writes the reduction of an order that stays open, after its hold has been updated. */
     void reduced(final EngineOrder order, final CancelReason reason, final long lots, final long displayedLots) {
         final Account account = order.account;
         final Instrument instrument = order.instrument;

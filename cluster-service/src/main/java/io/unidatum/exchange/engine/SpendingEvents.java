@@ -5,7 +5,7 @@ import io.unidatum.exchange.sbe.common.SpendingPeriod;
 import io.unidatum.exchange.sbe.event.SpendingChangedEncoder;
 import io.unidatum.exchange.sbe.event.SpendingLimitChangedEncoder;
 
-/** Writes what happens to the spending limits of API keys. */
+/** Writes events for the spending limits of API keys. */
 final class SpendingEvents {
     private final JournalFramer framer;
     private final OriginWriter origin;
@@ -18,7 +18,7 @@ final class SpendingEvents {
         this.origin = origin;
     }
 
-    /** A key has a new limit; without a budget, all its limits are lifted. */
+    /** Writes a key's new limit. A null budget means that all of its limits were removed. */
     void limitChanged(final Account account, final long apiKeyId, final Budget budget) {
         limitChanged
                 .wrapAndApplyHeader(framer.buffer(), next(SpendingLimitChangedEncoder.BLOCK_LENGTH), header)

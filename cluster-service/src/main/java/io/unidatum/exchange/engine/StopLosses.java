@@ -47,7 +47,7 @@ final class StopLosses {
         return maker.has(OrderFlag.PERSISTENT) || isStopLoss(maker) && isStopLoss(taker);
     }
 
-    /** Whether the unmatched rest of a triggered order goes on standby. */
+    /** Whether the unmatched remainder of a triggered order goes on standby. */
     boolean needsStandby(final EngineOrder order) {
         return order.has(OrderFlag.STANDBY) || order.isMarket() && isStopLoss(order);
     }

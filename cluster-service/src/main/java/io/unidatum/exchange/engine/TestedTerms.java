@@ -8,7 +8,7 @@ final class TestedTerms {
     long hold;
     long exitHold;
 
-    /** Takes over an order that has passed every check, and what its exits would hold. */
+    /** Copies the terms of a validated order and the hold that its exits would need. */
     void set(final EngineOrder order, final long holdOfExits) {
         price = order.protocolPrice();
         quantity = order.quantity();

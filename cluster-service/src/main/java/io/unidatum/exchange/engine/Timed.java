@@ -1,14 +1,14 @@
 package io.unidatum.exchange.engine;
 
-/** What may stand in one {@link DeadlineHeap} at a time. */
+/** An item that can be scheduled in one {@link DeadlineHeap} at a time. */
 interface Timed {
-    /** Not in a heap. */
+    /** The index of an item that is not in a heap. */
     int NOT_TIMED = -1;
 
-    /** Of those due at the same time the smaller comes first. */
+    /** Breaks ties between equal deadlines; the lower id comes first. */
     long timedId();
 
-    /** Of those with the same id the smaller comes first. */
+    /** Breaks ties between equal ids; the lower value comes first. */
     default long timedSubId() {
         return 0;
     }
@@ -16,6 +16,6 @@ interface Timed {
     /** The item's index in its heap, as set last; {@link #NOT_TIMED} at first. */
     int heapIndex();
 
-    /** Sets where it stands; only the heap calls this. */
+    /** Sets the heap index. Called only by the heap. */
     void heapIndex(int index);
 }

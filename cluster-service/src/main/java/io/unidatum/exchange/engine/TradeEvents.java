@@ -74,7 +74,7 @@ final class TradeEvents {
         }
     }
 
-    /** Makes room for the shortest block that says it all. */
+    /** Reserves the shortest block that has all the fields this trade needs. */
     private int begin(final boolean auction, final long volume) {
         if (volume != 0) {
             return framer.event(TradeEncoder.TEMPLATE_ID, TradeEncoder.BLOCK_LENGTH, JournalFramer.VERSION_5);

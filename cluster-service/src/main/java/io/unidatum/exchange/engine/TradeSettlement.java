@@ -5,8 +5,8 @@ import io.unidatum.exchange.book.MatchListener;
 import io.unidatum.exchange.sbe.common.CancelReason;
 
 /**
- * Settles every match: fees, balances, holds and positions of both sides, the fee account, then the Trade event; a
- * maker that is filled is gone. And what else the book does to orders that rest in it.
+ * Settles each match: updates both sides' fees, balances, holds and positions, credits the fee account, writes the
+ * Trade event and closes a filled maker. Also handles the book's refill, self-trade and reduce-only callbacks.
  */
 final class TradeSettlement implements MatchListener<EngineOrder>, AuctionListener<EngineOrder> {
     private final ExchangeState state;
@@ -14,7 +14,7 @@ final class TradeSettlement implements MatchListener<EngineOrder>, AuctionListen
     private final SpecialOrderEvents specialEvents;
     private final OrderExecution execution;
     private final FirmVolumes volumes;
-    /** The stop leg of a limit leg that has traded with an iceberg whose refill is still to come. */
+    /** An OCO stop leg whose cancellation is deferred until the iceberg that its limit leg traded with has refilled. */
     private EngineOrder endingLeg;
 
     TradeSettlement(
@@ -36,7 +36,7 @@ final class TradeSettlement implements MatchListener<EngineOrder>, AuctionListen
         restOrClose(maker);
     }
 
-    /** Both rested, so both pay their maker rate and nobody gets a rebate; the older one is called the maker. */
+    /** Both orders were resting, so both pay their maker rate, without rebates. The older is reported as the maker. */
     @Override
     public void onAuctionMatch(final EngineOrder bid, final EngineOrder ask, final long ticks, final long lots) {
         final boolean bidIsOlder = bid.id < ask.id;
@@ -107,9 +107,7 @@ final class TradeSettlement implements MatchListener<EngineOrder>, AuctionListen
         }
     }
 
-    /**
-     * A limit leg has traded: the stop leg ends, once the order that it traded with has been refilled if it will be.
-     */
+    /** Cancels the stop leg of an OCO whose limit leg has traded, after any pending refill of the counterparty. */
     private void cancelOtherLeg(final EngineOrder leg, final EngineOrder counterpart) {
         final EngineOrder stopLeg = leg.linked;
         leg.linked = null;
@@ -192,7 +190,7 @@ final class TradeSettlement implements MatchListener<EngineOrder>, AuctionListen
             account.takeHeld(base, released);
             account.addAvailable(quote, notional - orderFee);
             if (released != quantity) {
-                // A limit leg that was decremented held more than its own quantity, for the other leg's sake.
+                // A decremented limit leg held more than its own quantity in order to cover the other leg.
                 account.addAvailable(base, released - quantity);
             }
         }

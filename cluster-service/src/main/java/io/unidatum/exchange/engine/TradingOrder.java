@@ -6,15 +6,15 @@ import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 
 /**
- * What is looked at whenever an order comes, trades or goes. It is a class of its own so that these fields lie together
- * in memory, behind those of the book: with a million orders each line of it is a miss of the cache.
+ * The fields accessed whenever an order is placed, filled or removed. A separate class keeps them contiguous in memory,
+ * directly after the book's fields. With a million orders, every additional cache line is a cache miss.
  */
 abstract class TradingOrder extends BookOrder {
-    /** In {@link OrderPool}. */
+    /** The order's index in the {@link OrderPool}. */
     final int number;
 
     final ClientOrderId clientOrderId = new ClientOrderId();
-    /** Of its client order id within its account, while it is open: see {@link ClientOrderIndex}. */
+    /** The hash of the account and client order id while the order is open; see {@link ClientOrderIndex}. */
     int clientHash;
 
     long id;
@@ -27,34 +27,36 @@ abstract class TradingOrder extends BookOrder {
     int takerRate;
     long makerNotional;
     long takerNotional;
-    /** The fee on all its fills at its present rates. It has been charged this less {@link #feeCredit}. */
+    /** The fee on all fills at the current rates. The amount actually charged is this minus {@link #feeCredit}. */
     long fee;
 
-    /** Its rebates, and what its earlier fills cost less than at its present rates; negative if they cost more. */
+    /**
+     * Rebates earned, plus an adjustment for fills charged at earlier rates, which is negative if those were higher.
+     */
     long feeCredit;
-    /** Its part of the account's held balance. Once it is accepted, changed by {@link #hold(long)} alone. */
+    /** This order's share of the account's held balance. After acceptance, change it only via {@link #hold(long)}. */
     long hold;
 
-    /** The spending limit that it counts against; null: none. */
+    /** The spending limit that this order is charged to, or null. */
     Budget budget;
 
     long acceptedTime;
-    /** Cancelled when this connection is closed or lost; 0: none. */
+    /** The logical connection whose end cancels this order; 0 if there is none. */
     long connectionId;
 
     /** Bits of {@link OrderFlag}. */
     int flags;
 
-    /** In {@link OpenOrders}. */
+    /** Whether the order is in {@link OpenOrders}. */
     boolean registered;
 
-    /** Whether what is not matched at once rests: limit orders, also once triggered, that are GTC, GTD or DAY. */
+    /** Whether an unmatched remainder rests. True for GTC, GTD and DAY limit orders, including triggered ones. */
     boolean mayRest;
 
-    /** Whether a field of {@link EngineOrder} or a flag is set. They are looked at, and cleared, only then. */
+    /** Whether any flag or {@link EngineOrder} field is set. If not, they need not be read or cleared. */
     boolean special;
 
-    /** Of its account in its instrument, once looked up: see {@link AccountPositions#of}. */
+    /** The cached position for this order's account and instrument; see {@link AccountPositions#of}. */
     AccountPosition position;
 
     /** Neighbours in {@link AccountOrders}. */
@@ -65,7 +67,7 @@ abstract class TradingOrder extends BookOrder {
     /** WAITING, TRIGGERED, STANDBY or PENDING; null otherwise: see {@link EngineOrder#place()}. */
     OrderPlace waitingPlace;
 
-    /** The other leg, while one cancels the other. */
+    /** The other leg of an OCO pair, or null. */
     EngineOrder linked;
 
     TradingOrder(final int number) {
@@ -79,7 +81,7 @@ abstract class TradingOrder extends BookOrder {
         hold = newHold;
     }
 
-    /** Moves its hold and its fills from now on to another spending limit; null: to none. */
+    /** Charges the hold and future fills to another spending limit, or to none if it is null. */
     final void chargeTo(final Budget other) {
         if (budget != null) {
             budget.reserve(-hold);
@@ -90,12 +92,12 @@ abstract class TradingOrder extends BookOrder {
         }
     }
 
-    /** Reads from all over it: see {@link Lookahead}. */
+    /** Prefetches this order's fields; see {@link Lookahead}. */
     final long touchFields() {
         return (isGuarded() ? 1 : 0) + id + connectionId + (linked == null ? 1 : 0);
     }
 
-    /** Reads what changes when another order of the account comes or goes. */
+    /** Prefetches the links that change when a neighbouring order of the account is added or removed. */
     final long touchLinks() {
         return (nextOfAccount == null ? 1 : 0);
     }

@@ -3,14 +3,14 @@ package io.unidatum.exchange.engine;
 import java.util.Arrays;
 
 /**
- * The trailing stops of one instrument and side: their triggers follow the last price as long as it goes their way.
- * They also stand in a {@link TriggerHeap}. Their number is limited, since a new best price moves them all.
+ * The trailing stops of one instrument and side. Their triggers follow favourable moves of the last price. Each order
+ * is also in a {@link TriggerHeap}. Their number is limited, because a new peak price updates all of them.
  */
 final class TrailingStops {
-    /** Trailing stops of one instrument, both sides together. */
+    /** The maximum number of trailing stops in one instrument, across both sides. */
     static final int MAX_PER_INSTRUMENT = 4096;
 
-    /** Of those, an account's: nobody can use up what is there for all. */
+    /** The maximum per firm in one instrument, so that no firm can exhaust the shared capacity. */
     static final int MAX_PER_ACCOUNT = 64;
 
     private static final int INITIAL_CAPACITY = 16;
@@ -19,7 +19,7 @@ final class TrailingStops {
     private final TriggerHeap heap;
     private EngineOrder[] orders = new EngineOrder[0];
     private int size;
-    /** No order has a peak that a price which is not better than this improves; it may be too careful. */
+    /** A conservative bound on the orders' peaks. A price that is no better than this moves no trigger. */
     private long worstPeak;
 
     TrailingStops(final boolean sells, final TriggerHeap heap) {
@@ -32,7 +32,7 @@ final class TrailingStops {
         return size;
     }
 
-    /** Those of the account's whole firm. */
+    /** Counts the trailing stops of the account's whole firm. */
     int countOf(final Account account) {
         int count = 0;
         for (int i = 0; i < size; i++) {
@@ -65,7 +65,7 @@ final class TrailingStops {
         }
     }
 
-    /** Moves the triggers behind a price, in ticks, where it is the best they have seen. */
+    /** Moves the trigger of each order for which this price, in ticks, is a new peak. */
     void follow(final long ticks) {
         if (size == 0 || !isBetter(ticks, worstPeak)) {
             return;
@@ -86,9 +86,10 @@ final class TrailingStops {
     }
 
     /**
-     * The trigger at a distance from a peak, rounded to the tick towards it.
+     * Computes the trigger at the order's trailing distance from a peak, rounded towards the peak.
      *
-     * @return in ticks; below 1 if a seller's is not a price; {@link Money#OVERFLOW} if a buyer's exceeds 63 bits.
+     * @return the trigger in ticks; below 1 if a sell's is not positive; {@link Money#OVERFLOW} if a buy's exceeds 63
+     *     bits.
      */
     static long trigger(final EngineOrder order, final long peakTicks) {
         final long tick = order.instrument.tickSize;

@@ -12,11 +12,11 @@ import java.util.List;
 import org.agrona.collections.LongArrayList;
 
 /**
- * The orders of one instrument that wait for their trigger, and the queue of those that have been elected and whose
- * turn has not come, and the stop-losses on standby. Prices are in ticks.
+ * An instrument's open orders outside the order book: conditional orders waiting for their trigger, the queue of
+ * elected (triggered) orders awaiting execution, and stop-losses on standby. Prices are in ticks.
  *
- * <p>Rising orders (stops to buy, take-profits to sell) wait for the last price to be at their trigger or above,
- * falling ones (stops to sell, take-profits to buy) for it to be there or below.
+ * <p>Rising orders (buy stops and sell take-profits) trigger when the last price is at or above their trigger. Falling
+ * orders (sell stops and buy take-profits) trigger when it is at or below.
  */
 final class TriggerBook {
     private final TriggerHeap rising = new TriggerHeap(true);
@@ -25,7 +25,7 @@ final class TriggerBook {
     private final TrailingStops trailingBuys = new TrailingStops(false, rising);
     private final TriggerHeap standbySells = new TriggerHeap(true);
     private final TriggerHeap standbyBuys = new TriggerHeap(false);
-    /** Kept here because every order that comes to rest reads it. */
+    /** The total size of the standby heaps, cached because it is read whenever an order rests. */
     private int standbyCount;
 
     private EngineOrder firstElected;
@@ -65,17 +65,17 @@ final class TriggerBook {
                 && trailingSells.countOf(account) + trailingBuys.countOf(account) < TrailingStops.MAX_PER_ACCOUNT;
     }
 
-    /** Reads what every order of the instrument reads: see {@link Lookahead}. */
+    /** Prefetches the fields that every order of the instrument reads; see {@link Lookahead}. */
     long touch() {
         return buyLotsToRest;
     }
 
-    /** What may come to rest of these orders, whatever they become before. */
+    /** The maximum number of lots that these orders could add to one side of the order book. */
     long lotsToRest(final BookSide side) {
         return side == BookSide.BUY ? buyLotsToRest : sellLotsToRest;
     }
 
-    /** Begins to wait. */
+    /** Adds an order that waits for its trigger. */
     void add(final EngineOrder order) {
         order.waitingPlace = OrderPlace.WAITING;
         heap(order).add(order);
@@ -85,7 +85,7 @@ final class TriggerBook {
         count(order, order.leaves());
     }
 
-    /** Begins to wait for its entry. Such an order stands nowhere: it is only counted. */
+    /** Adds an exit that waits for its entry. It is only counted, not stored in a heap or queue. */
     void addPending(final EngineOrder order) {
         order.waitingPlace = OrderPlace.PENDING;
         count(order, order.leaves());
@@ -113,13 +113,13 @@ final class TriggerBook {
         count(order, order.leaves());
     }
 
-    /** Gives an order another open quantity where it stands. */
+    /** Changes an order's open quantity in place. */
     void resize(final EngineOrder order, final long lots) {
         count(order, lots - order.leaves());
         order.reopen(order.price(), lots);
     }
 
-    /** Takes an order out, whether it waits, is pending, has been elected or is on standby. */
+    /** Removes a waiting, pending, elected or standby order. */
     void remove(final EngineOrder order) {
         if (order.waitingPlace == OrderPlace.WAITING) {
             stopWaiting(order);
@@ -133,13 +133,13 @@ final class TriggerBook {
         count(order, -order.leaves());
     }
 
-    /** Lets a waiting order join the end of the queue. */
+    /** Moves a waiting order to the end of the execution queue. */
     void elect(final EngineOrder order) {
         stopWaiting(order);
         enqueue(order);
     }
 
-    /** Elects what the prices of an execution's trades trigger, then moves the trailing stops behind them. */
+    /** Elects the orders triggered by an execution's price range, then updates the trailing stops. */
     void elect(final long lowest, final long highest) {
         EngineOrder order = rising.take(highest);
         while (order != null) {
@@ -157,7 +157,7 @@ final class TriggerBook {
         trailingBuys.follow(lowest);
     }
 
-    /** Puts an order at the end of the queue: an elected one, or one of a snapshot. */
+    /** Appends an elected or restored order to the queue. */
     void enqueue(final EngineOrder order) {
         order.waitingPlace = OrderPlace.TRIGGERED;
         order.previousTriggered = lastElected;
@@ -169,18 +169,18 @@ final class TriggerBook {
         lastElected = order;
     }
 
-    /** Queues an order that has not waited here: one of a snapshot, or an exit without a trigger. */
+    /** Queues an order that was not waiting in a heap: a restored order, or an exit without a trigger. */
     void addElected(final EngineOrder order) {
         enqueue(order);
         count(order, order.leaves());
     }
 
-    /** The elected order whose turn it is; null if there is none. */
+    /** Returns the head of the queue, or null if it is empty. */
     EngineOrder firstElected() {
         return firstElected;
     }
 
-    /** The order to execute next: one on standby that the book can serve, else the first elected; null for none. */
+    /** Returns the next order to execute: a standby order that can now trade, else the head of the queue, or null. */
     EngineOrder next(final MatchingBook<EngineOrder> book) {
         EngineOrder order = served(standbySells, book.best(BookSide.BUY));
         if (order == null) {
@@ -198,17 +198,17 @@ final class TriggerBook {
         }
     }
 
-    /** The elected order behind another; null if that is the last. */
+    /** Returns the next order in the queue, or null after the last. */
     static EngineOrder behind(final EngineOrder order) {
         return order.nextTriggered;
     }
 
-    /** All that wait, by id, in a new list. */
+    /** Returns a new list of the waiting orders, sorted by id. */
     List<EngineOrder> waiting() {
         return byId(rising, falling);
     }
 
-    /** All that are on standby, by id, in a new list. */
+    /** Returns a new list of the standby orders, sorted by id. */
     List<EngineOrder> standby() {
         return byId(standbySells, standbyBuys);
     }

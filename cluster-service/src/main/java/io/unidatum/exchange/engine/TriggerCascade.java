@@ -5,9 +5,9 @@ import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 
 /**
- * Lets orders wait for their trigger, elects them when the last price reaches it, and works their queues off at the end
- * of each command: one by one, each executed like a new order, which may elect more. So a chain of any length takes no
- * more stack than a single one.
+ * Elects conditional orders when the last price reaches their trigger, and drains the queues of elected orders at the
+ * end of each command. Each is executed like a new order and may elect others. The loop is iterative, so a cascade of
+ * any length uses constant stack space.
  */
 final class TriggerCascade {
     private final ExchangeState state;
@@ -15,10 +15,10 @@ final class TriggerCascade {
     private final SpecialOrderEvents events;
     private final OrderExecution execution;
     private final Exits exits;
-    /** Nobody asks what becomes of any other triggered order than the command's own. */
+    /** A scratch outcome for triggered orders other than the command's own, whose results are not returned. */
     private final Outcome unasked = new Outcome();
 
-    /** Instruments with elected orders that may have their turn, in the order in which that came to be. */
+    /** The head of the FIFO queue of instruments that have elected or standby orders to process. */
     private Instrument first;
 
     private Instrument last;
@@ -36,7 +36,7 @@ final class TriggerCascade {
         this.exits = exits;
     }
 
-    /** Elects an order that waits if the last price is where it waits for it. */
+    /** Elects a waiting order if the last price has already reached its trigger. */
     void electIfReached(final EngineOrder order) {
         final Instrument instrument = order.instrument;
         final long lastTicks = instrument.lastPrice / instrument.tickSize;
@@ -46,7 +46,7 @@ final class TriggerCascade {
         }
     }
 
-    /** Elects what the prices of an execution's trades trigger. */
+    /** Elects the orders triggered by the trades of the last execution. */
     void onTraded(final Instrument instrument) {
         if (instrument.triggers.isWaiting()) {
             instrument.triggers.elect(instrument.lowestTraded, instrument.highestTraded);
@@ -56,7 +56,7 @@ final class TriggerCascade {
         instrument.highestTraded = 0;
     }
 
-    /** Marks an instrument whose queue may go on. */
+    /** Queues an instrument for processing if it has elected or standby orders. */
     void resume(final Instrument instrument) {
         if (instrument.inCascade || !(instrument.triggers.hasElected() || instrument.triggers.hasStandby())) {
             return;
@@ -70,12 +70,12 @@ final class TriggerCascade {
         last = instrument;
     }
 
-    /** Works off the queues of all instruments that let triggered orders in. */
+    /** Drains the queues of all instruments whose status allows triggered orders to execute. */
     void run() {
         run(unasked);
     }
 
-    /** As above, for a command: its outcome also covers what this does to its own order. */
+    /** As above, and updates the outcome if the cascade affects the command's own order. */
     void run(final Outcome outcome) {
         exits.catchUp(outcome);
         while (first != null) {
@@ -126,11 +126,11 @@ final class TriggerCascade {
             order.rehold();
         }
         events.triggered(order);
-        // An exit would otherwise meet the rest of its own entry in the order book.
+        // An exit could otherwise match the remainder of its own entry.
         exits.catchUp(outcome);
     }
 
-    /** Gives a market order that has waited for its entry the protection price of the present order book. */
+    /** Recomputes the protection price of an activated market exit from the current order book. */
     private void measureBand(final EngineOrder order) {
         final PriceLevel best = order.instrument.book.best(order.side().opposite());
         final long oldTicks = order.price();
@@ -142,7 +142,7 @@ final class TriggerCascade {
         }
     }
 
-    /** A buy never gets a higher price than the one that it holds funds for. */
+    /** Returns the protection price for a reference price. A buy is capped at the price that its hold covers. */
     private static long protectionFrom(final EngineOrder order, final long referenceTicks) {
         final long ticks = Protection.ticks(order.instrument, order.side(), referenceTicks);
         if (!order.isBuy()) {
@@ -151,7 +151,7 @@ final class TriggerCascade {
         return ticks == Money.OVERFLOW ? order.price() : Math.min(ticks, order.price());
     }
 
-    /** The triggered leg takes what it needs out of the pair's hold; the other leg ends, and releases the rest. */
+    /** Moves the required part of the pair's hold to the triggered leg, then cancels the other leg to free the rest. */
     private void takeOver(final EngineOrder order, final Outcome outcome) {
         final EngineOrder other = order.linked;
         order.linked = null;

@@ -3,9 +3,8 @@ package io.unidatum.exchange.engine;
 import java.util.Arrays;
 
 /**
- * Waiting orders of one direction, first the one that the last price reaches first, at one trigger price by ascending
- * ids. Orders know where they stand, so any of them can be moved or taken out in logarithmic time. Allocates nothing
- * but to grow.
+ * A heap of waiting orders of one direction, ordered by nearest trigger price and then by id. Orders store their heap
+ * index, so any of them can be moved or removed in logarithmic time. Allocates only to grow.
  */
 final class TriggerHeap {
     private static final int INITIAL_CAPACITY = 16;
@@ -17,7 +16,7 @@ final class TriggerHeap {
     /**
      * Creates an empty heap.
      *
-     * @param rising whether its orders are triggered by prices at theirs or above, or by those at theirs or below.
+     * @param rising true if orders trigger at or above their price; false if they trigger at or below it.
      */
     TriggerHeap(final boolean rising) {
         this.rising = rising;
@@ -48,7 +47,7 @@ final class TriggerHeap {
         }
     }
 
-    /** Brings an order to its place after its trigger price has changed. */
+    /** Restores the heap order after an order's trigger price has changed. */
     void move(final EngineOrder order) {
         place(order.triggerIndex, order);
     }
@@ -77,7 +76,7 @@ final class TriggerHeap {
         }
     }
 
-    /** Places an order at an index or above it, and returns whether it went above. */
+    /** Sifts an order up from an index and returns whether it moved. */
     private boolean siftUp(final int start, final EngineOrder order) {
         int index = start;
         while (index > 0) {
@@ -92,7 +91,6 @@ final class TriggerHeap {
         return index != start;
     }
 
-    /** Places an order at an index or below it. */
     private void siftDown(final int start, final EngineOrder order) {
         int index = start;
         int child = 2 * index + 1;

@@ -5,11 +5,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What accounts have asked for in the present UTC day of the cluster, by asset, fees apart: requests that have failed
- * do not count. Whatever is asked of it brings it to the day of the question; what was before is forgotten then.
+ * The withdrawal totals of the current UTC day in cluster time, by account and asset. Fees and failed withdrawals are
+ * excluded. The totals are reset lazily, on first use in a new day.
  */
 final class WithdrawalDays {
-    /** Whose sum, of what. */
     record Key(long account, int assetId) {}
 
     private static final long DAY_NS = 86_400_000_000_000L;
@@ -23,13 +22,13 @@ final class WithdrawalDays {
         return time / DAY_NS;
     }
 
-    /** What an account has asked for so far in the day of a time. */
+    /** Returns the amount that an account has requested so far in the current day. */
     long amount(final Account account, final Asset asset, final long now) {
         goTo(now);
         return amounts.getOrDefault(new Key(account.id, asset.id), 0L);
     }
 
-    /** Sets what an account has asked for in the day of a time. */
+    /** Sets an account's total for the current day. */
     void set(final long account, final int assetId, final long amount, final long now) {
         goTo(now);
         if (amount == 0) {
@@ -39,7 +38,7 @@ final class WithdrawalDays {
         }
     }
 
-    /** All sums of the day of a time, by account and asset; none of them is 0. */
+    /** Returns the non-zero totals of the current day, sorted by account and asset. */
     Map<Key, Long> amounts(final long now) {
         return dayOf(now) == day ? amounts : Map.of();
     }

@@ -7,7 +7,7 @@ import io.unidatum.exchange.sbe.event.WithdrawalEndedEncoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRequestedEncoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedEncoder;
 
-/** Writes what becomes of withdrawals, and their rules. */
+/** Writes events for withdrawals and withdrawal rules. */
 final class WithdrawalEvents {
     private final JournalFramer framer;
     private final OriginWriter origin;
@@ -58,7 +58,7 @@ final class WithdrawalEvents {
                 .write(requested.buffer(), requested.offset() + WithdrawalRequestedEncoder.addressEncodingOffset());
     }
 
-    /** The transaction's id is of zeros for one that failed, the reason for one that is paid. */
+    /** Writes the end of a withdrawal. A failed one has a zero transaction id; a completed one has an empty reason. */
     void ended(
             final Withdrawal withdrawal,
             final WithdrawalState state,

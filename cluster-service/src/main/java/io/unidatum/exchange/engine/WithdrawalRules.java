@@ -1,13 +1,13 @@
 package io.unidatum.exchange.engine;
 
 /**
- * On which terms an asset can be withdrawn.
+ * The withdrawal fee and limits of an asset.
  *
  * @param fee charged for each withdrawal, in the asset.
- * @param dailyLimit most that an account may ask for in a UTC day, fees apart; 0: no limit.
+ * @param dailyLimit the maximum that an account may request per UTC day, excluding fees; 0 means no limit.
  * @param enabled whether it can be withdrawn at all.
  */
 record WithdrawalRules(long fee, long minimum, long dailyLimit, boolean enabled) {
-    /** Of an asset for which none have been set. */
+    /** The default rules, which disable withdrawals. */
     static final WithdrawalRules NONE = new WithdrawalRules(0, 0, 0, false);
 }

@@ -21,7 +21,7 @@ final class WithdrawalSnapshotReader {
         this.state = state;
     }
 
-    /** The least block length of a message; 0 if the message is not read here. */
+    /** Returns a message's minimum block length, or 0 if this reader does not handle it. */
     int blockLength(final int templateId) {
         return switch (templateId) {
             case WithdrawalRulesStateDecoder.TEMPLATE_ID -> WithdrawalRulesStateDecoder.BLOCK_LENGTH;

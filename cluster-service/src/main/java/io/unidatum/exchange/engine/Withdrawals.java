@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.collections.Long2ObjectHashMap;
 
-/** The assets' rules for withdrawals, and all that are open. Those that have ended are forgotten. */
+/** The withdrawal rules of each asset and all open withdrawals. Finished withdrawals are not kept. */
 final class Withdrawals {
     final WithdrawalDays days = new WithdrawalDays();
 
@@ -16,7 +16,7 @@ final class Withdrawals {
 
     long nextId = 1;
 
-    /** An asset's rules; those that allow no withdrawals if none have been set. */
+    /** Returns an asset's rules, or {@link WithdrawalRules#NONE} if none have been set. */
     WithdrawalRules rules(final Asset asset) {
         return rules.getOrDefault(asset.id, WithdrawalRules.NONE);
     }
@@ -39,19 +39,19 @@ final class Withdrawals {
         return open.get(id);
     }
 
-    /** Adds an open one. What it holds is for the caller to take. */
+    /** Adds an open withdrawal. The caller places its hold. */
     void add(final Withdrawal withdrawal) {
         open.put(withdrawal.id(), withdrawal);
         withdrawal.account().openWithdrawals++;
     }
 
-    /** Forgets one that has ended. */
+    /** Removes a withdrawal that has completed or failed. */
     void remove(final Withdrawal withdrawal) {
         open.remove(withdrawal.id());
         withdrawal.account().openWithdrawals--;
     }
 
-    /** All that are open, by ascending id, in a new list. */
+    /** Returns a new list of the open withdrawals, sorted by id. */
     List<Withdrawal> sorted() {
         final List<Withdrawal> all = new ArrayList<>(open.values());
         all.sort(Comparator.comparingLong(Withdrawal::id));

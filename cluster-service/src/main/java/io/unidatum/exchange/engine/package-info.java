@@ -1,7 +1,23 @@
 /**
- * The exchange's deterministic state machine: commands in, answers and journal frames out.
+ * The exchange's deterministic state machine, which turns commands into responses and journal frames. Start with
+ * {@link io.unidatum.exchange.engine.ExchangeStateMachine}. The package is flat so that nearly all classes can be
+ * package-private. They fall into these groups:
  *
- * <p>May use the JDK, Agrona, the generated codecs, {@code protocol} and the {@code book}; nothing of Aeron, no clock,
- * no file, no logging. Start with {@link io.unidatum.exchange.engine.ExchangeStateMachine}.
+ * <ul>
+ *   <li>Dispatch: {@code Command}, {@code AccessPolicy}, {@code CommandRouter} and the {@code *Handler} classes.
+ *   <li>State: {@code ExchangeState} with its registries, accounts, instruments and orders.
+ *   <li>Order validation: {@code OrderDraft}, {@code NewOrderRules}, {@code RiskRules} and {@code MarketAccess}.
+ *   <li>Matching: {@code OrderExecution}, {@code TradeSettlement} and {@code CallAuction}.
+ *   <li>Conditional orders and lists: {@code TriggerBook}, {@code TriggerCascade}, {@code Exits} and
+ *       {@code StopLosses}.
+ *   <li>Scheduled actions: {@code Deadlines} and {@code DueWork}.
+ *   <li>Deduplication of retries: {@code RequestStore}.
+ *   <li>Output: {@code JournalFramer}, the {@code *Events} classes and {@code ResponseWriter}.
+ *   <li>Snapshots: {@code SnapshotWriter} and {@code SnapshotReader}.
+ *   <li>Prefetching: {@code Lookahead}.
+ * </ul>
+ *
+ * <p>May use the JDK, Agrona, the generated codecs, {@code protocol} and {@code book}. Must not use Aeron, clocks,
+ * files or logging.
  */
 package io.unidatum.exchange.engine;
