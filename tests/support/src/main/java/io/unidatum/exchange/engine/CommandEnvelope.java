@@ -6,8 +6,8 @@ import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What all commands have in common. The envelope of the next one is in {@link #requestId}, {@link #account}, {@link
- * #actor} and {@link #validUntil}.
+ * Encodes the common command header. The next command uses the current values of {@link #requestId}, {@link #account},
+ * {@link #actor} and {@link #validUntil}.
  */
 abstract class CommandEnvelope {
     long requestIdHigh = 0x1234;
@@ -20,12 +20,12 @@ abstract class CommandEnvelope {
     final UnsafeBuffer buffer = new UnsafeBuffer(new byte[32 * 1024]);
     private final CommandEncoder commands = new CommandEncoder(buffer, 0);
 
-    /** An envelope around messages. */
+    /** Wraps messages in a batch. */
     byte[] batch(final byte[]... messages) {
         return batch(messages.length, messages);
     }
 
-    /** An envelope that says it has so many messages. */
+    /** Wraps messages in a batch with an explicit count, which may be wrong. */
     byte[] batch(final int count, final byte[]... messages) {
         next().batch().count(count);
         int length = commands.length();

@@ -45,7 +45,7 @@ import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
-/** Shows commands and answers as people read them: what is 0 or not given is left out. */
+/** Formats commands and responses as readable text, omitting zero and absent fields. */
 final class CommandText {
     private static final Map<Integer, Supplier<MessageDecoderFlyweight>> DECODERS = new HashMap<>();
 
@@ -92,7 +92,7 @@ final class CommandText {
 
     private CommandText() {}
 
-    /** All messages that stand one behind the other. */
+    /** Formats a sequence of concatenated messages. */
     static String of(final byte[] bytes) {
         final List<String> texts = new ArrayList<>();
         int at = 0;
@@ -112,7 +112,7 @@ final class CommandText {
         return DECODERS.get(templateId).get();
     }
 
-    /** Of answers: each command's template and reject reason. */
+    /** Returns a coverage label for each response, naming its reject reason. */
     static List<String> outcomes(final byte[] answers) {
         final List<String> outcomes = new ArrayList<>();
         if (isBalances(answers)) {

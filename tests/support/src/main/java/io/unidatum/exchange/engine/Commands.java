@@ -14,7 +14,7 @@ import io.unidatum.exchange.sbe.order.GenesisEncoder;
 import io.unidatum.exchange.sbe.order.SetApiKeyEncoder;
 import io.unidatum.exchange.sbe.order.SetPrincipalEncoder;
 
-/** Encodes all commands: here those of operators and adapters. Every method returns a fresh message. */
+/** Adds operator and adapter commands to the trader commands. Every method returns a newly allocated message. */
 final class Commands extends TraderCommands {
     byte[] genesis(final PrincipalKey operator, final String clusterName, final int makerRate, final int takerRate) {
         final GenesisEncoder encoder = next().genesis();

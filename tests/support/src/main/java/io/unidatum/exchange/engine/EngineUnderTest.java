@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A state machine, its journal, and what it answered. */
+/** Wraps a state machine and captures its journal. */
 final class EngineUnderTest {
-    /** At an odd offset, so that nobody relies on where a message stands. */
+    /** An odd message offset, to catch code that assumes a particular offset or alignment. */
     private static final int OFFSET = 3;
 
     final Tape tape = new Tape();
     final ExchangeStateMachine machine = new ExchangeStateMachine(tape, 7, SenderCheck.NONE);
 
-    /** Applies an input to the engine and returns the answer, which is empty if the input is no command. */
+    /** Applies an input to the engine and returns the response, which is empty unless the input is a command. */
     byte[] apply(final StepWriter.Input input) {
         if (input.message() == null) {
             if (input.sessionCloses()) {

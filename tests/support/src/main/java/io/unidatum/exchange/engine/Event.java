@@ -7,7 +7,7 @@ import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 
-/** Decoded events, origins left out, so that tests compare whole lists of them. */
+/** Decoded events without their origins, so that tests can compare whole event lists. */
 sealed interface Event {
     record Accepted(
             long orderId,
@@ -97,7 +97,7 @@ sealed interface Event {
             long maxOrdersPerSecond)
             implements Event {}
 
-    /** Until is 0 if the status does not change by itself; byCommand is whether its origin names one. */
+    /** A status change. {@code until} is 0 unless it is timed; {@code byCommand} is true if a command caused it. */
     record StatusChanged(
             long instrument,
             long instrumentSequence,
@@ -136,7 +136,7 @@ sealed interface Event {
             long maxPosition)
             implements Event {}
 
-    /** Deadline is 0 unless it is lost; byCommand is whether its origin names one. */
+    /** A connection change. {@code deadline} is 0 unless lost; {@code byCommand} is true if a command caused it. */
     record ConnectionChanged(
             long account,
             long accountSequence,
@@ -151,7 +151,7 @@ sealed interface Event {
     record DeadManTimerSet(long account, long accountSequence, long timeoutNs, long deadline, boolean byCommand)
             implements Event {}
 
-    /** Behind Accepted, of what Accepted has no field for. */
+    /** The additional order attributes that follow an {@code Accepted} event. */
     record Terms(
             long orderId,
             long account,

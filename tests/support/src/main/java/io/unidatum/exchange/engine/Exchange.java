@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A state machine under test, with what it takes to talk to it. */
+/** A state machine under test, with helpers for sending commands to it. */
 final class Exchange {
     static final PrincipalKey OPERATOR = new PrincipalKey(1, 2, 3, 4);
     static final PrincipalKey GATEWAY = new PrincipalKey(5, 6, 7, 8);
@@ -29,7 +29,7 @@ final class Exchange {
     static final long START = 1_700_000_000_000_000_000L;
     static final long SECOND = 1_000_000_000L;
 
-    /** A command as it was given, and its answer. */
+    /** A command that was sent, and its response. */
     record Logged(PrincipalKey key, long time, byte[] message, byte[] response) {}
 
     final RecordedJournal journal = new RecordedJournal();
@@ -37,7 +37,7 @@ final class Exchange {
     final Commands commands = new Commands();
     final ExchangeStateMachine machine;
     long now = START;
-    /** Session of the cluster that commands come by. */
+    /** The cluster session on which commands arrive. */
     long clusterSessionId = -1;
 
     private long depositId;
@@ -155,13 +155,13 @@ final class Exchange {
         return send(key, command.apply(commands));
     }
 
-    /** Lets time pass, so far that the host's timer fires. */
+    /** Advances the clock and fires the timer. */
     void pass(final long nanos) {
         now += nanos;
         machine.onTimer(now);
     }
 
-    /** The answers to the last command: of a batch, one for each of its commands. */
+    /** Returns the outcomes of the last command; a batch has one per inner command. */
     List<Answer> answers() {
         final byte[] response = log.get(log.size() - 1).response;
         final List<Answer> answers = new ArrayList<>();
@@ -174,7 +174,7 @@ final class Exchange {
     /** Sends a message as it is. */
     Answer send(final PrincipalKey key, final byte[] message) {
         now += 1000;
-        // At an odd offset, so that nobody relies on where a message stands.
+        // Use an odd offset to catch code that assumes a particular offset or alignment.
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[message.length + 3]);
         buffer.putBytes(3, message);
         final int length = machine.onCommand(now, clusterSessionId, key, buffer, 3, message.length);
@@ -214,7 +214,7 @@ final class Exchange {
         assertThat(answer.isAccepted()).as("%s", answer).isTrue();
     }
 
-    /** Units of a decimal. */
+    /** Parses a decimal into base units. */
     static long d(final String decimal) {
         return Decimal8.parse(decimal);
     }

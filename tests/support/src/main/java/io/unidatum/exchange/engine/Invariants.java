@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What is true of the state after every command, whatever came before. */
+/** Checks the invariants that the engine's state must satisfy after every command. */
 final class Invariants {
     private Invariants() {}
 
@@ -60,7 +60,7 @@ final class Invariants {
         checkRetention(state.retention, context);
     }
 
-    /** Nobody has acknowledged less than the floor, and the checkpoints are in order, one at most below it. */
+    /** Checks that no consumer is below the floor, and that checkpoints are ordered with at most one below it. */
     private static void checkRetention(final JournalRetention retention, final String context) {
         for (int i = 0; i < retention.size(); i++) {
             assertThat(retention.get(i).sequence).as(context).isGreaterThanOrEqualTo(retention.floorSequence());
@@ -122,7 +122,7 @@ final class Invariants {
         }
     }
 
-    /** What some have bought others have sold. */
+    /** Checks that all positions in an instrument sum to zero. */
     private static void checkPositions(final ExchangeState state, final Instrument instrument, final String context) {
         long sum = 0;
         for (final Account account : state.accounts.sorted()) {
@@ -158,7 +158,7 @@ final class Invariants {
                 .isEqualTo(asset.supply));
     }
 
-    /** An account's list has its open orders by ascending id, and its open quantities are their sums. */
+    /** Checks that an account's order list is sorted by id and adds up to its open quantities. */
     private static void checkOrderList(final ExchangeState state, final Account account, final String context) {
         final Map<AccountPosition, long[]> openLots = new HashMap<>();
         EngineOrder before = null;

@@ -12,9 +12,9 @@ import io.unidatum.exchange.sbe.event.TradeDecoder;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A book as a reader of the journal alone keeps it: whoever trades must be the first in turn. */
+/** An order book rebuilt from journal events alone. It checks that trades respect price-time priority. */
 final class JournalBook {
-    /** What a reader knows of an order in the book. */
+    /** A resting order as seen by a journal reader. */
     static final class Entry {
         final long orderId;
         final Side side;
@@ -34,7 +34,7 @@ final class JournalBook {
         }
     }
 
-    /** In the order in which they came to stand where they stand. */
+    /** The resting orders in time priority. */
     private final List<Entry> entries = new ArrayList<>();
 
     void onRested(final OrderRestedDecoder d) {
@@ -108,7 +108,7 @@ final class JournalBook {
         }
     }
 
-    /** One side, best price first, then first come first served. */
+    /** Returns one side in price-time priority. */
     List<Entry> queue(final Side side) {
         return entries.stream()
                 .filter(e -> e.side == side)

@@ -33,8 +33,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
 /**
- * What any reader of the journal may rely on: no gap in the sequences of instruments and accounts, and books that can
- * be kept from it, in which only the first in turn trades.
+ * Checks the guarantees given to journal readers: instrument and account sequences have no gaps, and the events suffice
+ * to rebuild order books that trade in price-time priority.
  */
 final class JournalInvariants {
     final Map<Long, JournalBook> books = new HashMap<>();

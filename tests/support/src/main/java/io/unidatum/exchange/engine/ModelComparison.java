@@ -7,22 +7,21 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 
-/** Random histories through the state machine and the plain model, for as long as one likes. */
+/** Runs random command histories through the state machine and the reference model, and compares the results. */
 public final class ModelComparison {
     private final Map<String, Long> seen = new TreeMap<>();
     private long histories;
     private long commands;
     private String disagreement;
 
-    /** Creates a comparison that has compared nothing yet. */
+    /** Creates a comparison with no results yet. */
     public ModelComparison() {}
 
     /**
-     * Compares one history.
+     * Generates and compares one history.
      *
-     * @param seed   that makes it.
-     * @param length of it in steps.
-     * @return whether the two agreed in everything. If not, {@link #disagreement} says in what.
+     * @param length the number of steps.
+     * @return whether engine and model agreed. If not, {@link #disagreement} describes the difference.
      */
     public boolean compare(final long seed, final int length) {
         final List<Step> steps = Steps.random(new Random(seed), length);
@@ -48,17 +47,17 @@ public final class ModelComparison {
         return commands;
     }
 
-    /** What the last comparison that failed has found; null if none has failed. */
+    /** Describes the last failed comparison; null if none has failed. */
     public String disagreement() {
         return disagreement;
     }
 
-    /** How often each event, reject and reason of a cancel has come up, by name. */
+    /** The number of occurrences of each event, reject reason and cancel reason, by name. */
     public Map<String, Long> seen() {
         return Collections.unmodifiableMap(seen);
     }
 
-    /** How many steps the two agree. */
+    /** Returns the number of steps before the first disagreement. */
     private static int agreed(final ModelledExchange exchange, final List<Step> steps) {
         int agreed = 0;
         for (final Step step : steps) {
@@ -92,7 +91,7 @@ public final class ModelComparison {
         return agreed(new ModelledExchange(), steps) < steps.size();
     }
 
-    /** Leaves out all that can be left out, larger parts first, then makes numbers smaller. */
+    /** Shrinks a failing history by removing steps, in large chunks first, and then reducing their values. */
     private static List<Step> smallest(final List<Step> failing) {
         List<Step> steps = new ArrayList<>(failing);
         for (int part = Math.max(1, steps.size() / 2); part >= 1; part /= 2) {

@@ -20,16 +20,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A state machine and the plain model side by side: the same bytes to both, every byte of either compared. */
+/** Feeds the same commands to the state machine and the reference model, and compares their output byte for byte. */
 final class ModelledExchange {
     final EngineUnderTest engine = new EngineUnderTest();
     final ModelExchange model = new ModelExchange();
-    /** All that has happened. */
+    /** All inputs so far. */
     final List<StepWriter.Input> log = new ArrayList<>();
-    /** What the engine answered. */
+    /** The engine's response to each input. */
     final List<byte[]> answers = new ArrayList<>();
 
-    /** How often what has come up. */
+    /** Coverage counters, by name. */
     final Map<String, Long> seen = new TreeMap<>();
 
     private final JournalInvariants journalInvariants = new JournalInvariants();
@@ -41,7 +41,7 @@ final class ModelledExchange {
         this(JournalFramer.LAST_ENCODING_VERSION);
     }
 
-    /** With what an encoding version knows. */
+    /** Sets up an exchange with the features of the given encoding version. */
     ModelledExchange(final int encodingVersion) {
         final Exchange sample = Exchange.opened();
         for (long account = StepWriter.FIRST_ACCOUNT; account < StepWriter.FIRST_ACCOUNT + 5; account++) {
@@ -70,7 +70,7 @@ final class ModelledExchange {
         writer = new StepWriter(model, sample.now);
     }
 
-    /** Gives the first account a funded sub-account, and has a little volume earn a rebate. */
+    /** Gives the first account a funded sub-account, and adds a rebate tier with a low volume threshold. */
     private static void foundFirm(final Exchange sample) {
         final long sub = sample.trade(StepWriter.FIRST_ACCOUNT, c -> c.setSubAccount(0, "desk"))
                 .orderId();
@@ -92,7 +92,7 @@ final class ModelledExchange {
         apply(new StepWriter.Input(writer.now(), Exchange.OPERATOR, 0, message, false));
     }
 
-    /** Carries out one step in both and compares everything. */
+    /** Applies one step to the engine and the model, and compares the results. */
     void step(final Step step) {
         apply(writer.toInput(step));
     }
@@ -102,15 +102,13 @@ final class ModelledExchange {
         return writer.message(step);
     }
 
-    /**
-     * Sends a message as it is, in the name of whoever would send the step's, and returns the answer that both gave.
-     */
+    /** Sends a raw message with the key that the step would use, and returns the common response. */
     byte[] send(final Step step, final byte[] message) {
         apply(writer.toInput(step, message));
         return answers.get(answers.size() - 1);
     }
 
-    /** Carries out what happens, in both, and compares everything. */
+    /** Applies an input to the engine and the model, and compares the results. */
     void apply(final StepWriter.Input input) {
         log.add(input);
         final byte[] expected = applyToModel(input);
@@ -139,7 +137,7 @@ final class ModelledExchange {
         CommandText.outcomes(answer).forEach(outcome -> seen.merge(outcome, 1L, Long::sum));
     }
 
-    /** Tests every order before it is sent; null for other inputs. Any trace of that would differ from the model. */
+    /** Runs an order as a TestOrder first; null for other inputs. Any side effect would diverge from the model. */
     private RejectReason test(final StepWriter.Input input) {
         if (input.message() == null || !CommandRules.mayBeTested(templateOf(input.message()))) {
             return null;
@@ -151,7 +149,7 @@ final class ModelledExchange {
                 : Answer.decode(new UnsafeBuffer(response)).reason();
     }
 
-    /** A test knows nothing of request ids and rates, and takes a replacement even while that is dormant. */
+    /** Checks that TestOrder predicted the result. It ignores request ids, rate limits and a dormant ReplaceOrder. */
     private void requireForetold(final RejectReason verdict, final byte[] response) {
 
         final Answer answer = Answer.decode(new UnsafeBuffer(response));
@@ -165,7 +163,9 @@ final class ModelledExchange {
         }
     }
 
-    /** The quantity of such an order depends on hidden quantities, which a test leaves out. */
+    /**
+     * Whether the order is sized by quote amount. Its quantity depends on hidden liquidity, which TestOrder ignores.
+     */
     private static boolean isSizedByAmount(final byte[] message) {
         final UnsafeBuffer buffer = new UnsafeBuffer(message);
         final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, 0);
@@ -235,7 +235,7 @@ final class ModelledExchange {
         return result.toString();
     }
 
-    /** What went wrong, and all that led to it. */
+    /** Formats a failure together with the history that led to it. */
     String describe(final String problem) {
         final StringBuilder text = new StringBuilder("step " + (log.size() - setUp) + ": " + problem + "\nHistory:");
         for (int i = setUp; i < log.size(); i++) {

@@ -13,7 +13,7 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Keeps the frames of a journal, and checks of each what every reader relies on. */
+/** Collects journal frames and their decoded events, and checks each frame's length, sequence and chain hash. */
 final class RecordedJournal implements JournalSink {
     /** A frame's bytes, compared by content. */
     record Frame(byte[] bytes) {
@@ -39,7 +39,7 @@ final class RecordedJournal implements JournalSink {
 
     RecordedJournal() {}
 
-    /** A journal that goes on where a machine restored from a snapshot stands. */
+    /** Creates a journal that continues from the position of a restored state machine. */
     RecordedJournal(final ExchangeStateMachine machine) {
         lastSequence = machine.lastSequence();
         chainHash = machine.chainHash();
@@ -96,7 +96,7 @@ final class RecordedJournal implements JournalSink {
         frames.add(new Frame(bytes));
     }
 
-    /** A snapshot's messages, or anything else, as buffers. */
+    /** Wraps raw bytes, such as a snapshot message, in a buffer. */
     static DirectBuffer buffer(final byte[] bytes) {
         return new UnsafeBuffer(bytes);
     }

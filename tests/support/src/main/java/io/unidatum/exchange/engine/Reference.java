@@ -22,15 +22,15 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What a cluster must make of its log: the plain model's events and answers, and the journal frames of a state machine
- * that agrees with it and is never restarted. It also makes up commands that fit the model's state.
+ * The expected output of a cluster for its log: the reference model's events and responses, and the journal frames of a
+ * state machine that agrees with the model and is never restarted. Also generates commands that suit the model's state.
  */
 public final class Reference {
     private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int PROOFS_VERSION = 4;
     private static final int MOST_DAYS_OPEN = 40;
 
-    /** In a cluster these happen by themselves. */
+    /** The step kinds that are not generated, because they occur naturally in a cluster. */
     private static final Set<Kind> NO_COMMANDS = EnumSet.of(Kind.TIMER, Kind.SESSION_CLOSED, Kind.REPEAT);
 
     private final EngineUnderTest engine = new EngineUnderTest();
@@ -74,7 +74,7 @@ public final class Reference {
         return new Request(key, ByteBuffer.wrap(message));
     }
 
-    /** A command as it has to be sent now. Its proof, if it needs one, is all zeros. */
+    /** Returns the bytes to send, with an all-zero signature appended if the command currently needs one. */
     public byte[] withProof(final Request request) {
         final byte[] message = request.message().array();
         return needsProof(message) ? Arrays.copyOf(message, message.length + CommandProof.LENGTH) : message;
@@ -85,7 +85,7 @@ public final class Reference {
                 + new MessageHeaderDecoder().wrap(new UnsafeBuffer(sent), 0).blockLength();
         final boolean needsProof = needsProof(sent);
         if (needsProof && sent.length == length) {
-            // The model knows no proofs. A command without one does nothing but tell the time.
+            // The model has no signatures. A command that lacks a required one only advances the clock.
             onTimer(time);
             return;
         }
@@ -118,7 +118,7 @@ public final class Reference {
         compareEvents();
     }
 
-    /** The command that the model has answered with these bytes; null if there is none. */
+    /** Returns the command for which the model produced this response, or null. */
     public ByteBuffer commandOf(final byte[] answer) {
         return commandsByAnswer.get(ByteBuffer.wrap(answer));
     }
@@ -143,7 +143,7 @@ public final class Reference {
         return engine.machine.journalPosition();
     }
 
-    /** Shows each frame of the journal, from the first, with the position at which it ends. */
+    /** Visits each journal frame in order, with its end position. */
     public void forEachFrame(final FrameVisitor visitor) {
         long position = 0;
         for (final Tape.Frame frame : engine.tape.frames) {
@@ -152,7 +152,7 @@ public final class Reference {
         }
     }
 
-    /** Takes frames. */
+    /** Receives journal frames. */
     public interface FrameVisitor {
         void onFrame(byte[] frame, long endPosition);
     }

@@ -20,8 +20,8 @@ import java.util.Set;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
 /**
- * What is true of every state, worked out from its snapshot and the journal alone: money is conserved, holds are those
- * of open orders and withdrawals, books are as the journal says and not crossed, positions are what the trades say.
+ * Checks invariants using only a snapshot and the journal: money is conserved, holds match open orders and withdrawals,
+ * books match the journal and are not crossed, and positions match the trades.
  */
 final class StateInvariants {
     private record AccountAsset(long account, int asset) {}
@@ -37,7 +37,7 @@ final class StateInvariants {
         this.journal = journal;
     }
 
-    /** From now on trades make positions. */
+    /** Starts accumulating positions from trades. */
     void countPositions() {
         countsPositions = true;
     }

@@ -1,11 +1,11 @@
 package io.unidatum.exchange.engine;
 
 /**
- * One random step, in small numbers that shrink well. What it does is worked out when its turn comes, since it may be
- * about an order that an earlier step made: see {@link StepWriter}.
+ * One random step, described by small numbers that shrink well. {@link StepWriter} interprets it only when it runs,
+ * because it may refer to an order created by an earlier step.
  */
 record Step(Kind kind, int account, int instrument, boolean buy, int a, int b, int c, int d) {
-    /** What a step is about, with how often it comes. */
+    /** The type of a step, with its relative frequency. */
     enum Kind {
         LIMIT(14),
         IOC(3),
@@ -61,7 +61,7 @@ record Step(Kind kind, int account, int instrument, boolean buy, int a, int b, i
         }
     }
 
-    /** The same with other numbers, for what is made of several. */
+    /** Derives a step with shifted values, for the parts of a batch or order list. */
     Step with(final Kind other, final int shift) {
         return new Step(
                 other, account, instrument, buy ^ shift % 2 == 1, a + 7 * shift, b + shift, c + shift, d + shift);

@@ -14,7 +14,7 @@ import io.unidatum.exchange.sbe.order.SetInstrumentStatusEncoder;
 import io.unidatum.exchange.sbe.order.SetSpendingLimitEncoder;
 import java.util.List;
 
-/** Steps of operators and adapters. */
+/** Encodes the steps that operators and adapters send. */
 final class StepAdministration {
     private static final InstrumentStatus[] STATUSES = {
         InstrumentStatus.OPEN,

@@ -9,7 +9,7 @@ import io.unidatum.exchange.sbe.order.SetVolumeTierEncoder;
 import io.unidatum.exchange.sbe.order.TransferEncoder;
 import java.util.List;
 
-/** Steps about sub-accounts, transfers, the fee schedule and the protection of market makers. */
+/** Encodes steps for sub-accounts, transfers, the fee schedule and market-maker protection. */
 final class StepFirms {
     private final StepWriter writer;
 
@@ -81,7 +81,7 @@ final class StepFirms {
         return writer.message(e);
     }
 
-    /** Mostly the first account, which has a sub-account from the start. */
+    /** Picks a master account, usually the first one, which has a sub-account from the start. */
     private long master(final Step step) {
         return step.d() % 4 == 3 ? writer.account(step) : StepWriter.FIRST_ACCOUNT;
     }

@@ -22,9 +22,9 @@ import java.util.Arrays;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Steps about orders, in the instruments of {@link Exchange}. */
+/** Encodes order steps for the instruments of {@link Exchange}. */
 final class StepOrders {
-    /** Values that are wrong, or large, or at an edge. */
+    /** Invalid, very large and boundary values. */
     static final List<Long> EDGES = List.of(
             0L,
             1L,
@@ -81,7 +81,7 @@ final class StepOrders {
                 && position != 0
                 && step.kind() != Kind.MARKET_QUOTE
                 && step.b() % 8 != 7) {
-            // What reduces is of the other side than the position, or it is not accepted.
+            // A reduce-only order is accepted only on the side opposite to the position.
             e.side(position > 0 ? Side.SELL : Side.BUY);
         }
         if (step.a() % 7 == 3 && step.kind() != Kind.LIMIT) {
@@ -105,7 +105,7 @@ final class StepOrders {
         return writer.model.encodingVersion() >= EncodingVersions.LASTING_STOPS || step.b() % 31 == 30;
     }
 
-    /** An entry of any kind with exits around its price, or a pair; now and then orders that do not go together. */
+    /** Encodes an OCO pair, or an entry with exits around its price. Some combinations are deliberately invalid. */
     private byte[] list(final Step step) {
         final Kind[] entries = {
             Kind.LIMIT,
@@ -232,7 +232,7 @@ final class StepOrders {
         }
     }
 
-    /** Any type with any time in force and any flags, and one field that is at an edge. */
+    /** Sets an arbitrary type, time in force and flags, and gives one field a boundary value. */
     private static void odd(final NewOrderEncoder e, final Step step) {
         e.orderType(OrderType.get((short) (1 + step.b() % 7))).timeInForce(TimeInForce.get((short) (1 + step.c() % 5)));
         e.flags().postOnly(step.d() % 3 == 2).reduceOnly(step.d() % 5 == 4);
@@ -340,7 +340,7 @@ final class StepOrders {
 
     private static long price(final Step step, final int offset) {
         if (step.instrument() == 3 && step.c() % 8 == 7) {
-            // Some are worth too little.
+            // Some orders should fall below the minimum notional.
             return 1 + offset % SPREAD;
         }
         return step.b() % EDGE_EVERY == EDGE_EVERY - 1
@@ -348,7 +348,7 @@ final class StepOrders {
                 : priceOf(step.instrument(), offset % SPREAD);
     }
 
-    /** A few ticks around a middle that is at 8. */
+    /** Returns a price a few ticks from the mid price, which corresponds to offset 8. */
     static long priceOf(final int instrument, final int offset) {
         return switch (instrument) {
             case 1 -> 10_000_000_000L + 1_000_000L * (offset - 8);

@@ -8,7 +8,7 @@ import io.unidatum.exchange.sbe.order.ReportJournalSpaceEncoder;
 import io.unidatum.exchange.sbe.order.SetConsumerEncoder;
 import io.unidatum.exchange.sbe.order.SetRetentionEncoder;
 
-/** Steps about the journal's retention, and questions for balances. */
+/** Encodes steps for journal retention and balance queries. */
 final class StepRetention {
     private static final int KINDS = 8;
     private static final long[] MARGINS = {0, Exchange.SECOND, 10 * Exchange.SECOND, 300 * Exchange.SECOND, -1};

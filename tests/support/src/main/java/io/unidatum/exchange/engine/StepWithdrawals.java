@@ -8,7 +8,7 @@ import io.unidatum.exchange.sbe.order.RequestWithdrawalEncoder;
 import io.unidatum.exchange.sbe.order.SetWithdrawalRulesEncoder;
 import java.util.List;
 
-/** Steps about withdrawals. */
+/** Encodes withdrawal steps. */
 final class StepWithdrawals {
     private static final long TENTH = 10_000_000L;
 

@@ -24,9 +24,9 @@ import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
-/** Turns steps into what happens to an exchange: commands of whom they are, timers, ends of sessions. */
+/** Converts steps into exchange inputs: commands with their sender's key, timer events and session closures. */
 final class StepWriter {
-    /** What happens: a command if there is a message, else the end of a session or a timer. */
+    /** An input to the exchange: a command if it has a message, otherwise a session closure or a timer event. */
     record Input(long time, PrincipalKey key, long sessionId, byte[] message, boolean sessionCloses) {
         @Override
         public String toString() {
@@ -66,13 +66,13 @@ final class StepWriter {
         return input;
     }
 
-    /** A message as it is, from whom the step's would come. */
+    /** Wraps a raw message with the key that the step would use. */
     Input toInput(final Step step, final byte[] message) {
         now += 1000;
         return new Input(now, administration.keyOf(step), 1, message, false);
     }
 
-    /** Most come close to each other; some after a good part of a second, a few much later. */
+    /** Returns the delay before a step: usually a microsecond, sometimes 400 ms, and occasionally much longer. */
     private static long pause(final Step step) {
         if (step.kind() == Kind.TIMER) {
             return (1L + step.a()) * (step.b() % 40 == 39 ? 200 : 1) * Exchange.SECOND / 4;
@@ -107,7 +107,7 @@ final class StepWriter {
         return new Input(now, administration.keyOf(step), sessionId, message, false);
     }
 
-    /** An earlier command, as it was or with another content. */
+    /** Repeats an earlier request id, with either the same or different content. */
     private Input repeated(final Step step) {
         final List<Input> commands =
                 sent.stream().filter(i -> i.message != null).toList();
@@ -246,7 +246,7 @@ final class StepWriter {
         final int count = 1 + step.c() % BATCH;
         final ByteArrayOutputStream inner = new ByteArrayOutputStream();
         for (int i = 0; i < count; i++) {
-            // The last kind may not stand in a batch; it comes rarely.
+            // The last kind is not allowed in a batch, so choose it rarely.
             final int kind = (step.a() + 2 * i) % 61;
             inner.writeBytes(message(step.with(kinds[kind == 60 ? 6 : kind % 6], i + 1)));
         }
@@ -278,7 +278,7 @@ final class StepWriter {
         return message(e);
     }
 
-    /** The fifth account gives way to the first sub-account, once there is one. */
+    /** Returns the step's account. The first sub-account, once it exists, replaces the fifth account. */
     long account(final Step step) {
         return step.account() == 4 && model.hasAccount(ReservedAccounts.FIRST_SUB_ACCOUNT)
                 ? ReservedAccounts.FIRST_SUB_ACCOUNT
@@ -297,7 +297,7 @@ final class StepWriter {
         e.requestIdHigh(0x77)
                 .requestIdLow(++requestId)
                 .account(account)
-                // Each account has an API key with its own number.
+                // Each account has an API key whose id equals the account id.
                 .actor(step.b() % 5 < 2 ? account : step.b() % 5 == 2 ? FIRST_ACCOUNT : step.b() % 5 - 3)
                 .connectionId(step.d() % 2 == 1 ? 1 + step.d() % 3 : 0)
                 .validUntil(validUntil(step));
@@ -310,7 +310,7 @@ final class StepWriter {
         return now + (1 + step.b() % 5) * Exchange.SECOND;
     }
 
-    /** Sets the time, for those whose clock is not the steps'. */
+    /** Sets the time, for callers that have their own clock. */
     void now(final long time) {
         now = time;
     }

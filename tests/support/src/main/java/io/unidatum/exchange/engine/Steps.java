@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** What random histories are made of. */
+/** Generates random step histories. */
 final class Steps {
-    /** Numbers in a step are from 0 to this. */
+    /** The inclusive upper bound of a step's values. */
     static final int MAX = 500;
 
-    /** As often as they are to come. */
+    /** The step kinds, each repeated according to its weight. */
     static final List<Step.Kind> KINDS = new ArrayList<>();
 
-    /** Five accounts that exist, and now and then one that does not. */
+    /** Weighted account indexes: five existing accounts and, rarely, an unknown one. */
     static final List<Integer> ACCOUNTS = repeated(12, 12, 12, 12, 12, 1);
 
     /** Instruments by their id; the last does not exist. */
@@ -28,7 +28,7 @@ final class Steps {
 
     private Steps() {}
 
-    /** A history of one's own making. */
+    /** Generates a history from the given random source. */
     static List<Step> random(final Random random, final int length) {
         final List<Step> steps = new ArrayList<>(length);
         for (int i = 0; i < length; i++) {

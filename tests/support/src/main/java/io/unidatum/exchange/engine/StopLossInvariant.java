@@ -31,8 +31,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * A stop-loss is open for exactly the quantity that is still unsold, and never trades beyond its price. This is worked
- * out from the journal, independently of the model. {@link #isExcused} lists the only other ways for it to end.
+ * Checks that a stop-loss is open for exactly the quantity that is still unsold, and never trades beyond its price.
+ * This is worked out from the journal, independently of the model. {@link #isExcused} lists the only other ways for it
+ * to end.
  */
 final class StopLossInvariant {
     private static final Set<CancelReason> REQUESTED = Set.of(
@@ -218,7 +219,7 @@ final class StopLossInvariant {
         }
     }
 
-    /** The first event of an accepted AmendOrder is the amendment; the exchange has made all others by itself. */
+    /** Returns the sequences of requested amendments, each the first event of an AmendOrder. Others are automatic. */
     private static Set<Long> amendmentSequences(final byte[] response) {
         final Set<Long> sequences = new HashSet<>();
         final int length = MessageHeaderDecoder.ENCODED_LENGTH + CommandOutcomeDecoder.BLOCK_LENGTH;

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.agrona.DirectBuffer;
 
-/** Keeps a journal's frames and its events as bytes, and checks of each frame what every reader relies on. */
+/** Collects journal frames and their events as bytes, and checks each frame's length, sequence and chain hash. */
 final class Tape implements JournalSink {
     /** A frame's bytes, compared by content. */
     record Frame(byte[] bytes) {
@@ -34,7 +34,7 @@ final class Tape implements JournalSink {
     private long position;
     private boolean commandEnded = true;
 
-    /** Goes on where a machine that was restored from a snapshot stands. */
+    /** Continues from the position of a restored state machine. */
     void startAt(final ExchangeStateMachine machine) {
         lastSequence = machine.lastSequence();
         chainHash = machine.chainHash();

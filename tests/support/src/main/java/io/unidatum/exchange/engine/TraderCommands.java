@@ -19,7 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Encodes what gateways send for traders; every method returns a fresh message. */
+/** Encodes the commands that gateways send for traders; every method returns a fresh message. */
 abstract class TraderCommands extends CommandEnvelope {
     /** A list of orders, each given as a NewOrder. */
     byte[] list(final ListType type, final List<byte[]> orders) {
@@ -122,7 +122,7 @@ abstract class TraderCommands extends CommandEnvelope {
         return message();
     }
 
-    /** Of the connection in {@link #connectionId}. */
+    /** Sets the state of the connection identified by {@link #connectionId}. */
     byte[] setConnection(final long sessionId, final long gracePeriodNs, final ConnectionState state) {
         next().setConnection().sessionId(sessionId).gracePeriodNs(gracePeriodNs).state(state);
         return message();
@@ -133,7 +133,7 @@ abstract class TraderCommands extends CommandEnvelope {
         return message();
     }
 
-    /** Of sub-account 0, creates one. */
+    /** Renames a sub-account, or creates one if the id is 0. */
     byte[] setSubAccount(final long subAccount, final String name) {
         next().setSubAccount().subAccount(subAccount).name(name);
         return message();

@@ -6,7 +6,7 @@ import io.unidatum.exchange.sbe.event.WithdrawalRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedDecoder;
 import org.agrona.DirectBuffer;
 
-/** Events of withdrawals as lines that a person reads. */
+/** Formats withdrawal events as readable text. */
 final class WithdrawalTexts {
     private WithdrawalTexts() {}
 

@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Compares requests and answers with what docs/openapi.yaml says of them. Immutable. */
+/** Validates requests and responses against docs/openapi.yaml. Immutable. */
 public final class ApiDescription {
     private static final Set<String> METHODS = Set.of("get", "post", "put", "delete");
     private static final JsonSchemaFactory SCHEMAS = JsonSchemaFactory.builder()
@@ -28,7 +28,7 @@ public final class ApiDescription {
 
     private final JsonNode api;
 
-    /** Reads the description. */
+    /** Loads the OpenAPI document. */
     public ApiDescription() {
         try {
             api = new YAMLMapper().readTree(Repository.file("docs/openapi.yaml").toFile());
@@ -53,25 +53,18 @@ public final class ApiDescription {
     }
 
     /**
-     * Compares a request's body.
+     * Validates a request body and returns its schema violations.
      *
-     * @param method of HTTP.
-     * @param path as it is described.
-     * @param body that is to be sent.
-     * @return what it has that its description has not, or lacks.
+     * @param path the path as written in the OpenAPI document.
      */
     public List<String> differencesOfRequest(final String method, final String path, final JsonNode body) {
         return differences(operation(method, path).at("/requestBody/content/application~1json/schema"), body);
     }
 
     /**
-     * Compares an answer.
+     * Validates a response body and returns its schema violations.
      *
-     * @param method of HTTP.
-     * @param path as it is described.
-     * @param status of the answer.
-     * @param body of the answer.
-     * @return what it has that its description has not, or lacks.
+     * @param path the path as written in the OpenAPI document.
      */
     public List<String> differences(final String method, final String path, final int status, final JsonNode body) {
         final JsonNode responses = operation(method, path).path("responses");
@@ -94,7 +87,7 @@ public final class ApiDescription {
         return api.path("paths").path(path).path(method.toLowerCase(Locale.ROOT));
     }
 
-    /** By itself a schema allows fields that it does not name, and they would be missing from the description. */
+    /** Forbids additional properties, which schemas allow by default, so that undocumented fields are reported. */
     private static void allowNothingElse(final JsonNode node) {
         if (node instanceof ObjectNode object
                 && "object".equals(object.path("type").asText())

@@ -42,7 +42,7 @@ import org.openqa.selenium.virtualauthenticator.VirtualAuthenticatorOptions;
 
 /**
  * Drives headless Chromium with real key and pointer events. Each action waits until its element can be used. Most of
- * the waiting happens inside the page, because a call to the driver costs far more than a look at the document.
+ * the waiting happens inside the page, because a call to the driver costs far more than a DOM query.
  */
 public final class Browser implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -97,7 +97,7 @@ public final class Browser implements AutoCloseable {
         driver.executeCdpCommand("Network.clearBrowserCookies", Map.of());
     }
 
-    /** Gives this machine a fingerprint reader, and a finger that it knows. */
+    /** Adds a virtual WebAuthn platform authenticator that always verifies the user. */
     void addAuthenticator() {
         driver.addVirtualAuthenticator(new VirtualAuthenticatorOptions()
                 .setProtocol(VirtualAuthenticatorOptions.Protocol.CTAP2)
@@ -108,7 +108,7 @@ public final class Browser implements AutoCloseable {
     }
 
     public Browser size(final int width, final int height) {
-        // The window of a headless browser has a least width, a device's screen has none.
+        // Emulate a device, because a headless browser window has a minimum width.
         driver.executeCdpCommand(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", width < 700));
@@ -126,13 +126,13 @@ public final class Browser implements AutoCloseable {
         driver.executeCdpCommand("Emulation.setTimezoneOverride", Map.of("timezoneId", zone));
     }
 
-    /** Runs a script that uses one of the page's modules, by the name {@code module}. */
+    /** Runs a script with one of the page's modules imported as {@code module}. */
     Object use(final String module, final String script) {
         return run("return import(new URL('" + module + "', document.querySelector('script[type=module]').src))"
                 + ".then(module => {" + script + "})");
     }
 
-    /** Opens another tab, as a click on a link to one does, and looks at it. */
+    /** Waits for the page to open another tab, and switches to it. */
     public Browser nextTab() {
         waiting().until(page -> page.getWindowHandles().size() > 1);
         final List<String> tabs = List.copyOf(driver.getWindowHandles());
@@ -156,7 +156,7 @@ public final class Browser implements AutoCloseable {
         act(selector, WebElement::click);
     }
 
-    /** Clicks so many pixels to the right of an element's middle, and below it. */
+    /** Clicks at a pixel offset from an element's centre. */
     void click(final String selector, final int right, final int down) {
         act(selector, element -> new Actions(driver)
                 .moveToElement(element, right, down)
@@ -188,7 +188,7 @@ public final class Browser implements AutoCloseable {
         act(selector, element -> new Actions(driver).moveToElement(element).perform());
     }
 
-    /** Drags an element by so many pixels, with a mouse or a finger. */
+    /** Drags an element by a pixel offset, with a mouse or a finger. */
     void drag(final PointerInput.Kind kind, final String selector, final int right, final int down) {
         act(selector, element -> new Actions(driver)
                 .setActivePointer(kind, kind.name())
@@ -242,13 +242,7 @@ public final class Browser implements AutoCloseable {
         return ((JavascriptExecutor) driver).executeScript(script);
     }
 
-    /**
-     * What the page takes, once everything that nobody needs any more is gone.
-     *
-     * @param heapBytes of its scripts.
-     * @param nodes of its documents.
-     * @param listeners of events.
-     */
+    /** The page's memory use after garbage collection: JavaScript heap size, DOM nodes and event listeners. */
     record Weight(long heapBytes, long nodes, long listeners) {}
 
     Weight weigh() {
@@ -273,7 +267,7 @@ public final class Browser implements AutoCloseable {
         }
     }
 
-    /** What the browser complained of, such as a script that failed or something that the page's policy forbids. */
+    /** Returns the errors in the browser console, such as script failures and content security policy violations. */
     public List<String> errors() {
         return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
                 .filter(entry -> entry.getLevel().intValue() >= Level.SEVERE.intValue())
@@ -281,12 +275,12 @@ public final class Browser implements AutoCloseable {
                 .toList();
     }
 
-    /** Every finding of axe, by the rules of WCAG 2.2 AA and before, each with where it is. */
+    /** Returns all accessibility violations that axe finds, up to WCAG 2.2 AA, with their locations. */
     public List<String> findings() {
         return findings("html");
     }
 
-    /** What axe finds in a part of the page. */
+    /** Returns the accessibility violations within a part of the page. */
     @SuppressWarnings("unchecked")
     public List<String> findings(final String selector) {
         if (run("return typeof axe").equals("undefined")) {
@@ -326,7 +320,7 @@ public final class Browser implements AutoCloseable {
         return new WebDriverWait(driver, TIMEOUT, POLL).ignoring(StaleElementReferenceException.class);
     }
 
-    /** Keeps a picture of the page for whoever looks for the reason. */
+    /** Saves a screenshot for diagnosis and returns a reference to it for the failure message. */
     private String pictured() {
         final Path file = Path.of("target", "browser.png").toAbsolutePath();
         savePicture(file);

@@ -23,7 +23,7 @@ final class PageScripts {
             }
             """;
 
-    /** Returns the visible, enabled matches of a selector. Responses in flight may move them, so they come first. */
+    /** Returns the visible, enabled matches of a selector, after waiting for responses that could move them. */
     static final String AWAIT_USABLE = withHelpers("""
             const usable = () => matches().filter((element) => !element.matches(':disabled')
               && element.checkVisibility({ checkOpacity: true, checkVisibilityCSS: true }));

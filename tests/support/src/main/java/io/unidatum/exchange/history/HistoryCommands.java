@@ -28,9 +28,9 @@ import io.unidatum.exchange.sbe.order.SetPrincipalEncoder;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Makes one command after the other in one buffer. */
+/** Encodes commands one at a time into a reused buffer. */
 final class HistoryCommands {
-    /** An order's fields; what is not set is not given. */
+    /** The fields of an order. Zero or empty values mean absent. */
     static final class Order {
         long instrument;
         Side side = Side.BUY;
@@ -95,7 +95,7 @@ final class HistoryCommands {
         return length();
     }
 
-    /** Not by the account's key, which may have spending limits. */
+    /** Creates a sub-account without using the account's API key, which may have spending limits. */
     int subAccount(final String name) {
         next().actor(0).setSubAccount().subAccount(0).name(name);
         return length();
@@ -231,7 +231,7 @@ final class HistoryCommands {
         return length();
     }
 
-    /** Makes the key that the account's commands name. */
+    /** Creates the API key that the account's commands use. */
     int apiKey() {
         next().setApiKey().apiKeyId(70 + account).enabled(BooleanType.TRUE);
         return length();
@@ -260,7 +260,7 @@ final class HistoryCommands {
         encoder.flags().postOnly(order.postOnly).reduceOnly(order.reduceOnly).persistent(order.persistent);
     }
 
-    /** The order's price is the limit leg's; a stop leg with a limit has its display quantity for that limit. */
+    /** Encodes an OCO pair. The order's price applies to the limit leg, and its stop price to the stop leg. */
     int oco(final Order order, final long stopLimitPrice) {
         connection = order.connection;
         final NewOcoEncoder encoder = next().newOco();
@@ -301,7 +301,7 @@ final class HistoryCommands {
         return length();
     }
 
-    /** {@code quotes} are price and quantity in turn; a quantity below 0 sells. */
+    /** Encodes a mass quote from alternating prices and quantities. A negative quantity is a sell. */
     int massQuote(final long instrument, final boolean postOnly, final long... quotes) {
         final MassQuoteEncoder encoder = next().massQuote();
         encoder.instrumentId(instrument).selfTradePrevention(SelfTradePrevention.CANCEL_OLDEST);

@@ -23,17 +23,17 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * The real state machine under random commands of every kind, for tests of those who read its journal. The same seed
- * gives the same history. Not thread safe.
+ * Drives the real state machine with random commands of every kind, for testing journal readers. The same seed gives
+ * the same history. Not thread safe.
  */
 public final class RandomHistory {
-    /** First of the accounts that trade. */
+    /** The id of the first trading account. */
     public static final long FIRST_ACCOUNT = 1001;
 
-    /** Accounts that trade. */
+    /** The number of trading accounts. */
     public static final int ACCOUNTS = 4;
 
-    /** Instruments, from id 1. */
+    /** The number of instruments, whose ids start at 1. */
     public static final int INSTRUMENTS = 2;
 
     private static final long ONE = 100_000_000L;
@@ -47,7 +47,7 @@ public final class RandomHistory {
 
     private final HistoryCommands commands = new HistoryCommands();
     private final List<long[]> orders = new ArrayList<>();
-    /** Id, account and fee of those that are open. */
+    /** The id, account and fee of each open withdrawal. */
     private final List<long[]> withdrawals = new ArrayList<>();
 
     private final long[] withdrawalFees = new long[ASSETS + 1];
@@ -62,11 +62,11 @@ public final class RandomHistory {
     /**
      * Opens an exchange with funded accounts.
      *
-     * @param seed of the history.
-     * @param encodingVersion 1; 2 for all kinds of orders; 3 for withdrawals, too; 7 for lists and spending limits;
-     *     8 for a sub-account of the first account, transfers, rebates, earned tiers and maker protection;
-     *     9 for persistent stops and amended exits.
-     * @param journal takes the frames.
+     * @param seed the random seed.
+     * @param encodingVersion 1; 2 for all kinds of orders; 3 for withdrawals, too; 7 for lists and spending limits; 8
+     *     for a sub-account of the first account, transfers, rebates, earned tiers and maker protection; 9 for
+     *     persistent stops and amended exits.
+     * @param journal receives the frames.
      */
     public RandomHistory(final long seed, final int encodingVersion, final JournalSink journal) {
         this.encodingVersion = encodingVersion;
@@ -109,7 +109,7 @@ public final class RandomHistory {
         }
     }
 
-    /** The machine, to take a snapshot of or to ask. */
+    /** Returns the state machine, for snapshots and queries. */
     public ExchangeStateMachine machine() {
         return machine;
     }
@@ -119,24 +119,24 @@ public final class RandomHistory {
         return nowNs;
     }
 
-    /** How many commands of each kind were accepted. */
+    /** The number of accepted commands by kind. */
     public Map<String, Integer> accepted() {
         return accepted;
     }
 
-    /** How many commands of each kind were rejected, with the reason. */
+    /** The number of rejected commands by kind and reason. */
     public Map<String, Integer> rejected() {
         return rejected;
     }
 
-    /** Carries out some commands. */
+    /** Runs the given number of steps. */
     public void run(final int count) {
         for (int i = 0; i < count; i++) {
             step();
         }
     }
 
-    /** Carries out one command, or a few that belong together. */
+    /** Executes one command or a few related ones. */
     public void step() {
         passTime();
         if (random.nextInt(12) == 0) {
@@ -184,7 +184,7 @@ public final class RandomHistory {
     private void firm(final long account) {
         final int dice = random.nextInt(20);
         if (dice == 0) {
-            // Tiers are earned overnight.
+            // Skip a day, because fee tiers are reviewed daily.
             nowNs += 86_400 * SECOND;
         } else if (dice < 4) {
             operate("market fees", next().marketFees(anyInstrument(), 1_000 * random.nextInt(-4, 1), dice > 1));

@@ -66,7 +66,7 @@ public final class TestPostgres implements AutoCloseable {
         server = null;
     }
 
-    /** A streaming replica of this server, which this server's commits wait for from now on. */
+    /** Starts a streaming replica and makes this server's commits wait for it. */
     public TestPostgres synchronousReplica() throws SQLException, IOException {
         final Path replica = TestFolders.create("ledger-replica");
         final Path data = replica.resolve("data");
@@ -133,7 +133,7 @@ public final class TestPostgres implements AutoCloseable {
                 try {
                     Files.copy(file, to.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
                 } catch (final NoSuchFileException ex) {
-                    // It was of a table or file that has gone meanwhile, which the WAL says, too.
+                    // The file was deleted during the copy. The WAL records that deletion too.
                 }
             }
         }
@@ -237,13 +237,7 @@ public final class TestPostgres implements AutoCloseable {
                 .migrate();
     }
 
-    /**
-     * Connections to a database here.
-     *
-     * @param database to connect to.
-     * @param size most connections.
-     * @return the pool, to be closed.
-     */
+    /** Creates a connection pool with the given maximum size. The caller must close it. */
     public HikariDataSource dataSource(final String database, final int size) {
         final HikariConfig config = new HikariConfig();
         config.setJdbcUrl(url(database));
@@ -306,11 +300,11 @@ public final class TestPostgres implements AutoCloseable {
         Awaitility.await().until(() -> processes.stream().noneMatch(ProcessHandle::isAlive));
     }
 
-    /** Starts the killed server again as it was, on its data and port. */
+    /** Restarts a killed server with the same command line, data and port. */
     public void restart() throws IOException {
         final List<String> command = new ArrayList<>();
         if ("root".equals(System.getProperty("user.name"))) {
-            // PostgreSQL refuses to run as root: a user namespace makes it nobody.
+            // PostgreSQL refuses to run as root, so run it as an unprivileged user in a user namespace.
             command.addAll(List.of("unshare", "-U"));
         }
         command.addAll(commandLine);
@@ -347,7 +341,7 @@ public final class TestPostgres implements AutoCloseable {
                 .setServerConfig("synchronous_commit", "on")
                 .setServerConfig("full_page_writes", durability)
                 .setServerConfig("shared_buffers", "64MB")
-                // It would change query plans at unpredictable moments.
+                // Autovacuum would change query plans at unpredictable moments.
                 .setServerConfig("autovacuum", "off"));
     }
 }

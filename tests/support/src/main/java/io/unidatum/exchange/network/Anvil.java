@@ -30,7 +30,7 @@ public final class Anvil {
         } else {
             revert();
         }
-        // Reverting uses a snapshot up.
+        // Reverting consumes the snapshot, so take a new one.
         snapshot = shared.call("evm_snapshot").asText();
         return shared;
     }

@@ -29,20 +29,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * A real btcd, if the environment variable {@code BTCD} names the program; otherwise what it has answered when the test
- * was recorded, which {@code BTCD_RECORD=true} does. Each change that a test makes begins a new part of the recording.
+ * A btcd node for tests. It runs the real program if the environment variable {@code BTCD} gives its path, and
+ * otherwise replays recorded responses. Set {@code BTCD_RECORD=true} to record. Each change that a test makes to the
+ * chain starts a new part of the recording.
  */
 public final class Btcd implements AutoCloseable {
     private static final ObjectMapper MAPPER =
             new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
     private static final String USER = "test:test";
-    /** Longer tests run on the real node alone. */
+    /** The maximum number of parts in a recording. Longer tests need the real node. */
     private static final int MAX_PARTS = 20;
 
     private static final int OTHER_ERROR = -1;
     private static final int REJECTED = -26;
     private static final long FEE = 10_000;
-    /** Whose deposit address gets the blocks' rewards. */
+    /** The account whose deposit address receives the block rewards. */
     public static final int MINER_ACCOUNT = 1_009;
 
     private static final Bip32Key MINER =
@@ -98,9 +99,9 @@ public final class Btcd implements AutoCloseable {
     }
 
     /**
-     * Starts one with 110 blocks.
+     * Starts a node with 110 blocks.
      *
-     * @param name of the recording.
+     * @param name the name of the recording.
      */
     public static Btcd launch(final String name) throws Exception {
         final Btcd btcd = new Btcd(Path.of("src/test/resources/btcd", name + ".json"));
@@ -120,18 +121,18 @@ public final class Btcd implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     }
 
-    /** Makes blocks with what waits. */
+    /** Mines blocks that include the transactions in the mempool. */
     public void mine(final int blocks) throws IOException {
         change("generate", blocks);
     }
 
-    /** Sends some to an address; {@link #mine} brings it into a block. */
+    /** Broadcasts a payment to an address; {@link #mine} confirms it. */
     public void pay(final String address, final long units) throws IOException {
         rewards++;
         send(address, units, FEE);
     }
 
-    /** Replaces the last payment, which still waits. */
+    /** Replaces the last payment, which must be unconfirmed, with one that pays a higher fee. */
     public void replace(final String address, final long units) throws IOException {
         send(address, units, 2 * FEE);
     }
@@ -156,20 +157,20 @@ public final class Btcd implements AutoCloseable {
     /**
      * Rejects transactions below a rate in sat/vB and has no estimate, as a new Bitcoin Core with a full pool does.
      *
-     * @param isReported whether {@code getmempoolinfo} tells the minimum, which btcd's does not.
+     * @param isReported whether {@code getmempoolinfo} reports the minimum, which btcd's does not.
      */
     public synchronized void imitateFullPool(final long rate, final boolean isReported) {
         poolMinimum = rate;
         isMinimumReported = isReported;
     }
 
-    /** Drops the newest blocks; what was in them waits again. */
+    /** Invalidates the newest blocks, returning their transactions to the mempool. */
     public void drop(final int blocks) throws IOException {
         final long height = call("getblockcount").asLong();
         change("invalidateblock", call("getblockhash", height - blocks + 1).asText());
     }
 
-    /** What each address has got in the newest blocks, by the node's own reading of them. */
+    /** Returns the amount that each address received in the newest blocks, as decoded by the node. */
     public Map<String, Long> received(final int blocks) throws IOException {
         final long height = call("getblockcount").asLong();
         final Map<String, Long> sums = new HashMap<>();
@@ -274,7 +275,7 @@ public final class Btcd implements AutoCloseable {
     private synchronized JsonNode answer(final String method, final JsonNode parameters) {
         final String question = method + parameters;
         if (node == null) {
-            // What was not asked in this part of the recording has not changed since an earlier one, or does later.
+            // If this part has no such request, use the most recent response from an earlier part.
             for (int i = part; i >= 0; i--) {
                 if (parts.get(i).has(question)) {
                     return parts.get(i).get(question);

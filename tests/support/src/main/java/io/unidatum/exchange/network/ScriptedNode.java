@@ -34,7 +34,7 @@ public final class ScriptedNode implements AutoCloseable {
         void write(String method, JsonNode parameters, OutputStream result) throws IOException;
     }
 
-    /** Starts it on a free port. Each HTTP request waits for the delay, as it would for a distant node. */
+    /** Starts the server on a free port. Each HTTP request waits for the delay, as it would for a distant node. */
     public ScriptedNode(final Script script, final Duration delay) throws IOException {
         this.script = script;
         this.delay = delay;
@@ -71,7 +71,7 @@ public final class ScriptedNode implements AutoCloseable {
             final JsonNode request = MAPPER.readTree(exchange.getRequestBody());
             requests.incrementAndGet();
             TimeUnit.NANOSECONDS.sleep(delay.toNanos());
-            // Head and body would otherwise wait for each other's acknowledgement.
+            // Closing the connection avoids a delayed-ACK stall between the headers and the body.
             exchange.getResponseHeaders().set("Connection", "close");
             exchange.sendResponseHeaders(200, 0);
             final OutputStream out = exchange.getResponseBody();

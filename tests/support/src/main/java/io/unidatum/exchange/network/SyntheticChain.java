@@ -38,7 +38,7 @@ public final class SyntheticChain implements ScriptedNode.Script {
     private final String recipient;
     private final LongSupplier height;
 
-    /** What each block is filled with. All but the first are as much as 200 million gas pay for. */
+    /** The contents of each block. All but the first use 200 million gas. */
     public enum Content {
         /** Twenty calls of contracts. */
         ORDINARY(20, 4, 8, 1, 3_000_000),

@@ -12,21 +12,21 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A network for tests, described as an operator does it. */
+/** Builds network settings for tests from the same JSON that an operator would write. */
 public final class TestNetwork {
-    /** Of "test test test test test test test test test test test junk", whose accounts the development node has. */
+    /** The seed of the development node's mnemonic, "test test test test test test test test test test test junk". */
     public static final MasterSeed SEED = MasterSeed.of(HexFormat.of()
             .parseHex("9dfc3c64c2f8bede1533b6a79f8570e5943e0b8fd1cf77107adf7b72cef42185"
                     + "d564a3aee24cab43f80e3c4538087d70fc824eabbad596a23c97b6ee8322ccc0"));
 
-    /** The setting that gives it wallets. */
+    /** The JSON setting that enables payout wallets. */
     public static final String PAYING = "\"payout_key\": \"" + key(1) + "\",";
 
     private static final int HARDENED = 0x8000_0000;
 
     private TestNetwork() {}
 
-    /** The extended public key of one of BIP44's accounts of ether. */
+    /** Returns the extended public key of a BIP 44 Ethereum account. */
     public static String key(final int account) {
         return Bip32Key.master(SEED)
                 .descend(44 | HARDENED, 60 | HARDENED, account | HARDENED)
@@ -35,18 +35,18 @@ public final class TestNetwork {
     }
 
     /**
-     * Ether and the development node's token as USD.
+     * Returns Ethereum settings with ether, and with the development node's token as USD.
      *
-     * @param more settings in JSON, each with a comma behind it.
+     * @param more additional JSON settings, each followed by a comma.
      */
     public static NetworkSettings settings(final List<URI> nodes, final String more) {
         return NetworkFile.parse(text(nodes, more)).get(0);
     }
 
     /**
-     * Bitcoin, by a chain of its own.
+     * Returns Bitcoin settings for a regtest chain.
      *
-     * @param more settings in JSON, each with a comma behind it.
+     * @param more additional JSON settings, each followed by a comma.
      */
     public static NetworkSettings bitcoin(final URI node, final String more) {
         final NetworkKeys keys = NetworkKeys.ofBitcoin(SEED);

@@ -41,10 +41,10 @@ import org.agrona.concurrent.HighResolutionClock;
  * journals. Everything is in temporary folders, which are deleted at close. Not thread safe.
  */
 public final class ExchangeTestCluster implements AutoCloseable {
-    /** USD, quote of most instruments. */
+    /** The asset id of USD, the quote asset of most instruments. */
     public static final int USD = 2;
 
-    /** DEC, base of {@link #DEC_USD}. */
+    /** The asset id of DEC, the base asset of {@link #DEC_USD}. */
     public static final int DEC = 1;
 
     /** The instrument DEC/USD: tick 0.01, lot 0.01. */
@@ -88,23 +88,12 @@ public final class ExchangeTestCluster implements AutoCloseable {
                 .ipcTermBufferLength(256 * 1024));
     }
 
-    /**
-     * Starts a cluster and waits for its leader. The exchange is not initialised yet.
-     *
-     * @param size members.
-     * @return the running cluster.
-     */
+    /** Starts a cluster with the given number of members and waits for a leader. The exchange is not initialised. */
     public static ExchangeTestCluster launch(final int size) {
         return launch(size, ctx -> {});
     }
 
-    /**
-     * Starts a cluster and waits for its leader. The exchange is not initialised yet.
-     *
-     * @param size members.
-     * @param settings changes what each member is started with.
-     * @return the running cluster.
-     */
+    /** As {@link #launch(int)}, with a callback that customises each member's configuration. */
     public static ExchangeTestCluster launch(final int size, final Consumer<ExchangeNodeContext> settings) {
         try {
             final ExchangeTestCluster cluster = new ExchangeTestCluster(size, settings);
@@ -152,7 +141,7 @@ public final class ExchangeTestCluster implements AutoCloseable {
         return nodes.length;
     }
 
-    /** A running member; null if it does not run. */
+    /** Returns a member's node, or null if it is not running. */
     public ExchangeNode node(final int memberId) {
         return nodes[memberId];
     }
@@ -173,14 +162,14 @@ public final class ExchangeTestCluster implements AutoCloseable {
         ctx.idleStrategy = IdleStrategies.ADAPTIVE;
         ctx.storageChecks = false;
         ctx.election.closeLingerNs = TimeUnit.MILLISECONDS.toNanos(100);
-        // Test clusters share their cores with other tests: a busy machine is to start no election.
+        // Tests share their cores, so use a longer timeout to keep CPU contention from causing elections.
         ctx.election.leaderHeartbeatTimeoutNs = TimeUnit.SECONDS.toNanos(2);
         ctx.recordChecksum = disk(memberId);
         ctx.housekeeping.key = nodeKey;
         ctx.clock = new SlewedClock(
                 () -> HighResolutionClock.epochNanos() + clockOffsetNs.get(),
                 () -> System.nanoTime() + clockOffsetNs.get());
-        // Raised to the least valid value below, unless the test sets a longer one.
+        // Raised to the minimum valid value below, unless the test sets a longer one.
         ctx.election.startupCanvassTimeoutNs = 0;
         settings.accept(ctx);
         ctx.election.startupCanvassTimeoutNs =
@@ -197,12 +186,12 @@ public final class ExchangeTestCluster implements AutoCloseable {
         clockOffsetNs.addAndGet(step.toNanos());
     }
 
-    /** Starts a member that does not run. */
+    /** Starts a stopped member. */
     public void start(final int memberId) {
         nodes[memberId] = ExchangeNode.launch(context(memberId));
     }
 
-    /** Starts all members that do not run. */
+    /** Starts all stopped members. */
     public void startAll() {
         for (int i = 0; i < nodes.length; i++) {
             if (nodes[i] == null) {
@@ -211,12 +200,7 @@ public final class ExchangeTestCluster implements AutoCloseable {
         }
     }
 
-    /**
-     * Has a member's disk stand still from its next write on, or go on.
-     *
-     * @param memberId of the member.
-     * @param isStill whether it stands still.
-     */
+    /** Stalls a member's disk from its next write on, or resumes it. */
     public void holdDisk(final int memberId, final boolean isStill) {
         heldDisks.set(memberId, isStill ? 1 : 0);
     }
@@ -242,13 +226,13 @@ public final class ExchangeTestCluster implements AutoCloseable {
         runningWithLeaderLast().forEach(this::stop);
     }
 
-    /** Ends a member without a word to the others. */
+    /** Simulates a crash of a member, without notifying its peers. */
     public void abort(final int memberId) {
         nodes[memberId].abort();
         nodes[memberId] = null;
     }
 
-    /** Waits for a leader among the running members that takes part itself, and returns its id. */
+    /** Waits until a running member is the leader and has finished its election, and returns its id. */
     public int awaitLeader() {
         final MutableInteger found = new MutableInteger();
         await("a leader", () -> {
@@ -258,10 +242,10 @@ public final class ExchangeTestCluster implements AutoCloseable {
         return found.get();
     }
 
-    /** Waits until all running members have come to the same journal position, live and recorded. */
+    /** Waits until all running members have executed and recorded the same journal. */
     public void awaitSameJournals() {
-        // Members give facts 20 times a second: those of before this call, or of its beginning, may lack what was
-        // answered last.
+        // Members publish their status every 50 ms. Wait for two updates, because the first may have been sampled
+        // before the last command.
         awaitNewFacts();
         awaitNewFacts();
         await("all members at the same sequence", () -> {
@@ -304,16 +288,12 @@ public final class ExchangeTestCluster implements AutoCloseable {
         return session;
     }
 
-    /** Creates a session that spoils its signature and is not connected yet. */
+    /** Creates an unconnected session whose challenge signature passes through a filter, which may corrupt it. */
     public TestSession session(final Ed25519Key key, final UnaryOperator<byte[]> signatureFilter) {
         return new TestSession(members, clientDriver.aeronDirectoryName(), key, signatureFilter);
     }
 
-    /**
-     * Sets the exchange up as {@link #bootstrap(int, int)} does, with the encoding version of new exchanges.
-     *
-     * @param accounts to create.
-     */
+    /** As {@link #bootstrap(int, int)}, with the latest encoding version. */
     public void bootstrap(final int accounts) {
         bootstrap(accounts, EncodingVersions.LAST);
     }
@@ -323,8 +303,8 @@ public final class ExchangeTestCluster implements AutoCloseable {
      * instruments and accounts from {@link #FIRST_ACCOUNT} on, each with 1,000,000 USD, 10,000 DEC, 100 BTC and 1,000
      * ETH.
      *
-     * @param accounts to create.
-     * @param encodingVersion to switch on.
+     * @param accounts the number of accounts to create.
+     * @param encodingVersion the encoding version to enable.
      */
     public void bootstrap(final int accounts, final int encodingVersion) {
         try (TestSession operator = connect(operatorKey)) {
@@ -362,7 +342,7 @@ public final class ExchangeTestCluster implements AutoCloseable {
         return outcome;
     }
 
-    /** Has a snapshot taken on all members and waits for it. */
+    /** Requests a snapshot and waits until all running members have completed it. */
     public void takeSnapshot() {
         final long[] before = new long[nodes.length];
         for (int i = 0; i < nodes.length; i++) {
@@ -384,14 +364,14 @@ public final class ExchangeTestCluster implements AutoCloseable {
         });
     }
 
-    /** The service's part alone is none yet: a member that is stopped then starts without it. */
+    /** Returns the position of the newest complete snapshot. A restart ignores one that has only the service's part. */
     long newestSnapshot(final int memberId) {
         final SnapshotList.Snapshot newest =
                 SnapshotList.read(dataDir(memberId).resolve("cluster")).newest();
         return newest == null ? -1 : newest.logPosition();
     }
 
-    /** The frames of the journal that a member's archive has. */
+    /** Reads the journal frames from a member's archive. */
     public List<TestJournal.Frame> journal(final int memberId) {
         return TestJournal.read(members.get(memberId), clientDriver.aeronDirectoryName());
     }
@@ -412,14 +392,14 @@ public final class ExchangeTestCluster implements AutoCloseable {
         for (int i = 0; i < nodes.length; i++) {
             holdDisk(i, false);
         }
-        // Nobody is left to hand over to.
+        // Abort the nodes, because there is no need to hand over leadership.
         runningWithLeaderLast().forEach(memberId -> CloseHelper.quietClose(nodes[memberId]::abort));
         CloseHelper.quietClose(clientDriver);
         IoUtil.delete(folder.toFile(), true);
         FreePorts.release(members.get(0).firstPort(), size());
     }
 
-    /** Members that end in this order hold no election. */
+    /** Orders the running members so that stopping them in turn causes no election. */
     private List<Integer> runningWithLeaderLast() {
         final int leader = leader();
         return IntStream.range(0, nodes.length)
@@ -429,7 +409,7 @@ public final class ExchangeTestCluster implements AutoCloseable {
                 .toList();
     }
 
-    /** Whether a member runs, leads and has ended its election. */
+    /** Whether a member is running, is the leader and has finished its election. */
     boolean isLeading(final int memberId) {
         final ExchangeNode node = nodes[memberId];
         return node != null
@@ -438,7 +418,7 @@ public final class ExchangeTestCluster implements AutoCloseable {
                 && isElectionClosed(node);
     }
 
-    /** The facts alone can be 50 ms old. */
+    /** Reads the live election state, because the published status can be 50 ms old. */
     private static boolean isElectionClosed(final ExchangeNode node) {
         return ElectionState.CLOSED.name().equals(node.electionState());
     }

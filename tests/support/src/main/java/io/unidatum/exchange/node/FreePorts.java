@@ -9,9 +9,8 @@ import java.util.BitSet;
 import java.util.Random;
 
 /**
- * Finds ports below the range from which the system hands out ports by itself: nobody gets one of these while what a
- * test has stopped is about to bind it again. For the same reason test processes that run side by side have ranges of
- * their own. Thread safe.
+ * Allocates ports below the ephemeral range, so that the operating system cannot reassign a port while a test restarts
+ * its server. For the same reason, concurrent test processes use disjoint ranges. Thread safe.
  */
 public final class FreePorts {
     private static final String HOST = "127.0.0.1";
@@ -27,19 +26,14 @@ public final class FreePorts {
     private static final BitSet RESERVED = new BitSet();
 
     /**
-     * Each process starts elsewhere, and goes round its range. Blocks are aligned, because a member binds some of its
-     * ports only now and then: a block that overlapped just those would look free.
+     * Each process starts at a random offset and cycles through its range. Blocks are aligned, because a member binds
+     * some of its ports only occasionally: a block that overlapped just those would look free.
      */
     private static int next = FIRST + BLOCK * new Random().nextInt(PORTS_OF_A_FORK / BLOCK);
 
     private FreePorts() {}
 
-    /**
-     * Finds a base port such that all ports of so many members are free.
-     *
-     * @param members of the cluster.
-     * @return the base port.
-     */
+    /** Returns a base port from which all ports for the given number of members are free. */
     public static synchronized int basePort(final int members) {
         final int count = members * BLOCK;
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {

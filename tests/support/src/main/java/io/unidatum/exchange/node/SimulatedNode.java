@@ -30,10 +30,10 @@ public final class SimulatedNode {
     private ExchangeNode node;
 
     /**
-     * Makes a node that does not run yet.
+     * Creates a node without starting it.
      *
-     * @param witness wraps the service of each of its processes.
-     * @param onFailure is told why a process has ended by itself.
+     * @param witness wraps the service on each start.
+     * @param onFailure receives the cause when the node's process fails.
      */
     public SimulatedNode(
             final World world,
@@ -48,7 +48,7 @@ public final class SimulatedNode {
         machine = new Machine("node" + first.memberId);
     }
 
-    /** Starts it after a time, unless it runs by then. */
+    /** Starts the node after a delay, unless it is already running by then. */
     public void start(final long delayNs) {
         world.scheduler.after(delayNs, () -> {
             if (host == null || !host.isAlive()) {
@@ -66,7 +66,7 @@ public final class SimulatedNode {
         host.cutPower();
     }
 
-    /** As SIGTERM; it is started again some time after it has ended. */
+    /** Stops the node gracefully, as SIGTERM does, and restarts it after the given downtime. */
     public void stop(final long downNs) {
         final Host stopped = host;
         final ExchangeNode running = node;
@@ -83,7 +83,7 @@ public final class SimulatedNode {
         host.pause(durationNs);
     }
 
-    /** Kills it and deletes its data. */
+    /** Kills the node and deletes its data. */
     public void wipe() {
         kill();
         IoUtil.delete(first.dataDir.toFile(), false);

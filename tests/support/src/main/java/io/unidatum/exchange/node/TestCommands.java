@@ -33,15 +33,9 @@ public final class TestCommands {
 
     private TestCommands() {}
 
-    /**
-     * An encoded command.
-     *
-     * @param buffer that holds it from offset 0.
-     * @param requestIdHigh of its request id.
-     * @param requestIdLow of its request id.
-     */
+    /** A command encoded at offset 0 of a buffer, with its request id. */
     public record Command(UnsafeBuffer buffer, long requestIdHigh, long requestIdLow) {
-        /** The same command with the proof that a key has sent it. */
+        /** Returns a copy of this command signed with the given key. */
         public Command provenBy(final Ed25519Key sender) {
             final int length = buffer.capacity();
             final UnsafeBuffer proven = new UnsafeBuffer(new byte[length + CommandProof.LENGTH]);
@@ -60,7 +54,7 @@ public final class TestCommands {
         });
     }
 
-    /** Gives a key its role, or takes it away. */
+    /** Grants or revokes a key's role. */
     public static Command setPrincipal(final byte[] publicKey, final Role role, final boolean enabled) {
         return encode(0, command -> {
             final SetPrincipalEncoder encoder = command.setPrincipal();
@@ -156,7 +150,7 @@ public final class TestCommands {
                 .reason("test"));
     }
 
-    /** Asks for a withdrawal at any fee. */
+    /** Requests a withdrawal, accepting any fee. */
     public static Command requestWithdrawal(
             final long account, final int assetId, final long amount, final String address) {
         return encode(account, command -> command.requestWithdrawal()
@@ -195,7 +189,7 @@ public final class TestCommands {
         return encode(account, command -> command.cancelOrder().orderId(orderId).clientOrderId(""));
     }
 
-    /** Switches the version of the events' encoding. */
+    /** Sets the encoding version. */
     public static Command setEncodingVersion(final int version) {
         return encode(0, command -> command.setEncodingVersion().encodingVersion(version));
     }
@@ -219,7 +213,7 @@ public final class TestCommands {
         });
     }
 
-    /** Opens, loses or closes a logical connection. */
+    /** Sets the state of a logical connection to open, lost or closed. */
     public static Command setConnection(
             final long account, final long connectionId, final long gracePeriodNs, final ConnectionState state) {
         return under(connectionId, encode(account, command -> command.setConnection()
@@ -228,7 +222,7 @@ public final class TestCommands {
                 .state(state)));
     }
 
-    /** Changes a command as if it came by a logical connection, and returns it. */
+    /** Sets a command's logical connection id in place, and returns the command. */
     public static Command under(final long connectionId, final Command command) {
         new CommandHeaderEncoder()
                 .wrap(command.buffer(), MessageHeaderEncoder.ENCODED_LENGTH)
@@ -236,7 +230,7 @@ public final class TestCommands {
         return command;
     }
 
-    /** Registers a consumer of the journal, or forgets it. */
+    /** Registers or removes a journal consumer. */
     public static Command setConsumer(final String consumer, final boolean enabled) {
         return encode(0, command -> command.setConsumer()
                 .consumer(consumer)
@@ -244,7 +238,7 @@ public final class TestCommands {
                 .reason(""));
     }
 
-    /** Says how much of the journal a consumer has. */
+    /** Acknowledges a consumer's position in the journal. */
     public static Command acknowledge(final String consumer, final long sequence, final long position) {
         return encode(0, command -> command.acknowledgeJournal()
                 .consumer(consumer)
@@ -252,7 +246,7 @@ public final class TestCommands {
                 .position(position));
     }
 
-    /** Sets how long the journal is kept, and how many scarce disks suspend order entry. */
+    /** Sets the journal's minimum retention time, and the number of nearly full disks that suspends order entry. */
     public static Command setRetention(final long marginNs, final int scarceMembers) {
         return encode(0, command -> command.setRetention()
                 .marginNs(marginNs)

@@ -12,11 +12,10 @@ public final class TestFolders {
     private TestFolders() {}
 
     /**
-     * Makes one.
+     * Creates a temporary folder, which the caller must delete.
      *
-     * @param name that its own begins with.
-     * @return the folder, to be deleted by who asked for it.
-     * @throws IOException if it cannot be made.
+     * @param name the prefix of the folder's name.
+     * @throws IOException if the folder cannot be created.
      */
     public static Path create(final String name) throws IOException {
         return Files.isWritable(MEMORY) && Files.getFileStore(MEMORY).getUsableSpace() > ROOM_BYTES

@@ -18,7 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Reads what a member's archive has recorded of the journal, frame by frame, and checks that it is whole. */
+/** Reads the journal frames from a member's archive and verifies their continuity. */
 public final class TestJournal {
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(30);
     private static final String REPLAY_CHANNEL = "aeron:udp?endpoint=127.0.0.1:0";
@@ -27,23 +27,18 @@ public final class TestJournal {
     private TestJournal() {}
 
     /**
-     * A frame of the journal.
+     * A journal frame.
      *
-     * @param position just behind it.
-     * @param firstSequence of its events.
-     * @param count of its events.
-     * @param chainHash over all frames before it.
-     * @param bytes of it.
+     * @param position the position just after the frame.
+     * @param count the number of events in the frame.
+     * @param chainHash the hash of all preceding frames.
      */
     public record Frame(long position, long firstSequence, int count, long chainHash, ByteBuffer bytes) {}
 
     /**
-     * Reads the whole journal of a member up to what its archive has recorded now, and checks that sequences and
-     * chained hash have no gap.
+     * Reads a member's journal up to its recorded position, and verifies the sequences and the hash chain.
      *
-     * @param member to read from.
-     * @param aeronDirectoryName of a running media driver.
-     * @return its frames.
+     * @param aeronDirectoryName the directory of a running media driver.
      */
     public static List<Frame> read(final MemberEndpoints member, final String aeronDirectoryName) {
         final List<Frame> frames = new ArrayList<>();

@@ -6,18 +6,17 @@ import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /**
- * The answer to a command, copied from egress.
+ * The response to a command, copied from egress.
  *
- * @param reason why it was rejected; NONE if it was accepted.
- * @param replayed whether it is the remembered outcome of an earlier try.
- * @param orderId of the order, 0 if none.
- * @param status of the order, or null.
- * @param filledQuantity so far.
- * @param leavesQuantity still open.
- * @param fee so far.
- * @param firstSequence of the command's events.
- * @param lastSequence of the command's events.
- * @param time at which it was carried out, ns.
+ * @param reason the reject reason; NONE if the command was accepted.
+ * @param replayed whether this is the stored outcome of an earlier attempt.
+ * @param orderId the order's id; 0 if there is no order.
+ * @param status the order's status, or null.
+ * @param filledQuantity the cumulative filled quantity.
+ * @param fee the cumulative fee.
+ * @param firstSequence the sequence of the command's first event.
+ * @param lastSequence the sequence of the command's last event.
+ * @param time the cluster time of execution, in ns.
  */
 public record TestOutcome(
         RejectReason reason,
@@ -44,7 +43,7 @@ public record TestOutcome(
                 decoder.time());
     }
 
-    /** The same outcome as the first answer gave it, not marked as replayed. */
+    /** Returns this outcome with the replayed flag cleared, as in the original response. */
     public TestOutcome asFirst() {
         return new TestOutcome(
                 reason, false, orderId, status, filledQuantity, leavesQuantity, fee, firstSequence, lastSequence, time);

@@ -26,8 +26,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A raw client of the cluster for tests: sends one command at a time and waits for its answer; asks again under the
- * same request id, over a new session if need be, until it has one. Not thread safe.
+ * A minimal cluster client for tests. It sends one command at a time and retries with the same request id, reconnecting
+ * if necessary, until it gets a response. Not thread safe.
  */
 public final class TestSession implements AutoCloseable {
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(40);
@@ -89,11 +89,9 @@ public final class TestSession implements AutoCloseable {
     }
 
     /**
-     * Sends a command and waits for its answer.
+     * Sends a command and waits for its response.
      *
-     * @param command to send.
-     * @return the answer.
-     * @throws IllegalStateException if there is none in 40 s.
+     * @throws IllegalStateException if there is no response within 40 s.
      */
     public TestOutcome send(final TestCommands.Command command) {
         final long deadlineNs = System.nanoTime() + DEADLINE_NS;
@@ -111,7 +109,7 @@ public final class TestSession implements AutoCloseable {
                     listener.await(command);
                 }
             } catch (final RuntimeException ex) {
-                // No leader yet, or the session is gone: the next round has another.
+                // There is no leader yet, or the session was closed. The next attempt reconnects.
                 close();
                 LockSupport.parkNanos(RECONNECT_PAUSE_NS);
             }
@@ -119,21 +117,18 @@ public final class TestSession implements AutoCloseable {
         throw new IllegalStateException("no answer in time");
     }
 
-    /**
-     * Offers a command without waiting for anything, and returns whether it was taken. Adds a proof once one was asked
-     * for.
-     */
+    /** Offers a command without blocking, signed if the cluster has required that, and returns whether it was sent. */
     public boolean offer(final TestCommands.Command command) {
         final boolean isProven = isProofAsked && CommandProof.isNeeded(command.buffer(), 0);
         return offerAsItIs(isProven ? command.provenBy(key) : command);
     }
 
-    /** Offers a command without waiting for anything and without adding a proof, and returns whether it was taken. */
+    /** Offers a command unchanged and without blocking, and returns whether it was sent. */
     boolean offerAsItIs(final TestCommands.Command command) {
         return cluster.offer(command.buffer(), 0, command.buffer().capacity()) > 0;
     }
 
-    /** Sends a command as if it came by another's session, which gets the answer. */
+    /** Sends a command with another session's id. That session receives the response. */
     void offerInSessionOf(final TestSession other, final TestCommands.Command command) {
         final int length = command.buffer().capacity();
         final UnsafeBuffer message = new UnsafeBuffer(new byte[AeronCluster.SESSION_HEADER_LENGTH + length]);
@@ -148,7 +143,7 @@ public final class TestSession implements AutoCloseable {
         }
     }
 
-    /** Waits for the answer to the command that was offered last in this session's name. */
+    /** Waits for the response to the last command offered with this session's id. */
     TestOutcome awaitOutcome() {
         ExchangeTestCluster.await("an answer", () -> {
             poll();
@@ -164,7 +159,7 @@ public final class TestSession implements AutoCloseable {
         return listener.received;
     }
 
-    /** Asks for a snapshot and returns the consensus module's answer. */
+    /** Requests a snapshot and returns the consensus module's response code. */
     public AdminResponseCode requestSnapshot() {
         listener.adminResponse = null;
         final long deadlineNs = System.nanoTime() + DEADLINE_NS;
@@ -182,7 +177,7 @@ public final class TestSession implements AutoCloseable {
         return listener.adminResponse;
     }
 
-    /** The id of the member that this session takes for the leader. */
+    /** The id of the member that this session considers the leader. */
     public int leaderMemberId() {
         return cluster.leaderMemberId();
     }

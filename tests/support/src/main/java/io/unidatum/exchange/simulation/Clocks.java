@@ -9,7 +9,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.HighResolutionClock;
 
-/** Stand-ins for time and chance. */
+/** Simulated replacements for clocks and random number generators. */
 public final class Clocks {
     private Clocks() {}
 
@@ -28,7 +28,7 @@ public final class Clocks {
         return Instant.ofEpochSecond(0, machineNs());
     }
 
-    /** What a {@link SlewedClock} follows. Without the time that was skipped: that it must take at once. */
+    /** The time source of a {@link SlewedClock}. It excludes skipped time, which must apply without slewing. */
     @Replaces(HighResolutionClock.class)
     public static long epochNanos() {
         return machineNs() - World.get().skippedNs();
@@ -39,14 +39,14 @@ public final class Clocks {
         return clock.time() + World.get().skippedNs();
     }
 
-    /** The process's clock, which is one for the whole JVM otherwise. */
+    /** Gives each simulated process its own clock in place of the JVM-wide one. */
     @Replaces(SteadyClock.class)
     public static long time(final SteadyClock clock) {
         final Host host = World.host();
         return TimeUnit.NANOSECONDS.toMillis(host.startWallNs + nanoTime() - host.startNs);
     }
 
-    /** Of a generator that was given none. */
+    /** Returns a deterministic seed for a generator that was created without one. */
     public static long seed() {
         return World.get().random.nextLong();
     }

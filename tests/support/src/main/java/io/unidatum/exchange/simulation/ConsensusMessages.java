@@ -40,7 +40,7 @@ public final class ConsensusMessages {
         return () -> holds.remove(filter);
     }
 
-    /** Loses matching messages, as a failed offer does. Later messages still arrive. */
+    /** Drops matching messages, as a failed offer does. Later messages still arrive. */
     public Obstacle drop(final Predicate<ConsensusMessage> filter) {
         drops.add(filter);
         return () -> drops.remove(filter);

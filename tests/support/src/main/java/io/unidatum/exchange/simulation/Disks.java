@@ -19,8 +19,8 @@ import org.agrona.IoUtil;
 import org.agrona.UnsafeApi;
 
 /**
- * Files are real. These stand-ins let a disk hang or fill, tell the {@link PageCache} of writes and flushes, and note
- * what a process leaves open when it is killed.
+ * Simulated disk operations on real files. They can stall or report a full disk, notify the {@link PageCache} of writes
+ * and flushes, and track open files so that these can be closed when a process is killed.
  */
 public final class Disks {
     private static final long FLUSH_NS = 300_000;
@@ -122,15 +122,15 @@ public final class Disks {
         return mapping;
     }
 
-    /** Without touching each page, which is much of what a node's start costs. */
+    /** Maps a file without pre-touching its pages, which would account for much of a node's start-up time. */
     @Replaces(IoUtil.class)
     public static MappedByteBuffer mapNewFile(final File file, final long length) {
         return IoUtil.mapNewFile(file, length, false);
     }
 
     /**
-     * Mappings stay until their process ends. An archive whose client has timed out touches its counters once more
-     * while it closes: that ends a real node a moment earlier, but here it would end them all.
+     * Keeps mappings until their process ends. An archive whose client has timed out accesses its counters again while
+     * closing. That only hastens a real node's exit, but here it would crash the JVM shared by all nodes.
      */
     @Replaces(BufferUtil.class)
     public static void free(final ByteBuffer buffer) {}

@@ -23,7 +23,7 @@ public final class Host {
     /** Maps its channels and mappings to their files, if the page cache tracks them. */
     final Map<Object, CachedFile> cachedFiles = new IdentityHashMap<>();
 
-    /** What it answers over HTTP, by path. */
+    /** The process's HTTP handlers, by path. */
     final Map<String, Callable<Object>> pages = new HashMap<>();
 
     int statusPort;
@@ -46,19 +46,19 @@ public final class Host {
         return isAlive;
     }
 
-    /** Starts one more thread. */
+    /** Starts another thread in this process. */
     public void run(final Runnable task) {
         Threads.start(this, new Thread(task), 0);
     }
 
-    /** As SIGSTOP, and SIGCONT later. */
+    /** Suspends the process for a time, like SIGSTOP followed by SIGCONT. */
     public void pause(final long durationNs) {
         if (isAlive) {
             pausedUntilNs = world.scheduler.nowNs() + durationNs;
         }
     }
 
-    /** As kill -9: its files stay as they are at this moment. */
+    /** Kills the process like SIGKILL, leaving its files as they are. */
     public void kill() {
         if (isAlive) {
             isAlive = false;
@@ -70,14 +70,14 @@ public final class Host {
         }
     }
 
-    /** Kills it without its peers noticing, and loses writes that its machine has not flushed. */
+    /** Kills the process without notifying its peers, and may discard the machine's unflushed writes. */
     public void cutPower() {
         onPeerEnded = null;
         kill();
         machine.pageCache.losePower(world.random);
     }
 
-    /** Its last thread has ended. */
+    /** Releases the process's files and mappings after its last thread has ended. */
     void release() {
         kill();
         CloseHelper.quietCloseAll(files);

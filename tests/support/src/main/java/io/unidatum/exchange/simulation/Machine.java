@@ -1,20 +1,20 @@
 package io.unidatum.exchange.simulation;
 
-/** What outlives a process: a machine's clock and disk. */
+/** A simulated machine, whose clock and disk outlive its processes. */
 public final class Machine {
-    /** Room on a disk that nothing has filled. */
+    /** The default free disk space. */
     public static final long AMPLE_BYTES = 1L << 40;
 
     public final String name;
     public final PageCache pageCache = new PageCache();
 
-    /** By how much its clock is set ahead. */
+    /** The offset of this machine's clock from true time. */
     public long clockOffsetNs;
 
-    /** What its disk reports as free. At 0, writes to files fail; those to mapped memory do not. */
+    /** The reported free disk space. At 0, writes to files fail; those to mapped memory do not. */
     public long freeBytes = AMPLE_BYTES;
 
-    /** Until when writes to its files wait, by the scheduler's time. */
+    /** The scheduler time until which file writes block. */
     public long diskHangsUntilNs;
 
     /** The number of flushes that its disk has begun. */

@@ -11,16 +11,16 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/** Carries datagrams between simulated sockets. A port number belongs to one socket in the whole world. */
+/** Carries datagrams between simulated sockets. A port number belongs to one socket across all machines. */
 public final class Network {
     private static final int FIRST_FREE_PORT = 30_000;
     private static final int FREE_PORTS = 30_000;
     private static final long LATENCY_NS = 100_000;
 
-    /** The share of packets that are lost; as many arrive twice. */
+    /** The fraction of packets that are lost. The same fraction is duplicated. */
     public double loss;
 
-    /** The most by which a packet is late, so that others overtake it. */
+    /** The maximum random delay of a packet, which causes reordering. */
     public long jitterNs;
 
     final Map<Integer, UdpSocket> sockets = new TreeMap<>();
@@ -38,12 +38,12 @@ public final class Network {
         this.random = random;
     }
 
-    /** Loses all that one machine sends to another, for a time. */
+    /** Drops all packets from one machine to another for a time. */
     public void cut(final Machine from, final Machine to, final long durationNs) {
         cutUntilNs.merge(new Link(from, to), world.scheduler.nowNs() + durationNs, Math::max);
     }
 
-    /** Loses a share of the packets that other machines send to some ports, and delays the rest. */
+    /** Drops a fraction of the packets that other machines send to some ports, and delays the rest. */
     public Obstacle impair(final Set<Integer> ports, final double lostShare, final long delayNs) {
         final Impairment impairment = new Impairment(ports, lostShare, delayNs);
         impairments.add(impairment);
@@ -114,7 +114,7 @@ public final class Network {
         return bytes.length;
     }
 
-    /** As Linux lists sockets, with the bytes that wait in each. */
+    /** Lists the sockets and their queued bytes in the format of {@code /proc/net/udp}. */
     List<String> table() {
         final List<String> lines = new ArrayList<>();
         sockets.forEach((port, socket) -> lines.add("0: 0:%04X 0:0 07 0:%X".formatted(port, socket.unreadBytes)));

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.simulation;
 
-/** Stands in the way of some packets or messages until it is lifted. */
+/** An injected fault that drops or delays packets or messages until it is lifted. */
 public interface Obstacle {
-    /** Idempotent. */
+    /** Removes the fault. Idempotent. */
     void lift();
 }

@@ -15,7 +15,7 @@ import org.agrona.CloseHelper;
  * and deleting a file count as durable at once.
  */
 public final class PageCache {
-    /** By inode, so that a file can be renamed. */
+    /** Keyed by inode, so that a file can be renamed. */
     private final Map<Object, CachedFile> files = new LinkedHashMap<>();
 
     private Path folder;

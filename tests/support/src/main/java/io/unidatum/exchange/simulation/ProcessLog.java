@@ -7,7 +7,7 @@ import org.slf4j.event.Level;
 import org.slf4j.helpers.LegacyAbstractLogger;
 import org.slf4j.helpers.MessageFormatter;
 
-/** Sends what a simulated process logs to the log of its world. */
+/** Forwards a simulated process's log output to the log of its {@link World}. */
 final class ProcessLog extends LegacyAbstractLogger {
     private static final long serialVersionUID = 1L;
 

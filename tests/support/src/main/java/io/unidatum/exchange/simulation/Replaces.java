@@ -11,6 +11,6 @@ import java.lang.annotation.Target;
 @interface Replaces {
     Class<?> value() default void.class;
 
-    /** Instead of the value, for a class that is not public. */
+    /** The name of the class, used instead of {@code value} if the class is not public. */
     String hidden() default "";
 }

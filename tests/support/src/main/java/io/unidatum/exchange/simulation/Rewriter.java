@@ -17,7 +17,7 @@ import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 import net.bytebuddy.jar.asm.Type;
 
-/** Loads the exchange, Aeron and Agrona with their calls to the machine redirected to the simulation. */
+/** Loads the exchange, Aeron and Agrona with their system calls redirected to the simulation. */
 public final class Rewriter extends ClassLoader {
     private static final String HERE = "io/unidatum/exchange/simulation/";
     private static final List<String> SIMULATED = List.of("io.unidatum.", "io.aeron.", "org.agrona.");
@@ -69,7 +69,7 @@ public final class Rewriter extends ClassLoader {
         }
     }
 
-    /** Not by reflection: that would load the classes in their signatures before it is known how. */
+    /** Reads the annotations from bytecode. Reflection would load classes before all replacements are known. */
     private void readStandIns(final String holder) {
         visitMethods(new ClassReader(read(holder)), null, (name, descriptor, next) -> new MethodVisitor(Opcodes.ASM9) {
             @Override
@@ -152,7 +152,7 @@ public final class Rewriter extends ClassLoader {
             }
         }
 
-        /** A killed process cleans nothing up: so its end passes by every catch and finally. */
+        /** Makes a kill bypass every catch and finally block, because a killed process runs no cleanup. */
         @Override
         public void visitTryCatchBlock(final Label from, final Label to, final Label handler, final String type) {
             if (!hasHandlers && !isConstructor) {
@@ -196,7 +196,7 @@ public final class Rewriter extends ClassLoader {
             }
         }
 
-        /** Method references, such as {@code System::nanoTime}. */
+        /** Redirects method references, such as {@code System::nanoTime}. */
         @Override
         public void visitInvokeDynamicInsn(
                 final String name, final String type, final Handle bootstrap, final Object... arguments) {

@@ -11,11 +11,11 @@ import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 
 /**
- * The simulated time, and the threads of all simulated processes, of which one runs at a time. Time passes only between
- * their steps, straight to the moment when the next is due.
+ * Owns simulated time and runs the threads of all simulated processes, one at a time. Time advances only between steps,
+ * jumping directly to the next one that is due.
  *
- * <p>One real thread runs the duty cycles of all of them in turn. A step that waits in its midst needs its stack kept,
- * which Java 17 can do only in a thread: so that real thread stays with it, and another takes over.
+ * <p>One real carrier thread runs all duty cycles in turn. A step that blocks midway must keep its stack, which in Java
+ * 17 requires a real thread. The carrier therefore stays with that step, and another carrier takes over.
  */
 public final class Scheduler {
     static final long FOREVER = Long.MAX_VALUE / 4;
@@ -23,7 +23,7 @@ public final class Scheduler {
     private static final int LEAST_STEP_NS = 5_000;
     private static final int MOST_STEP_NS = 200_000;
 
-    /** An idle thread that nobody wakes oversleeps, as it may in life: that spares most of the cycles without work. */
+    /** The maximum time by which an idle thread oversleeps, as real threads may. This skips most idle cycles. */
     private static final int MOST_SLACK_NS = 20_000_000;
 
     private static final int LONG_WAIT_NS = 1_000_000;
@@ -48,12 +48,12 @@ public final class Scheduler {
         return nowNs;
     }
 
-    /** Has something happen later, outside all processes. It must not wait. */
+    /** Schedules an action that runs outside all processes. It must not block. */
     public void after(final long delayNs, final Runnable action) {
         events.add(new Event(nowNs + delayNs, eventCount++, action));
     }
 
-    /** Holds the calling simulated thread until a condition is true or the time is up; returns the condition. */
+    /** Blocks the calling simulated thread until a condition is true or the time is up; returns the condition. */
     public boolean await(final BooleanSupplier condition, final long timeoutNs) {
         final Fiber self = current();
         final long deadlineNs = nowNs + Math.min(timeoutNs, FOREVER);
@@ -66,7 +66,7 @@ public final class Scheduler {
         return condition.getAsBoolean();
     }
 
-    /** Holds the calling simulated thread. */
+    /** Suspends the calling simulated thread for a time. */
     public void sleep(final long durationNs) {
         final Fiber self = current();
         self.wakeNs = nowNs + durationNs + stepNs();
@@ -124,7 +124,7 @@ public final class Scheduler {
         }
     }
 
-    /** Ends the threads of a dead process at their next turn, which is now. */
+    /** Wakes the threads of a killed process, so that they terminate immediately. */
     void wakeAll(final Host host) {
         fibers.stream().filter(fiber -> fiber.host == host).forEach(fiber -> fiber.wakeNs = nowNs);
     }
@@ -205,10 +205,10 @@ public final class Scheduler {
         final Thread thread;
         final BooleanSupplier step;
 
-        /** Nothing but the wait is left of this step: it can return first, and needs no stack meanwhile. */
+        /** Whether only idling remains in this step. The step can then return at once and wait without a stack. */
         boolean isCycleOver;
 
-        /** Waits for this one's end. */
+        /** The fiber that is waiting for this one to end. */
         Fiber caller;
 
         boolean hasEnded;

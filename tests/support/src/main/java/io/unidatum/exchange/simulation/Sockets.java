@@ -40,7 +40,7 @@ public final class Sockets {
         return file.toString().startsWith(TABLES) ? World.get().network.table() : Files.readAllLines(file, charset);
     }
 
-    /** Apart, since a class cannot have two methods that differ only in what they return. */
+    /** A separate class, because its {@code open()} differs from the outer one only in its return type. */
     public static final class Selectors {
         private Selectors() {}
 
@@ -50,7 +50,7 @@ public final class Sockets {
         }
     }
 
-    /** Takes the place of a {@link DatagramSocket}, with which a node tries its ports and sends single packets. */
+    /** Replaces the {@link DatagramSocket} that a node uses to probe its ports and send single packets. */
     public static final class Plain extends DatagramSocket {
         public Plain() throws SocketException {
             this(null);

@@ -30,7 +30,7 @@ import org.agrona.UnsafeApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The parts of a node that do not run in the simulation: what speaks TCP, signatures, metrics and the process log. */
+/** Stubs for the parts of a node that are not simulated: TCP, signatures, metrics and the process log. */
 public final class Surroundings {
     /** The key of all nodes. */
     public static final PrincipalKey NODE_KEY = new PrincipalKey(14, 0, 0, 14);
@@ -95,7 +95,7 @@ public final class Surroundings {
                 (proxy, method, arguments) -> method.getName().equals("body") ? body : 200);
     }
 
-    /** Its callers wait for the answer at once, so this may as well. */
+    /** Completes synchronously, because all callers wait for the response immediately. */
     @Replaces(HttpClient.class)
     public static CompletableFuture<HttpResponse<?>> sendAsync(
             final HttpClient client, final HttpRequest request, final HttpResponse.BodyHandler<?> handler) {
@@ -111,7 +111,7 @@ public final class Surroundings {
             final MemberEndpoints own, final List<MemberEndpoints> members, final IntConsumer onProcessEnded) {
         World.host().memberId = own.memberId();
         World.host().onPeerEnded = onProcessEnded;
-        // An empty shell: the node only tells it to leave, and closes it quietly.
+        // An uninitialised instance is enough: the node only calls leave() and closes it quietly.
         return (PeerWatch) UnsafeApi.allocateInstance(PeerWatch.class);
     }
 
@@ -135,13 +135,13 @@ public final class Surroundings {
         return true;
     }
 
-    /** A segment is then as long as a term of its recording, so that a short log is trimmed, too. */
+    /** Shrinks each segment to one term of its recording, so that even a short log is trimmed. */
     @Replaces(Archive.Context.class)
     public static Archive.Context segmentFileLength(final Archive.Context context, final int length) {
         return context.segmentFileLength(SHORTEST_SEGMENT);
     }
 
-    /** Whatever the JVM was started with: a seed must mean the same everywhere. */
+    /** Ignores the JVM's system properties, so that a seed produces the same run everywhere. */
     @Replaces(Configuration.class)
     public static boolean asyncExecutorEnabled() {
         return false;

@@ -45,7 +45,7 @@ final class UdpSelector extends AbstractSelector {
         return ready;
     }
 
-    /** Says nothing of what ends the wait: the caller looks for itself. */
+    /** Reports only the keys that were ready before the wait. The caller polls again afterwards. */
     @Override
     public int select(final Consumer<SelectionKey> action, final long timeoutMs) {
         final int ready = selectNow(action);

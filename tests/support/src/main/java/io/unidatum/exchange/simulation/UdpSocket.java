@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 
-/** A socket of the simulated {@link Network}, as far as Aeron uses one. */
+/** A socket of the simulated {@link Network}. It implements only the operations that Aeron uses. */
 final class UdpSocket extends DatagramChannel {
     private static final int BUFFER_BYTES = 2 * 1024 * 1024;
 
@@ -103,7 +103,7 @@ final class UdpSocket extends DatagramChannel {
         return this;
     }
 
-    /** Aeron asks for nothing but the lengths of buffers. */
+    /** Returns the buffer size, which is the only kind of option that Aeron reads. */
     @Override
     public <T> T getOption(final SocketOption<T> option) {
         return option.type().cast(BUFFER_BYTES);

@@ -9,7 +9,9 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
-/** One simulated run: its time, chance, network and processes. A {@link Rewriter}'s classes run one at a time. */
+/**
+ * One simulated run, with its clock, random source, network and processes. Each {@link Rewriter} runs one at a time.
+ */
 public final class World {
     private static World running;
 
@@ -17,7 +19,7 @@ public final class World {
     public final Network network;
     public final ConsensusMessages messages = new ConsensusMessages();
 
-    /** Those of the {@link Rewriter}'s removable methods that return their constant in this run. */
+    /** The {@link Rewriter}'s removable methods that return their constant in this run. */
     public final Set<String> removedMethods = new HashSet<>();
 
     final SplittableRandom random;
@@ -28,7 +30,7 @@ public final class World {
     private long skippedNs;
     private long hash;
 
-    /** Its log takes all that the processes log. */
+    /** Creates a world whose {@code log} receives the log lines of all its processes. */
     public World(final long seed, final Instant start, final BiConsumer<Machine, String> log) {
         this.log = log;
         random = new SplittableRandom(seed);
@@ -78,8 +80,8 @@ public final class World {
     }
 
     /**
-     * Moves the calendar and the cluster's time on. The nodes find that they have not heard of each other for that
-     * long, and elect; time-outs within a process go by the time that was lived.
+     * Advances the wall clock and cluster time. The nodes see the gap as missed heartbeats and hold an election.
+     * Timeouts within a process use the scheduler's time and are unaffected.
      */
     public void skip(final long durationNs) {
         skippedNs += durationNs;

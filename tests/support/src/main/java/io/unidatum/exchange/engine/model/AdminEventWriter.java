@@ -21,7 +21,7 @@ import io.unidatum.exchange.sbe.event.InstrumentRulesChangedEncoder;
 import io.unidatum.exchange.sbe.event.InstrumentStatusChangedEncoder;
 import io.unidatum.exchange.sbe.event.PrincipalChangedEncoder;
 
-/** Writes what administration, accounts' own commands and the clock do, orders apart. */
+/** Writes the model's administrative, account and timer events. */
 final class AdminEventWriter {
     private final ModelState state;
     private final EventWriter writer;

@@ -8,7 +8,7 @@ import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
-/** Numbers events and keeps them. */
+/** Assigns sequences to the model's events and collects them. */
 final class EventWriter {
     private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
     private static final int MAX_FRAME = 8192 - 32;
@@ -17,7 +17,7 @@ final class EventWriter {
     private final List<ModelEvent> events = new ArrayList<>();
     private ModelCommand origin;
     private long before;
-    /** Of the events of the frame that is being filled, and in which term of the journal it goes. */
+    /** The total length of the events in the current frame. */
     private int frameLength;
 
     private long position;
@@ -26,14 +26,14 @@ final class EventWriter {
         this.state = state;
     }
 
-    /** What follows is caused by a command, or by the exchange itself if it is null. */
+    /** Starts the events of a command, or of the exchange itself if the command is null. */
     void begin(final ModelCommand command) {
         endFrame();
         origin = command;
         before = state.lastSequence;
     }
 
-    /** What follows is caused by the exchange itself; {@link #end} gives back what was before. */
+    /** Clears the origin of subsequent events, and returns the previous one for {@link #end} to restore. */
     ModelCommand byItself() {
         final ModelCommand command = origin;
         origin = null;
@@ -71,43 +71,43 @@ final class EventWriter {
         }
     }
 
-    /** An event as schema version 0 knows it, or one of its fields' length. */
+    /** Adds an event of schema version 0 with the given block length. */
     void add(final MessageEncoderFlyweight encoder, final int blockLength) {
         add(encoder, blockLength, 0);
     }
 
-    /** An event that says what version 1 added. */
+    /** Adds an event of schema version 1. */
     void addVersion1(final MessageEncoderFlyweight encoder) {
         add(encoder, encoder.sbeBlockLength(), 1);
     }
 
-    /** An event that says what version 2 added. */
+    /** Adds an event of schema version 2. */
     void addVersion2(final MessageEncoderFlyweight encoder) {
         add(encoder, encoder.sbeBlockLength(), 2);
     }
 
-    /** An event that says what version 4 added. */
+    /** Adds an event of schema version 4. */
     void addVersion4(final MessageEncoderFlyweight encoder) {
         add(encoder, encoder.sbeBlockLength(), 4);
     }
 
-    /** An event that says what version 5 added. */
+    /** Adds an event of schema version 5. */
     void addVersion5(final MessageEncoderFlyweight encoder) {
         add(encoder, encoder.sbeBlockLength(), 5);
     }
 
-    /** Where the journal was before the present command. */
+    /** The journal position before the current command. */
     long journalPosition() {
         return position;
     }
 
-    /** Where the journal is behind all that there is. */
+    /** The journal position after all events so far. */
     long endPosition() {
         endFrame();
         return position;
     }
 
-    /** Terms of 16 MiB, frames with 32 bytes before them, in multiples of 32 bytes. */
+    /** Advances the position past the frame, assuming 16 MiB terms, a 32-byte header and 32-byte alignment. */
     private void endFrame() {
         if (frameLength > 0) {
             final int whole = (HEADER + JournalFrameEncoder.BLOCK_LENGTH + frameLength + 32 + 31) / 32 * 32;

@@ -3,7 +3,7 @@ package io.unidatum.exchange.engine.model;
 import io.unidatum.exchange.sbe.common.Side;
 import java.math.BigInteger;
 
-/** Arithmetic without limits. */
+/** Arbitrary-precision arithmetic for the model. */
 final class Exact {
     static final BigInteger MILLION = BigInteger.valueOf(1_000_000);
     private static final BigInteger ONE = BigInteger.valueOf(100_000_000);
@@ -24,12 +24,12 @@ final class Exact {
         return result[0];
     }
 
-    /** Millionths of a millionfold, rounded up. */
+    /** Divides by one million, rounding up. */
     static BigInteger ceilMillionth(final BigInteger value) {
         return value.add(MILLION).subtract(BigInteger.ONE).divide(MILLION);
     }
 
-    /** The part of a value, rounded down. */
+    /** Returns the given parts per million of a value, rounded down. */
     static long share(final long value, final int partsPerMillion) {
         return of(value).multiply(of(partsPerMillion)).divide(MILLION).longValueExact();
     }
@@ -38,7 +38,7 @@ final class Exact {
         return value.compareTo(MAX) > 0;
     }
 
-    /** How far an order without a limit of its own may trade from a price, rounded to the tick towards that price. */
+    /** Returns a market order's protection price, rounded to a tick towards the reference price. */
     static BigInteger protection(final long price, final ModelInstrument instrument, final Side side) {
         final BigInteger step = MILLION.multiply(of(instrument.tick));
         if (side == Side.BUY) {

@@ -4,7 +4,7 @@ import java.math.BigInteger;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** An account: totals by asset; what is held of them follows from its orders. */
+/** An account in the model. It stores only total balances; holds are derived from open orders and withdrawals. */
 final class ModelAccount {
     final long id;
     final Map<Integer, BigInteger> totals = new TreeMap<>();

@@ -17,7 +17,7 @@ import io.unidatum.exchange.sbe.order.SetFirmDeadManTimerDecoder;
 import java.math.BigInteger;
 import java.util.List;
 
-/** What is done to an account, its orders apart. */
+/** Models the account commands other than order entry. */
 final class ModelAccounts {
     private static final int MAX_CONNECTIONS = 16;
     private static final long MAX_GRACE = 300 * ModelState.SECOND;
@@ -190,7 +190,7 @@ final class ModelAccounts {
         exchange.adminEvents.connection(account, connection, ConnectionState.LOST);
     }
 
-    /** Logged out, or lost for too long. */
+    /** Closes a connection after a logout or an expired grace period, and cancels its orders. */
     void close(final ModelAccount account, final ModelConnection connection) {
         account.connections.remove(connection.id);
         exchange.adminEvents.connection(account, connection, ConnectionState.CLOSED);
@@ -198,7 +198,7 @@ final class ModelAccounts {
                 o -> o.account == account && o.connectionId == connection.id, CancelReason.DISCONNECT);
     }
 
-    /** The gateway's session has ended: its connections are lost, but not those that are lost already. */
+    /** Marks the open connections of a closed cluster session as lost. */
     void sessionClosed(final long clusterSessionId) {
         final long least = state.encodingVersion < 4 ? 0 : 10 * ModelState.SECOND;
         for (final ModelAccount account : state.accounts.values()) {

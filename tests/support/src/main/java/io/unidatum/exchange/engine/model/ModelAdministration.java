@@ -13,7 +13,7 @@ import io.unidatum.exchange.sbe.order.SetEncodingVersionDecoder;
 import io.unidatum.exchange.sbe.order.SetFeeTierDecoder;
 import io.unidatum.exchange.sbe.order.SetPrincipalDecoder;
 
-/** What sets an exchange up. Histories use it only as it should be used: rejects of it have tests of their own. */
+/** Models the set-up commands. Histories send only valid ones; their rejections are tested separately. */
 final class ModelAdministration {
 
     private static final int NEWEST_ENCODING = 9;

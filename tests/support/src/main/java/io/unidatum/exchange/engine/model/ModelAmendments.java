@@ -8,7 +8,7 @@ import io.unidatum.exchange.sbe.order.AmendOrderDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.math.BigInteger;
 
-/** AmendOrder. */
+/** Models AmendOrder. */
 final class ModelAmendments {
     private final ModelExchange exchange;
     private final ModelState state;
@@ -78,7 +78,7 @@ final class ModelAmendments {
         carryOut(order, change);
     }
 
-    /** An order as it was, while it is tried out as it would be. */
+    /** Saves an order's values, so that an amendment can be applied tentatively and undone. */
     private static final class Change {
         final ModelOrder order;
         final OrderEventWriter.Before before;
@@ -117,7 +117,9 @@ final class ModelAmendments {
         }
     }
 
-    /** A price that is no multiple of the tick is refused for that, if its tick is the order's. */
+    /**
+     * Whether the amendment only reduces a resting order. Compares whole ticks; an off-tick price is rejected later.
+     */
     private static boolean isSmallerInPlace(final ModelOrder order, final AmendOrderDecoder d) {
         final ModelInstrument i = order.instrument;
         final boolean samePrice = d.newPrice() == 0 || d.newPrice() / i.tick == order.price / i.tick;

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The end of a call auction: tries every limit price and sorts them by the rules. */
+/** Models the uncrossing of a call auction by evaluating every limit price and ranking the results. */
 final class ModelAuction {
     private record Price(long price, long volume, long surplus) {}
 
@@ -17,7 +17,7 @@ final class ModelAuction {
         state = exchange.state;
     }
 
-    /** Trades what crosses and returns the prices of the trades. */
+    /** Uncrosses the book and returns the range of trade prices. */
     ModelPrices uncross(final ModelInstrument instrument) {
         final ModelPrices prices = new ModelPrices();
         final List<ModelOrder> entrants =

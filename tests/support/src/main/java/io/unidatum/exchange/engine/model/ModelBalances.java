@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Answers questions for balances. */
+/** Models BalancesQuery. */
 final class ModelBalances {
     private static final int MOST = 40;
 

@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
-/** The form of messages that are more than a block. */
+/** Validates the structure of variable-length commands. */
 final class ModelBatch {
     private static final int MAX_COUNT = 64;
     private static final Set<Integer> WITHIN = Set.of(
@@ -23,7 +23,7 @@ final class ModelBatch {
 
     private ModelBatch() {}
 
-    /** Splits an envelope into its commands, and returns whether it is whole. */
+    /** Splits a batch into its commands, and returns whether it is well formed. */
     static boolean split(final ModelCommand command, final List<byte[]> inner) {
         if (command.blockLength < BatchDecoder.BLOCK_LENGTH) {
             return false;

@@ -10,7 +10,7 @@ import io.unidatum.exchange.sbe.order.MassCancelDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.function.Predicate;
 
-/** CancelOrder, MassCancel, KillSwitch. */
+/** Models CancelOrder, MassCancel and KillSwitch. */
 final class ModelCancels {
     private final ModelExchange exchange;
     private final ModelState state;
@@ -61,7 +61,7 @@ final class ModelCancels {
         exchange.firms.subAccounts(account).forEach(sub -> cancelAll(o -> o.account == sub, CancelReason.KILL_SWITCH));
     }
 
-    /** By order id; a linked one goes with its partner. */
+    /** Cancels the matching orders in id order. An OCO leg may be cancelled earlier, together with its partner. */
     void cancelAll(final Predicate<ModelOrder> condition, final CancelReason reason) {
         while (state.orders(condition).findFirst().isPresent()) {
             exchange.matching.cancel(state.orders(condition).findFirst().get(), reason);

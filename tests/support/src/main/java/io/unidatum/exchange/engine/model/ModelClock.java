@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** What is done because a time has come. */
+/** Models the scheduled actions, such as order expiry and timers. */
 final class ModelClock {
     private record Due(ModelAccount account, ModelConnection connection) {}
 
@@ -18,7 +18,7 @@ final class ModelClock {
         state = exchange.state;
     }
 
-    /** Does everything that is due by now, in frames of its own. */
+    /** Runs all due actions, writing their events in separate frames. */
     void run() {
         if (nextDeadline() <= state.time) {
             exchange.beginByItself();

@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Whether a trade would be too far from the last price that there was when the command began; if there has been an
- * auction in it, from the auction's.
+ * Models the price collar. The reference is the last price at the start of the command, or the price of an auction
+ * within that command.
  */
 final class ModelCollars {
     private final Map<Long, Long> references = new HashMap<>();

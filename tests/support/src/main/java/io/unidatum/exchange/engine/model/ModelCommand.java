@@ -9,7 +9,7 @@ import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
-/** A command's envelope; what is not there is 0. */
+/** A command with its decoded headers. Missing fields are 0. */
 final class ModelCommand {
     static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int VALID_UNTIL = BLOCK + CommandHeaderDecoder.validUntilEncodingOffset();
@@ -27,7 +27,7 @@ final class ModelCommand {
     long actor;
     long connectionId;
     long validUntil;
-    /** Of the key that sent it; null if it has none. */
+    /** The role of the sending key; null if it has none. */
     Role role;
 
     long clusterSessionId;
@@ -56,7 +56,7 @@ final class ModelCommand {
         validUntil = envelope.validUntil();
     }
 
-    /** Whether its envelope is there and says something. */
+    /** Whether the headers are complete and valid. */
     boolean isReadable() {
         return hasEnvelope
                 && schemaId == ClusterTimeQueryDecoder.SCHEMA_ID
@@ -65,7 +65,7 @@ final class ModelCommand {
                 && blockLength <= bytes.length - BLOCK;
     }
 
-    /** Whether nothing stands behind its block. */
+    /** Whether the command ends with its fixed-length block. */
     boolean isFixed() {
         return blockLength == bytes.length - BLOCK;
     }
@@ -75,13 +75,13 @@ final class ModelCommand {
         return decoder;
     }
 
-    /** The characters of a field before the zeros at its end. */
+    /** Returns a character field without its zero padding. */
     String text(final int fieldOffset, final int length) {
         final String text = new String(bytes, BLOCK + fieldOffset, length, StandardCharsets.ISO_8859_1);
         return text.replaceAll("\0*$", "");
     }
 
-    /** Whether a character field is as a pattern says, up to its end. */
+    /** Whether an entire character field matches a regular expression. */
     boolean matches(final int fieldOffset, final int length, final String pattern) {
         return new String(bytes, BLOCK + fieldOffset, length, StandardCharsets.ISO_8859_1).matches(pattern);
     }
@@ -92,7 +92,7 @@ final class ModelCommand {
         return text.matches("[ -~]*\0*");
     }
 
-    /** All of it but validUntil. */
+    /** Returns a copy of the command's bytes with validUntil zeroed. */
     byte[] content() {
         final byte[] content = bytes.clone();
         Arrays.fill(content, VALID_UNTIL, VALID_UNTIL + Long.BYTES, (byte) 0);

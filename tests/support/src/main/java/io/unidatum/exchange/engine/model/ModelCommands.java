@@ -49,12 +49,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
-/** Who carries out which command, who may send it, and how long it is. */
+/** Maps each command type to its handler, permitted roles and minimum length. */
 final class ModelCommands {
     private static final Set<Role> OPERATOR = EnumSet.of(Role.OPERATOR);
     private static final Set<Role> GATEWAY = EnumSet.of(Role.GATEWAY);
 
-    /** Least length of the block; the schema version that brought the command. */
+    /** A command type, with its minimum block length and the schema version that introduced it. */
     private record Kind(int length, int since, Set<Role> roles, Consumer<ModelCommand> handler) {}
 
     private final Map<Integer, Kind> kinds = new HashMap<>();
@@ -224,7 +224,7 @@ final class ModelCommands {
                 : command.isFixed();
     }
 
-    /** Whether it came with schema version 2, 5, 6 or 7, which is not switched on: then it leaves no trace at all. */
+    /** Whether the command is from schema version 2, 5, 6 or 7 and not enabled yet. Its rejection is not stored. */
     boolean isDormant(final ModelCommand command) {
         final int since = kinds.get(command.templateId).since;
         return (since == 2 && exchange.state.encodingVersion < 3

@@ -6,7 +6,7 @@ final class ModelConnection {
     long sessionId;
     long clusterSessionId;
     long gracePeriod;
-    /** When its orders are cancelled; 0 while it is open. */
+    /** The time at which the connection's orders are cancelled; 0 while it is open. */
     long deadline;
 
     ModelConnection(final long id) {

@@ -50,11 +50,7 @@ import java.util.regex.Pattern;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
-/**
- * An event of the journal, header and block, compared byte by byte and shown as its decoder shows it.
- *
- * @param bytes of it.
- */
+/** A journal event, including its header. It is compared byte for byte and formatted by its SBE decoder. */
 public record ModelEvent(byte[] bytes) {
     private static final Pattern KIND = Pattern.compile("\\[(\\w+)](?:.*\\breason=([A-Z_]+))?");
     private static final Map<Integer, Supplier<MessageDecoderFlyweight>> DECODERS = new HashMap<>();

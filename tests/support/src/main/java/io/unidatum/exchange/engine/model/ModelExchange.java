@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The plain exchange: command bytes in; the answer's bytes, events and the state's messages out. */
+/** The reference model of the exchange. It turns encoded commands into responses, events and snapshot messages. */
 public final class ModelExchange {
     private static final long MAX_AHEAD = 30 * ModelState.SECOND;
 
@@ -53,13 +53,10 @@ public final class ModelExchange {
     public ModelExchange() {}
 
     /**
-     * Carries out one command.
+     * Executes one command at the given cluster time.
      *
-     * @param timestamp        of the log.
-     * @param clusterSessionId of the session that sent it.
-     * @param principal        of that session.
-     * @param bytes            of the command.
-     * @return the answer's bytes, with header; of a batch, the answers one behind the other.
+     * @param principal the authenticated key of the sending session.
+     * @return the encoded response with its header; for a batch, the concatenated responses.
      */
     public byte[] onCommand(
             final long timestamp, final long clusterSessionId, final PrincipalKey principal, final byte[] bytes) {
@@ -67,11 +64,7 @@ public final class ModelExchange {
         return answer(clusterSessionId, principal, bytes);
     }
 
-    /**
-     * Does what is due.
-     *
-     * @param timestamp of the log.
-     */
+    /** Advances to the given cluster time and runs the actions that are due. */
     public void onTimer(final long timestamp) {
         state.time = Math.max(state.time, timestamp);
         requests.forget(state.time);
@@ -79,12 +72,7 @@ public final class ModelExchange {
         clock.run();
     }
 
-    /**
-     * A cluster session has ended.
-     *
-     * @param timestamp        of the log.
-     * @param clusterSessionId of the session.
-     */
+    /** Handles the closure of a cluster session at the given cluster time. */
     public void onSessionClosed(final long timestamp, final long clusterSessionId) {
         onTimer(timestamp);
         beginByItself();
@@ -93,7 +81,7 @@ public final class ModelExchange {
         spending.announce();
     }
 
-    /** A leader was elected: the time since the last command does not count against clients. */
+    /** Handles a new leadership term by extending client deadlines by the time since the last command. */
     public void onNewTerm(final long timestamp) {
         final long gap = timestamp - state.time;
         if (gap > 0) {
@@ -139,7 +127,7 @@ public final class ModelExchange {
         return state.encodingVersion;
     }
 
-    /** What an account could sell in an instrument, for histories to go to that limit. */
+    /** An account's available base balance in an instrument, so that histories can test that boundary. */
     public long availableBase(final long account, final long instrument) {
         final ModelInstrument market = state.instruments.get(instrument);
         return market == null
@@ -151,7 +139,7 @@ public final class ModelExchange {
         return state.accounts.containsKey(id);
     }
 
-    /** The open orders by id, for histories to name. */
+    /** The open orders sorted by id, so that histories can refer to them. */
     public List<OpenOrder> openOrders() {
         return state.orders(o -> true)
                 .map(o -> new OpenOrder(
@@ -159,13 +147,7 @@ public final class ModelExchange {
                 .toList();
     }
 
-    /**
-     * For histories to reduce positions that there are.
-     *
-     * @param account    whose position it is.
-     * @param instrument that it is in.
-     * @return signed quantity, 0 if there is none.
-     */
+    /** Returns an account's signed position, or 0 if it has none, so that histories can place reduce-only orders. */
     public long position(final long account, final long instrument) {
         final ModelAccount found = state.accounts.get(account);
         final ModelPosition position = found == null ? null : found.positions.get(instrument);
@@ -173,16 +155,12 @@ public final class ModelExchange {
     }
 
     /**
-     * An open order, as far as histories need it.
+     * The fields of an open order that history generators need.
      *
-     * @param id            of it.
-     * @param account       of it.
-     * @param instrument    of it.
-     * @param quantity      in all.
-     * @param leaves        that are open.
-     * @param price         limit or protection.
-     * @param stop          price, 0 if it has none.
-     * @param clientOrderId or empty.
+     * @param quantity the total quantity, including the filled part.
+     * @param price the limit or protection price.
+     * @param stop the stop price; 0 if there is none.
+     * @param clientOrderId the client's id for the order; may be empty.
      */
     public record OpenOrder(
             long id,
@@ -194,13 +172,7 @@ public final class ModelExchange {
             long stop,
             String clientOrderId) {}
 
-    /**
-     * An open withdrawal, as far as histories need it.
-     *
-     * @param id      of it.
-     * @param account that withdraws.
-     * @param fee     that is held beside the amount.
-     */
+    /** The fields of an open withdrawal that history generators need. The fee is held in addition to the amount. */
     public record OpenWithdrawal(long id, long account, long fee) {}
 
     /** All open withdrawals by ascending id. */
@@ -211,7 +183,7 @@ public final class ModelExchange {
                 .toList();
     }
 
-    /** What follows is nobody's command. */
+    /** Starts a group of events that no command caused. */
     void beginByItself() {
         writer.begin(null);
         collars.begin(state);

@@ -22,14 +22,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
-/** Which rates a firm pays: the markets' own, and the tiers that volumes earn. No day's volume is ever forgotten. */
+/** Models per-market fee rates and volume-based tiers. Daily volumes are never pruned. */
 final class ModelFees {
     private static final int MAX_RATE = 100_000;
     private static final short NONE = 255;
     private static final BigInteger ONE = Exact.of(100_000_000);
     private static final BigInteger MAX = Exact.of(Long.MAX_VALUE);
 
-    /** A firm that waits for its review. */
+    /** The volume of a firm that is scheduled for a tier review. */
     static final class Firm {
         final NavigableMap<Long, BigInteger> days = new TreeMap<>();
         long reviewTime;
@@ -115,7 +115,7 @@ final class ModelFees {
         writer.addVersion5(e.instrumentId(id).feeTier(d.feeTier()).enabled(d.enabled()));
     }
 
-    /** Returns what a trade has added to each firm's volume. */
+    /** Adds a trade to both firms' volumes and returns the amount added. */
     long count(final ModelOrder maker, final ModelOrder taker, final long quantity, final BigInteger notional) {
         final BigInteger worth = maker.isOfFirmOf(taker)
                 ? BigInteger.ZERO
@@ -214,7 +214,7 @@ final class ModelFees {
         return state.time / ModelState.DAY;
     }
 
-    /** Gives an order the current rates if it grows, and returns what undoes that. */
+    /** Gives an order the current rates if it grows, and returns an action that undoes the change. */
     Runnable onResize(final ModelOrder order, final boolean grows) {
         final int maker = order.makerRate;
         final int taker = order.takerRate;

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How much an order would trade: tried out on copies of the orders it would meet. */
+/** Computes an order's fillable quantity by matching it against copies of the resting orders. */
 final class ModelFillable {
     private static final class Copy {
         final ModelOrder order;
@@ -58,7 +58,7 @@ final class ModelFillable {
         return filled;
     }
 
-    /** As {@link ModelMatching#mayReduce}, after what the account has traded on the way. */
+    /** As {@link ModelMatching#mayReduce}, but accounts for the simulated fills so far. */
     private static boolean cut(final Copy maker, final Map<ModelAccount, Long> traded) {
         if (!maker.order.reduceOnly) {
             return true;

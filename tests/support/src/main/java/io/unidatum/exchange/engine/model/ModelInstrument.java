@@ -2,7 +2,7 @@ package io.unidatum.exchange.engine.model;
 
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 
-/** An instrument; its orders stand in {@link ModelState#orders}. */
+/** An instrument; its orders are kept in {@link ModelState#orders}. */
 final class ModelInstrument {
     final long id;
     final String symbol;
@@ -16,7 +16,7 @@ final class ModelInstrument {
     long haltDuration;
     long auctionDuration;
     InstrumentStatus status = InstrumentStatus.OPEN;
-    /** When it changes by itself; 0: when told. */
+    /** The end of a timed status; 0 if it lasts until an operator changes it. */
     long until;
 
     long lastPrice;

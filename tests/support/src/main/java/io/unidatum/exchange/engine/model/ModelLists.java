@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What the fills and ends of an entry do to its exits, and theirs to it. */
+/** Models how the fills and closures of a list's entry and exits affect each other. */
 final class ModelLists {
     private final Deque<ModelOrder> noted = new ArrayDeque<>();
     private final ModelExchange exchange;
@@ -66,7 +66,7 @@ final class ModelLists {
         order.due = 0;
     }
 
-    /** The stop goes on alone, in the place of its take profit. */
+    /** Unlinks a stop from its take profit and makes it the first exit. */
     void detach(final ModelOrder takeProfit) {
         final ModelOrder stop = takeProfit.partner;
         stop.partner = null;

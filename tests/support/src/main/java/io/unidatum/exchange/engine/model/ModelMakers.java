@@ -19,7 +19,7 @@ import org.agrona.sbe.MessageEncoderFlyweight;
 final class ModelMakers {
     private static final long HOUR = 3600 * ModelState.SECOND;
 
-    /** One maker's in one instrument, with all fills since it was set or fired, by sixteenths of its window. */
+    /** One maker's protection in one instrument, with its fills since the last reset in sixteenths of the window. */
     static final class Protection {
         final NavigableMap<Long, Long> fills = new TreeMap<>();
         ModelAccount account;

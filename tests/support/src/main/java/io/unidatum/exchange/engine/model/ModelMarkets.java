@@ -81,7 +81,7 @@ final class ModelMarkets {
         return duration < 0 || duration > ModelState.DAY;
     }
 
-    /** The next trade would have been outside the collar. */
+    /** Halts an instrument whose next trade would have been outside the collar. */
     void haltByCollar(final ModelInstrument instrument) {
         final ModelCommand command = exchange.writer.byItself();
         instrument.status = InstrumentStatus.HALTED;
@@ -90,14 +90,14 @@ final class ModelMarkets {
         exchange.writer.end(command);
     }
 
-    /** A timed halt or auction is over. */
+    /** Ends a timed halt or auction. */
     void timeIsUp(final ModelInstrument instrument) {
         if (instrument.status == InstrumentStatus.AUCTION) {
             change(instrument, InstrumentStatus.OPEN, 0, "auction is over");
         } else if (instrument.auctionDuration > 0) {
             change(instrument, InstrumentStatus.AUCTION, state.time + instrument.auctionDuration, "halt is over");
         } else if (state.isCrossed(instrument)) {
-            // An interrupted auction goes on, and is over at once.
+            // Resume the interrupted auction and end it immediately, to uncross the book.
             change(instrument, InstrumentStatus.AUCTION, 0, "halt is over");
             change(instrument, InstrumentStatus.OPEN, 0, "auction is over");
         } else {

@@ -15,7 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** MassQuote: the account's quotes in an instrument, replaced in one message, or not at all. */
+/** Models MassQuote, which atomically replaces an account's quotes in an instrument. */
 final class ModelMassQuotes {
     static final int MAX_QUOTES = 64;
 
@@ -131,7 +131,7 @@ final class ModelMassQuotes {
         rules.checkRoomForOrders(account, quotes.size() - present.size());
     }
 
-    /** Against what is there but the quotes that this replaces. */
+    /** Whether a quote would cross the book, ignoring the quotes being replaced. */
     private boolean wouldTake(final ModelOrder quote, final List<ModelOrder> present) {
         return state.book(quote.instrument, ModelState.opposite(quote.side)).stream()
                 .filter(o -> !present.contains(o))

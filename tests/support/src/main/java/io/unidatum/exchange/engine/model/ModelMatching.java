@@ -9,7 +9,7 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
 import java.math.BigInteger;
 import java.util.Set;
 
-/** What happens to an order from the moment it enters the market. */
+/** Models the matching, resting and cancellation of orders. */
 final class ModelMatching {
     private static final Set<CancelReason> REQUESTED = Set.of(
             CancelReason.USER,
@@ -30,13 +30,13 @@ final class ModelMatching {
         fillable = new ModelFillable(exchange);
     }
 
-    /** Whether it would trade at once if it were a limit order now. */
+    /** Whether the order's price crosses the best opposite price. */
     boolean wouldTake(final ModelOrder order) {
         final ModelOrder best = state.best(order.instrument, ModelState.opposite(order.side));
         return best != null && ModelState.isWithin(order.side, best.price, order.price);
     }
 
-    /** Matches an order that stands nowhere, then rests or ends it. */
+    /** Matches an order that is not in a book, then rests or closes it. */
     void execute(final ModelOrder taker) {
         if (taker.instrument.isTrading()) {
             final ModelPrices prices = new ModelPrices();
@@ -96,7 +96,7 @@ final class ModelMatching {
         order.place = OrderPlace.STANDBY;
     }
 
-    /** What could not be traded, on arrival or in an auction. */
+    /** Handles an order's unmatched remainder, on arrival or after an auction. */
     void leave(final ModelOrder taker, final boolean usedUp) {
         if (taker.standby || taker.isMarketType() && state.isStopLoss(taker)) {
             standBy(taker);
@@ -120,7 +120,7 @@ final class ModelMatching {
         order.visible = order.isIceberg() ? Math.min(order.display, order.leaves) : order.leaves;
     }
 
-    /** {@return whether the taker has come to its end} */
+    /** Applies self-trade prevention and returns whether it closed the taker. */
     private boolean preventSelfTrade(final ModelOrder maker, final ModelOrder taker) {
         switch (taker.prevention) {
             case CANCEL_OLDEST -> displace(maker, taker);
@@ -179,7 +179,7 @@ final class ModelMatching {
         events.reduced(order, quantity, order.rests() ? shown - order.visible : 0, reason);
     }
 
-    /** Trades two orders, whatever stands before or behind them. */
+    /** Executes a trade between two orders without checking their priority. */
     void trade(
             final ModelOrder maker,
             final ModelOrder taker,
@@ -269,7 +269,7 @@ final class ModelMatching {
         }
     }
 
-    /** A resting order that has traded shows less, or its next part, at the back. */
+    /** Reduces a resting order's visible quantity after a fill. An iceberg refills at the back of the queue. */
     private void show(final ModelOrder order, final long traded) {
         if (!order.rests() || order.leaves == 0) {
             return;
@@ -306,7 +306,7 @@ final class ModelMatching {
         }
     }
 
-    /** Ends an open order, wherever it stands, and right behind it the one it is linked with. */
+    /** Cancels an open order and then its linked leg, unless that leg survives. */
     void cancel(final ModelOrder order, final CancelReason reason) {
         if (survives(order.partner, reason)) {
             exchange.lists.detach(order);

@@ -37,11 +37,7 @@ import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
-/**
- * A message of a snapshot, compared byte by byte and shown as its decoder shows it.
- *
- * @param bytes of it, header and block.
- */
+/** A snapshot message, including its header. It is compared byte for byte and formatted by its SBE decoder. */
 public record ModelMessage(byte[] bytes) {
     private static final Map<Integer, Supplier<MessageDecoderFlyweight>> DECODERS = new HashMap<>();
 

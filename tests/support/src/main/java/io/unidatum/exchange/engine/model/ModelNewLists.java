@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** NewOrderList. */
+/** Models NewOrderList. */
 final class ModelNewLists {
     private final ModelExchange exchange;
     private final ModelState state;

@@ -11,7 +11,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import java.math.BigInteger;
 import java.util.Set;
 
-/** NewOrder. */
+/** Models NewOrder. */
 final class ModelNewOrders {
     private static final Set<OrderType> WITH_PRICE =
             Set.of(OrderType.LIMIT, OrderType.STOP_LIMIT, OrderType.TAKE_PROFIT_LIMIT);
@@ -53,7 +53,9 @@ final class ModelNewOrders {
         exchange.spending.check(order.key, order.heldAsset(), order.need());
     }
 
-    /** The order that is asked for, if its form is right. An exit of a bracket is not sized. */
+    /**
+     * Decodes and validates an order. {@code isSized} is false for a bracket exit, which has no quantity of its own.
+     */
     ModelOrder read(
             final ModelCommand command, final NewOrderDecoder d, final ModelAccount account, final boolean isSized) {
         final ModelInstrument instrument = rules.instrument(d.instrumentId());
@@ -106,7 +108,7 @@ final class ModelNewOrders {
         }
     }
 
-    /** All that an order must pass to enter the market now, but for its funds. */
+    /** Runs all entry checks except the check of funds. */
     void check(final ModelOrder order) {
         rules.checkAccess(order, 1);
         rules.checkWorth(order, order.price);
@@ -138,7 +140,7 @@ final class ModelNewOrders {
         }
     }
 
-    /** An order with what does not depend on its kind. */
+    /** Creates an order with the fields common to all order types. */
     ModelOrder start(final ModelCommand command, final ModelAccount account, final ModelInstrument instrument) {
         final ModelOrder order = new ModelOrder();
         order.account = account;

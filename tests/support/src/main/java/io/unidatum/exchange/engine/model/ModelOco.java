@@ -5,7 +5,7 @@ import io.unidatum.exchange.sbe.order.NewOcoDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.math.BigInteger;
 
-/** NewOco: a limit order and a stop order, of which one cancels the other. */
+/** Models NewOco, which places a limit order and a stop order that cancel each other. */
 final class ModelOco {
     private static final int CLIENT_ORDER_ID_LENGTH = 36;
 

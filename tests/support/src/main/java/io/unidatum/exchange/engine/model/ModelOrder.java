@@ -26,7 +26,7 @@ final class ModelOrder {
 
     /** The API key whose spending limit it counts against; 0: none. */
     long key;
-    /** The worst price at which it may trade, as long as it has not been triggered: at its first trigger. */
+    /** The worst price at which the order may trade. An untriggered market order derives it from its first trigger. */
     long price;
 
     long stop;
@@ -48,15 +48,15 @@ final class ModelOrder {
     BigInteger fee = BigInteger.ZERO;
     BigInteger rebate = BigInteger.ZERO;
 
-    /** What its fills under former rates have cost more than {@link #fee} counts for them. */
+    /** The fees paid at earlier rates in excess of what {@link #fee} computes for the same fills. */
     BigInteger surcharge = BigInteger.ZERO;
 
     long acceptedTime;
-    /** Null while it is being executed. */
+    /** The order's location; null while it is being executed. */
     OrderPlace place;
-    /** Place in time among those that stand where it does. */
+    /** The time priority among orders in the same place. */
     long rank;
-    /** OCO: the other leg. */
+    /** The other leg of an OCO pair. */
     ModelOrder partner;
 
     boolean rejectIfTriggered;
@@ -82,10 +82,10 @@ final class ModelOrder {
     int listSize;
     String clientListId;
 
-    /** Of a first exit: the entry that can still wake more of it. */
+    /** For a first exit, the entry that can still activate more of it. */
     ModelOrder entry;
 
-    /** Of a first exit: the quantity that it holds for beyond what is awake, and how much of that is about to wake. */
+    /** For a first exit, the inactive quantity that its hold covers, and the part of it about to be activated. */
     long promised;
 
     long due;
@@ -161,7 +161,7 @@ final class ModelOrder {
         return type != OrderType.LIMIT && type != OrderType.MARKET;
     }
 
-    /** Whether what is left of it rests, be it that it waits before. */
+    /** Whether an unmatched remainder rests, either immediately or after the order triggers. */
     boolean comesToRest() {
         return !isMarketType() && !endsByItself(timeInForce);
     }
@@ -192,7 +192,7 @@ final class ModelOrder {
         return makerNotional.add(takerNotional);
     }
 
-    /** The fee that it will have cost when this much more has been traded at the higher of its rates. */
+    /** Returns the total fee if the additional notional trades at the higher of the order's rates. */
     BigInteger feeWith(final BigInteger open) {
         return Exact.ceilMillionth(makerNotional
                 .multiply(Exact.of(Math.max(makerRate, 0)))
@@ -208,7 +208,7 @@ final class ModelOrder {
         surcharge = charged.subtract(fee);
     }
 
-    /** Its worst case by itself. */
+    /** The worst-case hold of this order alone. */
     BigInteger need() {
         return needFor(leaves);
     }
@@ -224,7 +224,7 @@ final class ModelOrder {
         return open.add(feeWith(open)).subtract(fee);
     }
 
-    /** What is held for it: of two linked ones the first has the larger need, and the stop order nothing. */
+    /** The actual hold. In an OCO pair, the first leg holds the larger requirement and the stop holds nothing. */
     BigInteger hold() {
         final BigInteger own = needFor((isPending() ? 0 : leaves) + promised);
         if (partner == null) {

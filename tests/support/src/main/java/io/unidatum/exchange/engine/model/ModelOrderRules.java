@@ -10,7 +10,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import java.math.BigInteger;
 import java.util.List;
 
-/** Checks that commands about orders share. */
+/** The validation rules shared by the order commands. */
 final class ModelOrderRules {
     static final int MAX_OPEN_ORDERS = 100_000;
     private static final int MAX_TRAILING_STOPS = 4096;
@@ -59,7 +59,7 @@ final class ModelOrderRules {
         Rejected.when(unknown, RejectReason.UNKNOWN_ENUM_VALUE);
     }
 
-    /** Whether an iceberg has been sold after a hundred parts at the latest. */
+    /** Whether an iceberg needs at most 100 slices. */
     static boolean hasFewParts(final long display, final long quantity) {
         return BigInteger.valueOf(display).multiply(BigInteger.valueOf(100)).compareTo(BigInteger.valueOf(quantity))
                 >= 0;
@@ -80,7 +80,7 @@ final class ModelOrderRules {
         Rejected.when(stop <= 0 || stop % instrument.tick != 0, RejectReason.INVALID_STOP_PRICE);
     }
 
-    /** Whether the order is worth enough at a price; 0 if nobody knows what it will trade at. */
+    /** Checks the minimum notional at a price. A price of 0 means unknown, and passes. */
     void checkWorth(final ModelOrder order, final long price) {
         final BigInteger worth =
                 order.quoteAmount.signum() != 0 ? order.quoteAmount : Exact.notional(price, order.quantity);
@@ -98,7 +98,7 @@ final class ModelOrderRules {
         return timeInForce == TimeInForce.DAY ? (state.time / ModelState.DAY + 1) * ModelState.DAY : expireTime;
     }
 
-    /** Whether the market takes this new order now. */
+    /** Checks that the account's and the instrument's status allow this new order. */
     void checkAccess(final ModelOrder order, final int orders) {
         final ModelInstrument instrument = order.instrument;
         final boolean endsAtOnce = !order.isWaitingType()
@@ -151,7 +151,7 @@ final class ModelOrderRules {
                 RejectReason.TOO_MANY_TRAILING_STOPS);
     }
 
-    /** The account's risk limits, for an order that is not open yet, or as an amendment would make it. */
+    /** Checks the account's risk limits for a new or tentatively amended order. */
     void checkLimits(final ModelOrder order) {
         checkOrderLimits(order);
         if (!order.reduceOnly) {
@@ -176,7 +176,7 @@ final class ModelOrderRules {
                 RejectReason.ACCOUNT_NOTIONAL_LIMIT);
     }
 
-    /** Where the position would be if all open orders of a side traded, some instead of others. */
+    /** Checks position limits as if all open orders on a side filled, with a quantity replacing the listed orders. */
     void checkPosition(final ModelOrder order, final BigInteger instead, final List<ModelOrder> of) {
         checkPosition(order.account, order, instead, of);
         checkPosition(order.account.master, order, instead, of);
@@ -206,13 +206,13 @@ final class ModelOrderRules {
         Rejected.when(limit != 0 && worst.compareTo(Exact.of(limit)) > 0, RejectReason.POSITION_LIMIT);
     }
 
-    /** Whether what the order needs now is there, if it needed `before` until now. */
+    /** Checks that the available balance covers an increase of the hold from {@code before} to {@code need}. */
     void checkFunds(final ModelOrder order, final BigInteger need, final BigInteger before) {
         final BigInteger available = state.available(order.account, order.heldAsset());
         Rejected.when(need.subtract(before).compareTo(available) > 0, RejectReason.INSUFFICIENT_BALANCE);
     }
 
-    /** Whether the order's side of the book can take so much more. */
+    /** Checks that the total quantity on the order's side of the book stays within 63 bits. */
     void checkRoomInBook(final ModelOrder order, final BigInteger more) {
         BigInteger sum = more;
         for (final ModelOrder other : state.orders) {

@@ -9,7 +9,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import java.math.BigInteger;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The answer to a command: what has become of the order it is about. */
+/** The response to a command, including the resulting state of its order. */
 final class ModelOutcome {
     RejectReason reason = RejectReason.NONE;
     OrderStatus status = OrderStatus.NULL_VAL;
@@ -25,12 +25,12 @@ final class ModelOutcome {
 
     private ModelOrder subject;
 
-    /** From now on the outcome follows this order. */
+    /** Starts tracking an order. */
     void about(final ModelOrder order) {
         subject = order;
     }
 
-    /** Follows an order again, which is about to be triggered or to end for it, if it was about that one. */
+    /** Resumes tracking the command's own order when a trigger is about to execute or cancel it. */
     void resume(final ModelOrder order) {
         if (order.id == orderId) {
             leaves = 0;
@@ -38,7 +38,7 @@ final class ModelOutcome {
         }
     }
 
-    /** Takes the order as it is now, if it has not ended; what comes after does not count. */
+    /** Captures the tracked order's state if it is still open, and ignores later changes. */
     void freeze() {
         if (subject != null) {
             leaves = subject.leaves;

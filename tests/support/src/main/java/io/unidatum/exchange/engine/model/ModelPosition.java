@@ -3,7 +3,7 @@ package io.unidatum.exchange.engine.model;
 import io.unidatum.exchange.sbe.common.Side;
 import java.math.BigInteger;
 
-/** Bought less sold in one instrument, at average cost. */
+/** An account's net position in one instrument, at average cost. */
 final class ModelPosition {
     BigInteger quantity = BigInteger.ZERO;
     BigInteger cost = BigInteger.ZERO;
@@ -31,7 +31,7 @@ final class ModelPosition {
         return value.max(Exact.of(Long.MIN_VALUE)).min(Exact.of(Long.MAX_VALUE));
     }
 
-    /** How much an order of a side may trade without increasing the position. */
+    /** The quantity that an order of a side may trade without increasing the position. */
     BigInteger reducible(final Side side) {
         return (side == Side.SELL ? quantity : quantity.negate()).max(BigInteger.ZERO);
     }

@@ -4,7 +4,7 @@ import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.Side;
 import java.math.BigInteger;
 
-/** How much base a market buy over a quote amount is for. */
+/** Converts the quote amount of a market buy into a base quantity. */
 final class ModelQuoteAmount {
     private final ModelState state;
 

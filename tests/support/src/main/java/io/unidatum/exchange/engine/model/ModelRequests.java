@@ -4,9 +4,9 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What is remembered of requests. */
+/** Stores the outcomes of requests, for retries. */
 final class ModelRequests {
-    /** Records go by ticks of this many nanoseconds. */
+    /** The granularity of expiry in ns. */
     private static final long TICK = 1 << 20;
 
     record Id(long high, long low) {}

@@ -17,12 +17,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The journal's consumers, the retention floor, and which nodes are short of room. */
+/** Models journal consumers, the retention floor and the nodes' disk space status. */
 final class ModelRetention {
-    /** Where the journal was at a time. */
+    /** A timestamped journal position. */
     record Checkpoint(long time, long sequence, long position) {}
 
-    /** What a consumer has acknowledged. */
+    /** A consumer's acknowledged position. */
     record Point(long sequence, long position) {}
 
     final Map<String, Point> consumers = new TreeMap<>();
@@ -44,7 +44,7 @@ final class ModelRetention {
         return scarce.size() >= scarceMembers;
     }
 
-    /** What would open or enlarge an order waits for the nodes to have room. */
+    /** Rejects new or enlarged orders while the nodes are low on disk space. */
     void checkNotSuspended() {
         Rejected.when(isSuspended(), RejectReason.ORDER_ENTRY_SUSPENDED);
     }
@@ -81,7 +81,7 @@ final class ModelRetention {
 
     void onAcknowledge(final ModelCommand command) {
         final AcknowledgeJournalDecoder d = command.read(new AcknowledgeJournalDecoder());
-        // As it stands there, whatever the characters are.
+        // Look up the name without validating its characters.
         final String name = command.text(AcknowledgeJournalDecoder.consumerEncodingOffset(), 16);
         final Point old = consumers.get(name);
         Rejected.when(old == null, RejectReason.UNKNOWN_CONSUMER);

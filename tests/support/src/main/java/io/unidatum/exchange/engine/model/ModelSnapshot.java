@@ -38,12 +38,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 /**
- * The state as the messages of the snapshot's schema, without keys, deposits and requests; what the journal's hash and
- * position are is not the model's to say.
+ * Encodes the model's state as snapshot messages. Keys, deposits, requests and the journal's hash and position are
+ * omitted.
  */
 final class ModelSnapshot {
     private final ModelState state;
-    /** What has been asked for in withdrawals, by account and asset. */
+    /** Today's requested withdrawal totals, by account and asset. */
     private final Map<Long, Map<Integer, BigInteger>> sumsOfToday;
 
     private final ModelRetention retention;
@@ -61,7 +61,7 @@ final class ModelSnapshot {
         this.retention = retention;
     }
 
-    /** The messages that are given come last. */
+    /** Encodes the state and appends the given messages. */
     List<ModelMessage> write(final Stream<MessageEncoderFlyweight> last) {
         header();
         state.feeTiers.forEach((tier, rates) -> add(

@@ -18,7 +18,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Spending limits of API keys. What is reserved follows from the open orders, and a period from the calendar. */
+/** Models API key spending limits. Reservations are derived from open orders, and periods from the calendar. */
 final class ModelSpending {
     /** One key's limit in one asset. */
     static final class Limit {
@@ -29,7 +29,7 @@ final class ModelSpending {
         BigInteger spent = BigInteger.ZERO;
         long resetTime;
 
-        /** What readers know to be reserved; null if they have yet to hear of a change. */
+        /** The reserved amount in the last event; null forces a new event. */
         BigInteger told;
     }
 
@@ -44,7 +44,7 @@ final class ModelSpending {
         this.writer = writer;
     }
 
-    /** Histories make keys only as they should be made. */
+    /** Creates a key without validation, because histories send only valid SetApiKey commands. */
     void onSetApiKey(final ModelCommand command) {
         final SetApiKeyDecoder d = command.read(new SetApiKeyDecoder());
         accountOfKey.put(d.apiKeyId(), command.account);
@@ -142,7 +142,7 @@ final class ModelSpending {
                 .reduce(BigInteger.ZERO, BigInteger::add);
     }
 
-    /** Ends a command. */
+    /** Writes an event for each changed limit at the end of a command. */
     void announce() {
         limits.values().forEach(own -> own.values().forEach(this::announce));
     }

@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** All there is, and plain questions about it. */
+/** The model's entire state, with simple queries over it. */
 final class ModelState {
     static final long SECOND = 1_000_000_000L;
     static final long DAY = 86_400 * SECOND;
@@ -27,11 +27,11 @@ final class ModelState {
     final Map<Integer, int[]> feeTiers = new TreeMap<>();
     final Map<PrincipalKey, Role> roles = new LinkedHashMap<>();
     final Map<Integer, ModelWithdrawalRules> withdrawalRules = new TreeMap<>();
-    /** In the order in which they were asked for: open or paid. */
+    /** The open and completed withdrawals, in request order. */
     final List<ModelWithdrawal> withdrawals = new ArrayList<>();
 
     final Set<String> deposits = new TreeSet<>();
-    /** All that are open, and the one that is being executed. */
+    /** All open orders, and the one being executed. */
     final List<ModelOrder> orders = new ArrayList<>();
 
     String clusterName = "";
@@ -95,7 +95,7 @@ final class ModelState {
         return bid != null && ask != null && bid.price >= ask.price;
     }
 
-    /** Those whose turn comes next, in that order. */
+    /** Returns the triggered orders in execution order. */
     List<ModelOrder> triggered(final ModelInstrument instrument) {
         return orders.stream()
                 .filter(o -> o.place == OrderPlace.TRIGGERED && o.instrument == instrument)

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Orders that wait for the last price, and the queue of those it has come to. */
+/** Models conditional orders and the queue of triggered orders. */
 final class ModelTriggers {
     private static final Comparator<ModelOrder> STANDBY_PRIORITY =
             Comparator.comparing(ModelOrder::isBuy).thenComparingLong(o -> o.isBuy() ? -o.price : o.price);
@@ -27,7 +27,7 @@ final class ModelTriggers {
         state = exchange.state;
     }
 
-    /** Elects what an execution's trades have come to; what trails the others then follows the new extremes. */
+    /** Elects the orders triggered by an execution's price range, then updates the trailing stops. */
     void elect(final ModelInstrument instrument, final ModelPrices prices) {
         if (!prices.hasTraded()) {
             return;
@@ -50,7 +50,7 @@ final class ModelTriggers {
         }
     }
 
-    /** A new or amended order waits, unless its condition holds already. */
+    /** Makes a new or amended order wait for its trigger, or queues it if the trigger has already been reached. */
     void await(final ModelOrder order) {
         order.place = OrderPlace.WAITING;
         if (order.isReached()) {
@@ -63,7 +63,7 @@ final class ModelTriggers {
         order.rank = state.nextRank();
     }
 
-    /** Where a trailing stop fires, for its present peak. It may be below a tick. */
+    /** Returns a trailing stop's trigger for its current peak. The result may be less than one tick. */
     static long trailingStop(final ModelOrder order) {
         final long tick = order.instrument.tick;
         final long distance =
@@ -74,14 +74,14 @@ final class ModelTriggers {
         return -Math.floorDiv(-(order.peak - distance), tick) * tick;
     }
 
-    /** An instrument's queue may go on. */
+    /** Marks an instrument's queue for processing. */
     void resume(final ModelInstrument instrument) {
         if (!state.triggered(instrument).isEmpty() || !state.standby(instrument).isEmpty()) {
             resumed.add(instrument);
         }
     }
 
-    /** At the end of a command, and of what was due: queues go on, first those that were resumed, in that order. */
+    /** Drains all queues after a command or scheduled action, starting with the resumed instruments in order. */
     void workOff() {
         exchange.lists.catchUp();
         final List<ModelInstrument> order = new ArrayList<>(resumed);
@@ -90,7 +90,7 @@ final class ModelTriggers {
         order.forEach(this::workOff);
     }
 
-    /** The next of the queue enters the market, and so on, as long as the instrument trades. */
+    /** Executes queued orders one by one for as long as the instrument is trading. */
     private void workOff(final ModelInstrument instrument) {
         while (next(instrument).isPresent()) {
             trigger(next(instrument).get());
@@ -151,7 +151,7 @@ final class ModelTriggers {
         }
     }
 
-    /** A buy has no more held than it needs at the price it was accepted with. */
+    /** Sets the protection price. A buy is capped at its accepted price, which its hold covers. */
     private static void protect(final ModelOrder order, final long reference) {
         final BigInteger protection = Exact.protection(reference, order.instrument, order.side);
         order.price = (order.isBuy() ? protection.min(Exact.of(order.price)) : protection).longValueExact();
@@ -169,7 +169,7 @@ final class ModelTriggers {
         final ModelOrder limitLeg = order.partner;
         if (limitLeg != null
                 && !(state.isStopLoss(limitLeg) && (limitLeg.persistent || limitLeg.listType == ListType.BRACKET))) {
-            // What this one needs is taken out of the other's hold; the rest is released by the cancel.
+            // The triggered leg takes its hold from the other leg, whose cancellation releases the rest.
             order.partner = null;
             limitLeg.partner = null;
             if (state.encodingVersion >= 6) {

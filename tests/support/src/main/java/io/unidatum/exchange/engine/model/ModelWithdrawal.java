@@ -2,7 +2,7 @@ package io.unidatum.exchange.engine.model;
 
 import java.math.BigInteger;
 
-/** A request to withdraw; it stays with what has been asked for after it has been paid. */
+/** A withdrawal request. It is kept after completion, because it still counts towards the daily total. */
 final class ModelWithdrawal {
     final long id;
     final ModelAccount account;

@@ -1,4 +1,4 @@
 package io.unidatum.exchange.engine.model;
 
-/** An asset's terms. */
+/** The withdrawal fee and limits of an asset. */
 record ModelWithdrawalRules(long fee, long minimum, long dailyLimit, boolean enabled) {}

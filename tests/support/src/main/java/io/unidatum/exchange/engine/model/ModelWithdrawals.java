@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Withdrawals as a list of all that were asked for and have not failed: holds and sums of days follow from it. */
+/** Models withdrawals as a list of all requests that have not failed. Holds and daily totals are derived from it. */
 final class ModelWithdrawals {
     private static final int MAX_OPEN = 16;
     private static final long HOUSE = 2;
@@ -106,7 +106,7 @@ final class ModelWithdrawals {
         }
     }
 
-    /** What an account has asked for today. */
+    /** Returns the amount that an account has requested today. */
     private BigInteger askedToday(final long account, final int asset) {
         return state.withdrawals.stream()
                 .filter(w -> w.account.id == account && w.asset == asset && w.day() == state.time / ModelState.DAY)

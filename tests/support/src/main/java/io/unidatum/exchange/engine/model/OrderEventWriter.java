@@ -16,7 +16,7 @@ import io.unidatum.exchange.sbe.event.OrderTriggeredEncoder;
 import io.unidatum.exchange.sbe.event.TradeEncoder;
 import java.math.BigInteger;
 
-/** Writes what happens to orders; balances in events are those after them. */
+/** Writes the model's order events. Each carries the balances after the change. */
 final class OrderEventWriter {
     /** One side's part of a trade. */
     record Leg(ModelOrder order, BigInteger fee) {}
@@ -151,7 +151,7 @@ final class OrderEventWriter {
         }
     }
 
-    /** The order is not among the open any more, but its values are what they were. */
+    /** Writes the cancellation of an order that has been removed from the open orders but still has its values. */
     void cancelled(final ModelOrder o, final boolean rested, final CancelReason reason) {
         final OrderCancelledEncoder e = writer.next(new OrderCancelledEncoder());
         writer.origin(e.origin());
@@ -175,7 +175,7 @@ final class OrderEventWriter {
         }
     }
 
-    /** What a resting order was before it was amended. */
+    /** An order's values before an amendment. */
     record Before(long price, long leaves, long visible) {
         static Before of(final ModelOrder o) {
             return new Before(o.price, o.leaves, o.visible);

@@ -7,7 +7,7 @@ import io.unidatum.exchange.sbe.event.WithdrawalEndedEncoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRequestedEncoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedEncoder;
 
-/** Writes what becomes of withdrawals. */
+/** Writes the model's withdrawal events. */
 final class WithdrawalEventWriter {
     private static final long HOUSE = 2;
 

@@ -25,7 +25,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Repeats each command until it is answered, over a session for each key. Answers must be the model's. */
+/** A simulated client with one session per key. It retries each command and checks the response against the model. */
 final class Client {
     private static final Logger LOGGER = LoggerFactory.getLogger(Client.class);
     private static final long AGAIN_NS = TimeUnit.MILLISECONDS.toNanos(700);

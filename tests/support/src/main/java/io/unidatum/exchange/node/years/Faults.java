@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
-/** Draws what goes wrong. Each fault heals by itself. */
+/** Injects random faults, each of which ends on its own. */
 final class Faults {
     private static final long LOW_BYTES = 40L * 1024 * 1024;
 
-    /** The steps of an election at which one may be broken off. */
+    /** The prefixes of the states in which an election may be interrupted. */
     private static final List<String> STEPS = List.of(
             "CANDIDATE_BALLOT",
             "FOLLOWER_BALLOT",
@@ -39,12 +39,12 @@ final class Faults {
         nodes = cluster.nodes;
     }
 
-    /** Has one to three things go wrong in a cluster that is sound, and returns when their causes are gone. */
+    /** Injects one to three faults into a healthy cluster, and returns when they have ended. */
     void strike(final boolean areOnlyElections) {
         if (areOnlyElections) {
             passIsolationOn();
         } else if (random.nextInt(20) == 0 && cluster.damaged.isEmpty()) {
-            // Alone: a node that has forgotten its votes is all that a cluster can bear.
+            // Inject nothing else: a node that has lost its votes uses up the cluster's fault tolerance.
             final SimulatedNode node = anyNode();
             cluster.wipe(node, lasting("loses its data", node, 2_000));
         } else {
@@ -79,7 +79,7 @@ final class Faults {
         node.start(lasting("is killed", node, mostMs));
     }
 
-    /** Clients still reach it, so that a leader's log gets a tail that nobody else has. */
+    /** Partitions a node from its peers but not from clients, so that a leader's log grows an unreplicated tail. */
     private void isolate(final SimulatedNode node, final int mostMs) {
         final int ways = random.nextInt(4);
         final long durationNs = lasting(ways == 0 ? "is deaf" : ways == 1 ? "is mute" : "is cut off", node, mostMs);
@@ -126,7 +126,7 @@ final class Faults {
         }
     }
 
-    /** Takes the leader away, and then again and again the first node that comes to some step of the election. */
+    /** Disables the leader, and then repeatedly disables the first node to reach a random election state. */
     private void breakOffElections() {
         takeAway(cluster.leader());
         for (int more = random.nextInt(6); more >= 0; more--) {
@@ -140,7 +140,7 @@ final class Faults {
         }
     }
 
-    /** One node at a time is cut off: the leader, and then each that is about to take its place. */
+    /** Isolates one node at a time: first the leader, then each node that is about to succeed it. */
     private void passIsolationOn() {
         passIsolationOn(random.ints(2 + random.nextInt(5), 0, LEADERS_STEPS.size())
                 .mapToObj(LEADERS_STEPS::get)
@@ -188,7 +188,7 @@ final class Faults {
         return lasting(node + " " + what, mostMs);
     }
 
-    /** Draws how long a fault lasts. */
+    /** Picks a random duration for a fault and logs the fault. */
     private long lasting(final String what, final int mostMs) {
         final long durationNs = TimeUnit.MILLISECONDS.toNanos(10) + upTo(mostMs);
         healedNs = Math.max(healedNs, world.scheduler.nowNs() + durationNs);
@@ -196,7 +196,7 @@ final class Faults {
         return durationNs;
     }
 
-    /** Short times come more often than long ones. */
+    /** Returns a random duration in ns, biased towards short ones. */
     private long upTo(final int mostMs) {
         final double share = random.nextDouble();
         return (long) (share * share * TimeUnit.MILLISECONDS.toNanos(mostMs));

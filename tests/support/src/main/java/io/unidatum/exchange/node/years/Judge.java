@@ -29,9 +29,9 @@ import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 
 /**
- * Watches what the nodes execute. The first to execute an entry of the log makes it history, and the {@link Reference}
- * executes it, too. Every node must then execute the same at that place, also after a restart: so nothing that anybody
- * may have heard of is lost or changed.
+ * Checks that all nodes execute the same log. The first execution of an entry defines the history, and is also applied
+ * to the {@link Reference}. Every node must then execute the same entry at that position, even after a restart. This
+ * proves that no acknowledged command is lost or changed.
  */
 final class Judge {
     final Reference reference = new Reference();
@@ -41,7 +41,7 @@ final class Judge {
     private String violation;
     private long terms;
 
-    /** Is told when a member is the first to execute a part of the log. */
+    /** Notified when a member is the first to execute a part of the log. */
     interface Listener {
         void onExecuted(int memberId, long from, long to);
     }
@@ -55,7 +55,7 @@ final class Judge {
         return history.lastKey();
     }
 
-    /** The first thing that went wrong; null if nothing has. */
+    /** Returns the first violation, or null if there was none. */
     String violation() {
         return violation;
     }
@@ -92,7 +92,7 @@ final class Judge {
         });
     }
 
-    /** By the position at which each begins. */
+    /** Reads the journal's segment files, keyed by their base position. */
     private static Map<Long, byte[]> journalSegments(final File archive, final long end) {
         final Map<Long, byte[]> segments = new HashMap<>();
         for (final String name : archive.list((folder, file) -> file.endsWith(".rec"))) {
@@ -114,7 +114,7 @@ final class Judge {
 
     private record Entry(long position, String kind, long time, long sessionId, ByteBuffer message) {}
 
-    /** Stands before the service of one process. */
+    /** Intercepts the calls to one process's clustered service. */
     private final class Witness implements InvocationHandler {
         private static final byte[] NOTHING = {};
 

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** Puts obstacles between groups of nodes. */
+/** Injects network faults between groups of nodes. */
 final class Links {
     /** Ports are given relative to a member's first one. */
     static final Set<Integer> LOG_PORTS = Set.of(3, 4);
@@ -50,17 +50,17 @@ final class Links {
         return world.network.impair(numbers, lostShare, TimeUnit.MILLISECONDS.toNanos(delayMs));
     }
 
-    /** Holds back all messages on each link from the first one of the given types on; no type stands for any. */
+    /** Blocks each link at its first message of one of the given types. An empty list matches any type. */
     Obstacle hold(final List<SimulatedNode> from, final List<SimulatedNode> to, final ConsensusMessage.Type... types) {
         return world.messages.hold(select("held", from, to, List.of(types)));
     }
 
-    /** Drops the messages of the given types; no type stands for any. */
+    /** Drops the messages of the given types. An empty list matches any type. */
     Obstacle drop(final List<SimulatedNode> from, final List<SimulatedNode> to, final ConsensusMessage.Type... types) {
         return world.messages.drop(select("dropped", from, to, List.of(types)));
     }
 
-    /** Lets all packets through again. Obstacles to messages stay. */
+    /** Removes all packet-level faults. Message-level holds and drops remain. */
     void reconnect() {
         world.network.heal();
     }

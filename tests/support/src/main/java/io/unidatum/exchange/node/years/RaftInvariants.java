@@ -41,10 +41,10 @@ final class RaftInvariants {
         }
     }
 
-    /** A node is the first to execute the log between two positions. */
+    /** Called when a node is the first to execute the log between two positions. */
     void onExecuted(final int memberId, final long from, final long to) {
         executedPosition = to;
-        // Reading files is costly, and the last entry of a batch vouches for those before it.
+        // Reading files is costly, and checking the last entry of a batch covers those before it.
         cluster.world.scheduler.after(0, () -> {
             if (executedPosition == to) {
                 onCommitted(cluster.nodes.get(memberId), from, to);
@@ -79,7 +79,7 @@ final class RaftInvariants {
         for (final SimulatedNode node : cluster.nodes) {
             final StoredLog log = cluster.logOf(node);
             if (cluster.damaged.contains(node)) {
-                // It must not vote on the strength of its files, so it is assumed to refuse every rival.
+                // A damaged node must not vote, so count it as rejecting every rival.
                 kept.remove(node);
                 termsOfHolders.add(Long.MAX_VALUE);
             } else if (log.holds(committed)) {

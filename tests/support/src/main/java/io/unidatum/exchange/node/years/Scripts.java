@@ -57,7 +57,7 @@ final class Scripts {
         cluster.awaitSound();
     }
 
-    /** The followers elect a second leader, never hear of its victory, and then hear from the first one again. */
+    /** The followers elect a second leader, miss its announcement, and then receive messages from the first again. */
     void earlierLeader() {
         final long term = cluster.logOf(first).lastTerm();
         final Obstacle silence = links.drop(List.of(first), followers);
@@ -111,7 +111,7 @@ final class Scripts {
         links.drop(followers, all, COMMIT_POSITION);
         final Obstacle delay = links.hold(followers, all, NEW_LEADERSHIP_TERM);
         final SimulatedNode second = awaitAny(followers, "LEADER_");
-        // The others hear of the second leader only for as long as it needs them to get its term recorded.
+        // Deliver the second leader's messages only until it has recorded its term.
         final BooleanSupplier isRecorded = () -> cluster.logOf(second).lastTerm() > term;
         cluster.world.messages.drop(message -> message.from() == second.machine
                 && (!second.isAt("LEADER_LOG_REPLICATION") || isRecorded.getAsBoolean()));

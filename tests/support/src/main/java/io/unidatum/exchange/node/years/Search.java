@@ -74,7 +74,7 @@ final class Search {
         cluster.sleep(upTo(200));
         episode.run();
         if (random.nextBoolean()) {
-            // Delayed messages do most harm while the leader has entries that nobody else has.
+            // Delayed messages do most harm while the leader has entries that no other node has.
             links.reconnect();
             links.stallLog(nodes);
             cluster.send(4);
@@ -88,7 +88,7 @@ final class Search {
         cluster.awaitSound();
     }
 
-    /** Gaps bring messages together that were sent far apart. */
+    /** Drops some delayed messages, so that messages sent far apart arrive back to back. */
     private void loseDelayedMessages() {
         if (random.nextBoolean()) {
             final double lostShare = any(List.of(0.0, 0.7, 0.9));
@@ -103,13 +103,13 @@ final class Search {
         final List<ConsensusMessage.Type> stale =
                 TYPES.stream().filter(type -> random.nextBoolean()).toList();
         cluster.onFault(stale + " arrive only from before term " + term + ", and other messages only from then on");
-        // Of a run of equal messages, only a few are left between those of different terms.
+        // Thin out runs of equal messages, so that messages of different terms arrive close together.
         final double lostShare = any(List.of(0.0, 0.7));
         cluster.world.messages.drop(
                 message -> stale.contains(message.type()) != message.term() < term || random.nextDouble() < lostShare);
     }
 
-    /** Strikes the leader, and then again and again the first node that reaches some election state. */
+    /** Disables the leader, and then repeatedly injects a fault at the first node to reach a random election state. */
     private void mixFaults() {
         final List<Obstacle> obstacles = new ArrayList<>();
         unseat(cluster.leader());
@@ -128,7 +128,7 @@ final class Search {
         }
     }
 
-    /** Cuts off the leader with commands in flight, and then instead each node that is about to take its place. */
+    /** Isolates the leader with commands in flight, then moves the isolation to each node about to succeed it. */
     private void passIsolationOn() {
         SimulatedNode node = cluster.leader();
         for (int steps = 1 + random.nextInt(4); steps > 0; steps--) {
@@ -136,7 +136,7 @@ final class Search {
             final List<SimulatedNode> side = minorityWith(node);
             final List<SimulatedNode> rest = cluster.except(side);
             if (random.nextInt(3) == 0) {
-                // It hears nothing of a later term, and goes on leading.
+                // The leader receives no message of a later term, so it keeps acting as leader.
                 links.hold(side, rest);
                 links.drop(rest, side, REQUEST_VOTE, NEW_LEADERSHIP_TERM, COMMIT_POSITION);
             } else {
@@ -150,7 +150,7 @@ final class Search {
         }
     }
 
-    /** Delays the messages to a minority from the midst of an election on. */
+    /** Delays the messages to a minority, starting in the middle of an election. */
     private void delayMinority() {
         final List<SimulatedNode> late = someFollowers();
         unseat(cluster.leader());
@@ -179,7 +179,7 @@ final class Search {
         cluster.sleep(random.nextBoolean() ? 0 : random.nextInt(1_000));
     }
 
-    /** Cuts the power of several nodes or all of them, in the midst of a flush or of an election. */
+    /** Cuts the power of several nodes or all of them, in the middle of a flush or of an election. */
     private void cutPower() {
         cluster.isTrading = true;
         if (random.nextBoolean()) {
@@ -296,7 +296,7 @@ final class Search {
         return choices.get(random.nextInt(choices.size()));
     }
 
-    /** Small numbers come more often than large ones. */
+    /** Returns a random number below the bound, biased towards small values. */
     private int upTo(final int most) {
         return random.nextInt(1 + random.nextInt(most));
     }

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 final class SimulatedCluster {
     private static final Logger LOGGER = LoggerFactory.getLogger(SimulatedCluster.class);
 
-    /** So that even a short run passes a leap day. */
+    /** Chosen so that even a short run includes a leap day. */
     private static final Instant START = Instant.parse("2028-02-27T23:59:45Z");
 
     private static final long RECOVERY_NS = TimeUnit.MINUTES.toNanos(3);
@@ -72,7 +72,7 @@ final class SimulatedCluster {
     private int linesSinceSound;
 
     /**
-     * How the nodes are configured.
+     * The configuration of the nodes.
      *
      * @param isSmall whether the log is so small that it wraps, is snapshotted and is trimmed all the time.
      */
@@ -85,14 +85,14 @@ final class SimulatedCluster {
         members = MemberEndpoints.parse(String.join(",", Collections.nCopies(shape.members(), "127.0.0.1")), 9_000);
         world = new World(seed, START, this::onLog);
         world.messages.observe(this::onMessage);
-        // The first draws of neighbouring seeds would be alike.
+        // Scramble the seed, because adjacent seeds would produce similar first values.
         random = new Random(new SplittableRandom(seed).nextLong());
     }
 
     /**
      * Starts the cluster, lists the markets and runs a script.
      *
-     * @return what was counted, by name, and under {@code violation} what went wrong first, if anything did.
+     * @return the counters by name, and the first violation, if any, under the key {@code violation}.
      */
     Map<String, Object> run(final Runnable script) {
         world.run(() -> {
@@ -109,7 +109,7 @@ final class SimulatedCluster {
         return outcome();
     }
 
-    /** The number of members that the cluster can do without. */
+    /** The number of member failures that the cluster tolerates. */
     int minority() {
         return nodes.size() / 2;
     }
@@ -196,7 +196,7 @@ final class SimulatedCluster {
         linesSinceSound = 0;
     }
 
-    /** Compares the state and the journals of a sound cluster with the model. */
+    /** Compares the state and the journals of a healthy cluster with the model. */
     void compareWithModel() {
         judge.reference.compareStates();
         for (final SimulatedNode node : nodes) {
@@ -235,7 +235,7 @@ final class SimulatedCluster {
         world.start(clientMachine, this::trade);
     }
 
-    /** In bursts: a command after a pause costs the simulation as much as many. */
+    /** Sends commands in bursts, because simulating one command after a pause costs as much as simulating many. */
     private void trade() {
         while (true) {
             world.scheduler.await(() -> isTrading && client.unanswered() < MOST_UNANSWERED, Long.MAX_VALUE);
@@ -244,7 +244,7 @@ final class SimulatedCluster {
         }
     }
 
-    /** All commands are answered, all nodes take part and have recorded the whole journal, and no timer is late. */
+    /** Whether no command is pending, all nodes are up and have recorded the whole journal, and no timer is overdue. */
     private boolean isSound() {
         if (client.unanswered() > 0
                 || nodes.stream().filter(SimulatedNode::isLeader).count() != 1) {
@@ -325,7 +325,7 @@ final class SimulatedCluster {
         } else if (line.contains("trimmed: what=")) {
             count("trims");
         } else if (line.contains("this node cannot catch up")) {
-            // As the line tells the operator to.
+            // Wipe the node, as the log message instructs the operator to do.
             count("nodes_left_behind");
             nodes.stream()
                     .filter(node -> node.machine == machine)

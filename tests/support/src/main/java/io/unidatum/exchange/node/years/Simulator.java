@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
-/** The way into the simulation. All runs in a JVM share one {@link Rewriter}, so that its classes are compiled once. */
+/**
+ * The entry point to the simulation. All runs in a JVM share one {@link Rewriter}, so that its classes are compiled
+ * once.
+ */
 final class Simulator {
     private static final ClassLoader SIMULATED = new Rewriter(Rule.constantsByMethod());
 

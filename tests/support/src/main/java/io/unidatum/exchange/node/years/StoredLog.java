@@ -53,7 +53,7 @@ final class StoredLog {
         return lastTerm;
     }
 
-    /** Where the term table stores the number of the last term. */
+    /** The file offset of the last term's id in the term table. */
     long lastTermOffset() {
         return lastTermOffset;
     }

@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * Everything that decides one run of the consensus drill.
+ * The parameters that fully determine one run of the consensus drill.
  *
- * @param name of a {@link Case}, or {@link #SEARCH}.
+ * @param name the name of a {@link Case}, or {@link #SEARCH}.
  * @param without names of the rules to remove, separated by commas.
  */
 public record Trial(String name, int members, long seed, String without) {
@@ -45,7 +45,7 @@ public record Trial(String name, int members, long seed, String without) {
         return Simulator.run(Trial.class, logFile, name, members, seed, without);
     }
 
-    /** The settings of the drill that repeat it. */
+    /** Returns the drill settings that reproduce this trial. */
     @Override
     public String toString() {
         return "CASE=" + name + " MEMBERS=" + members + " SEED=" + seed

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A child JVM that runs trials one after the other. A simulation uses one core, and a node that crashes the JVM or
- * spins for ever must not take the verdict with it. Trials and outcomes travel as lines of JSON.
+ * spins for ever must not abort the whole drill. Trials and outcomes travel as lines of JSON.
  */
 final class Worker implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -23,7 +23,7 @@ final class Worker implements AutoCloseable {
 
     private record Job(Trial trial, String logFile) {}
 
-    /** Ends when its parent closes the pipe. */
+    /** Runs trials until the parent closes the pipe. */
     public static void main(final String[] arguments) throws IOException, ReflectiveOperationException {
         final BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = in.readLine(); line != null; line = in.readLine()) {

@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One run. Each day the client trades while something goes wrong; then the cluster must be sound again by itself, and
- * the rest of the day is skipped. The first days of a seed are the same however many follow.
+ * One run of the years drill. On each simulated day, the client trades while faults are injected. The cluster must then
+ * recover on its own, and the rest of the day is skipped. A seed produces the same initial days regardless of the
+ * length of the run.
  */
 public final class Years {
     private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
@@ -19,7 +20,7 @@ public final class Years {
     /**
      * Runs a seed; to be called through the {@link Simulator}.
      *
-     * @param areOnlyElections whether the only faults are elections that are broken off, several in a row.
+     * @param areOnlyElections whether the only faults are interrupted elections, several in a row.
      * @return the outcome of {@link SimulatedCluster#run}.
      */
     public static Map<String, Object> run(

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
-/** {@code exchange drill years}. It lives among the tests, as the model does that it compares with. */
+/** Implements {@code exchange drill years}. It is part of the test support because it needs the reference model. */
 public final class YearsDrill implements TaskCatalogue {
     private static final int DAYS = 366;
 
@@ -37,7 +37,7 @@ public final class YearsDrill implements TaskCatalogue {
         return List.of(years, ConsensusDrill.TASK);
     }
 
-    /** Runs a seed, and returns what {@link Years#run} does. */
+    /** Runs a seed and returns the outcome of {@link Years#run}. */
     Map<String, Object> run(final long seed, final int days, final boolean areOnlyElections, final Path logFile)
             throws IOException, ReflectiveOperationException {
         return Simulator.run(Years.class, logFile, seed, days, areOnlyElections);
