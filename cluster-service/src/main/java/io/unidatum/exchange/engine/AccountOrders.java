@@ -15,12 +15,12 @@ final class AccountOrders {
         while (before != null && before.id > order.id) {
             before = before.previousOfAccount;
         }
-        insertBehind(before, order);
+        insertAfter(before, order);
     }
 
     /** Appends an order regardless of its id. The caller must call {@link #sort} afterwards. */
     static void append(final EngineOrder order) {
-        insertBehind(order.account.lastOrder, order);
+        insertAfter(order.account.lastOrder, order);
     }
 
     static void remove(final EngineOrder order) {
@@ -54,7 +54,7 @@ final class AccountOrders {
         orders.forEach(AccountOrders::append);
     }
 
-    private static void insertBehind(final EngineOrder before, final EngineOrder order) {
+    private static void insertAfter(final EngineOrder before, final EngineOrder order) {
         final Account account = order.account;
         final EngineOrder after = before == null ? account.firstOrder : before.nextOfAccount;
         order.previousOfAccount = before;

@@ -39,7 +39,7 @@ final class AccountRegistry {
         return id < ReservedAccounts.FIRST_CUSTOMER ? null : get(id);
     }
 
-    static RejectReason whyNoCustomer(final long id) {
+    static RejectReason nonCustomerReason(final long id) {
         return id < ReservedAccounts.FIRST_CUSTOMER ? RejectReason.RESERVED_ACCOUNT : RejectReason.UNKNOWN_ACCOUNT;
     }
 

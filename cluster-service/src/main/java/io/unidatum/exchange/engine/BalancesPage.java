@@ -17,7 +17,7 @@ final class BalancesPage {
             + EngineLimits.MAX_BALANCES_OF_ACCOUNT * BalancesEncoder.EntriesEncoder.sbeBlockLength();
 
     private final BalancesQueryDecoder query = new BalancesQueryDecoder();
-    private final BalancesEncoder answer = new BalancesEncoder();
+    private final BalancesEncoder response = new BalancesEncoder();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final ExchangeState state;
     private int end;
@@ -41,7 +41,7 @@ final class BalancesPage {
         if (entries > EngineLimits.MAX_BALANCES_OF_ACCOUNT) {
             return 0;
         }
-        final BalancesEncoder.EntriesEncoder group = answer.wrapAndApplyHeader(buffer, 0, header)
+        final BalancesEncoder.EntriesEncoder group = response.wrapAndApplyHeader(buffer, 0, header)
                 .requestIdHigh(command.requestIdHigh())
                 .requestIdLow(command.requestIdLow())
                 .time(command.now())
@@ -51,18 +51,18 @@ final class BalancesPage {
         for (int i = begin; i < end; i++) {
             write(accounts.at(i), group);
         }
-        return MessageHeaderEncoder.ENCODED_LENGTH + answer.encodedLength();
+        return MessageHeaderEncoder.ENCODED_LENGTH + response.encodedLength();
     }
 
     /** Selects the accounts that fit in the page. The first account is always included. */
     private void choose(final int begin) {
         final AccountRegistry accounts = state.accounts;
-        final int most = Math.min(accounts.size() - begin, EngineLimits.MAX_ACCOUNTS_SCANNED);
+        final int max = Math.min(accounts.size() - begin, EngineLimits.MAX_ACCOUNTS_SCANNED);
         entries = 0;
         end = begin;
-        while (end < begin + most) {
+        while (end < begin + max) {
             final int more = count(accounts.at(end));
-            if (entries > 0 && entries + more > EngineLimits.MAX_BALANCES_ANSWERED) {
+            if (entries > 0 && entries + more > EngineLimits.MAX_BALANCES_PER_PAGE) {
                 break;
             }
             entries += more;

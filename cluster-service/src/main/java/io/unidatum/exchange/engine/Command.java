@@ -133,7 +133,7 @@ final class Command {
     }
 
     /** Excludes a trailing signature, if there is one, from the command's length. */
-    void takeOffProof() {
+    void stripProof() {
         if (tailLength() == CommandProof.LENGTH && CommandProof.isNeeded(templateId, account)) {
             length -= CommandProof.LENGTH;
             hasProof = true;

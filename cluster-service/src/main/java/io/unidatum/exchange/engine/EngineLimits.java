@@ -49,7 +49,7 @@ final class EngineLimits {
     static final int MAX_MEMBERS = 16;
 
     /** The page size of a BalancesQuery response, unless a single account has more balances. */
-    static final int MAX_BALANCES_ANSWERED = 40;
+    static final int MAX_BALANCES_PER_PAGE = 40;
 
     /** The maximum number of one account's balances that fit in a response. */
     static final int MAX_BALANCES_OF_ACCOUNT = 512;

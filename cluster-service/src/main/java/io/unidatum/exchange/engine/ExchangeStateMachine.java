@@ -125,10 +125,10 @@ public final class ExchangeStateMachine {
         final long now = advance(timestampNs);
         responses.clear();
         command.clusterSessionId(clusterSessionId);
-        return answer(now, principal, buffer, offset, length);
+        return process(now, principal, buffer, offset, length);
     }
 
-    private int answer(
+    private int process(
             final long now,
             final PrincipalKey principal,
             final DirectBuffer buffer,
@@ -142,16 +142,16 @@ public final class ExchangeStateMachine {
             return responses.writeTime(command, framer.lastSequence());
         }
         if (command.templateId() == BatchDecoder.TEMPLATE_ID) {
-            return answerBatch(principal);
+            return processBatch(principal);
         }
         if (command.templateId() == BalancesQueryDecoder.TEMPLATE_ID) {
-            return answerBalances(principal);
+            return processBalancesQuery(principal);
         }
         if (command.templateId() == TestOrderDecoder.TEMPLATE_ID) {
-            return answerTest(principal);
+            return processTestOrder(principal);
         }
         if (state.knowsVersion4()) {
-            command.takeOffProof();
+            command.stripProof();
         }
         if (!router.isWellFormed(command)) {
             return reject(RejectReason.MALFORMED);
@@ -172,11 +172,11 @@ public final class ExchangeStateMachine {
         if (state.requests.isFull()) {
             return reject(RejectReason.OVERLOADED);
         }
-        return carryOut(contentHash);
+        return execute(contentHash);
     }
 
     /** Handles BalancesQuery for a principal with any role. The query is read-only, so its outcome is not stored. */
-    private int answerBalances(final PrincipalKey principal) {
+    private int processBalancesQuery(final PrincipalKey principal) {
         if (!command.isFixed() || command.blockLength() < BalancesQueryDecoder.BLOCK_LENGTH) {
             return reject(RejectReason.MALFORMED);
         }
@@ -197,7 +197,7 @@ public final class ExchangeStateMachine {
      * Runs an order's own handler up to the point where it would accept the order. This leaves no trace, just as on an
      * older build that rejects it as malformed, so it need not wait for an encoding version.
      */
-    private int answerTest(final PrincipalKey principal) {
+    private int processTestOrder(final PrincipalKey principal) {
         if (!command.openTest() || !router.isWellFormed(command)) {
             return reject(RejectReason.MALFORMED);
         }
@@ -215,7 +215,7 @@ public final class ExchangeStateMachine {
     }
 
     /** Executes each command of a batch as if it had been sent on its own. */
-    private int answerBatch(final PrincipalKey principal) {
+    private int processBatch(final PrincipalKey principal) {
         final long now = command.now();
         if (!batch.read(command)) {
             return reject(RejectReason.MALFORMED);
@@ -223,7 +223,7 @@ public final class ExchangeStateMachine {
         if (state.initialised && !state.knowsVersion2()) {
             return reject(RejectReason.UNSUPPORTED);
         }
-        int answered = 0;
+        int responseLength = 0;
         for (int i = batch.count(); i > 0; i--) {
             if ((batch.count() - i) % ExpectedCommands.SIZE == 0) {
                 batch.expect(lookahead, i);
@@ -231,9 +231,9 @@ public final class ExchangeStateMachine {
             }
             final int offset = batch.offset();
             final int length = batch.next();
-            answered = answer(now, principal, batch.buffer(), offset, length);
+            responseLength = process(now, principal, batch.buffer(), offset, length);
         }
-        return answered;
+        return responseLength;
     }
 
     /**
@@ -449,7 +449,7 @@ public final class ExchangeStateMachine {
         return now;
     }
 
-    private int carryOut(final long contentHash) {
+    private int execute(final long contentHash) {
         state.commandNumber++;
         framer.begin(command.now(), state.encodingVersion);
         final RejectReason reason = router.handler(command).onCommand(command, outcome);

@@ -14,7 +14,7 @@ import org.agrona.collections.LongArrayQueue;
  */
 final class Exits {
     /** The ids of first exits to update, and of entries to cancel because they have lost their exits. */
-    private final LongArrayQueue noted = new LongArrayQueue();
+    private final LongArrayQueue queued = new LongArrayQueue();
 
     private final ExchangeState state;
     private final OrderEvents events;
@@ -42,7 +42,7 @@ final class Exits {
         }
         if (grows || order.leaves() == 0) {
             part.dueLots = grows ? part.dueLots + lots : part.promisedLots;
-            noted.offerLong(exit.id);
+            queued.offerLong(exit.id);
         }
     }
 
@@ -53,7 +53,7 @@ final class Exits {
             onExit(order);
         } else {
             exit.list.entry = null;
-            noted.offerLong(exit.id);
+            queued.offerLong(exit.id);
         }
     }
 
@@ -67,7 +67,7 @@ final class Exits {
         part.dueLots = 0;
         if (part.entry != null) {
             part.entry.list.exit = null;
-            noted.offerLong(part.entry.id);
+            queued.offerLong(part.entry.id);
             part.entry = null;
         }
     }
@@ -82,13 +82,13 @@ final class Exits {
             former.entry.list.exit = stop;
             former.entry = null;
         }
-        noted.offerLong(stop.id);
+        queued.offerLong(stop.id);
     }
 
     /** Applies all queued updates. If they cancel the command's own order, the outcome is updated. */
     void catchUp(final Outcome outcome) {
-        while (!noted.isEmpty()) {
-            final EngineOrder order = state.openOrders.get(noted.pollLong());
+        while (!queued.isEmpty()) {
+            final EngineOrder order = state.openOrders.get(queued.pollLong());
             if (order == null) {
                 continue;
             }

@@ -45,7 +45,7 @@ final class FeeSnapshot {
     }
 
     void read(final VolumeTierStateDecoder tier) {
-        SnapshotReader.check(state.fees.exists(tier.feeTier()), "a volume is that of an unknown tier");
+        SnapshotReader.check(state.fees.exists(tier.feeTier()), "a volume refers to an unknown tier");
         state.fees.setMinVolume(tier.feeTier(), tier.assetId(), tier.minVolume());
     }
 

@@ -103,7 +103,7 @@ final class FirmHandlers {
     private RejectReason checkMaster(final Command command, final Account master) {
 
         if (master == null) {
-            return AccountRegistry.whyNoCustomer(command.account());
+            return AccountRegistry.nonCustomerReason(command.account());
         }
         if (master.isSubAccount()) {
             return RejectReason.MASTER_ACCOUNT_ONLY;

@@ -23,7 +23,7 @@ final class Instrument implements Timed {
     final long notionalPerTickLot;
 
     /** The minimum order notional, expressed as ticks times lots. */
-    private final long leastTickLots;
+    private final long minTickLots;
 
     final MatchingBook<EngineOrder> book;
     long sequence;
@@ -72,7 +72,7 @@ final class Instrument implements Timed {
         protectionBand = terms.protectionBand();
         symbol = terms.symbol();
         notionalPerTickLot = Money.notionalPerTickLot(tickSize, lotSize);
-        leastTickLots = 1 + (ProtocolLimits.MIN_NOTIONAL - 1) / notionalPerTickLot;
+        minTickLots = 1 + (ProtocolLimits.MIN_NOTIONAL - 1) / notionalPerTickLot;
         book = new MatchingBook<>(listener);
     }
 
@@ -142,7 +142,7 @@ final class Instrument implements Timed {
     /** Whether an order is below the minimum notional. */
     boolean isTooSmall(final long ticks, final long lots) {
         // The product cannot overflow, because neither factor exceeds 1,000 at that point.
-        return ticks < leastTickLots && lots < leastTickLots && ticks * lots < leastTickLots;
+        return ticks < minTickLots && lots < minTickLots && ticks * lots < minTickLots;
     }
 
     /** Whether more lots can be added without the side's resting and waiting quantity exceeding 63 bits. */

@@ -6,7 +6,7 @@ package io.unidatum.exchange.engine;
  */
 final class JournalCheckpoints {
     private static final long MIN_INTERVAL_NS = 1_000_000_000L;
-    private static final int INTERVALS_A_MARGIN = 128;
+    private static final int INTERVALS_PER_MARGIN = 128;
     private static final int NONE = -1;
 
     private final long[] times = new long[EngineLimits.MAX_JOURNAL_CHECKPOINTS];
@@ -32,7 +32,7 @@ final class JournalCheckpoints {
 
     /** Whether enough time has passed since the newest checkpoint to add another. */
     boolean isDue(final long now, final long marginNs) {
-        return size == 0 || now - times[size - 1] >= Math.max(MIN_INTERVAL_NS, marginNs / INTERVALS_A_MARGIN);
+        return size == 0 || now - times[size - 1] >= Math.max(MIN_INTERVAL_NS, marginNs / INTERVALS_PER_MARGIN);
     }
 
     /** Appends a checkpoint, evicting the second oldest if the list is full. */

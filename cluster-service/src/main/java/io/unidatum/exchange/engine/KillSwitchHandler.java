@@ -23,7 +23,7 @@ final class KillSwitchHandler implements CommandHandler {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
         final Account account = state.accounts.customer(command.account());
         if (account == null) {
-            return AccountRegistry.whyNoCustomer(command.account());
+            return AccountRegistry.nonCustomerReason(command.account());
         }
         reasonText.read(decoder.buffer(), decoder.offset() + KillSwitchDecoder.reasonEncodingOffset());
         if (!reasonText.isPrintable()) {

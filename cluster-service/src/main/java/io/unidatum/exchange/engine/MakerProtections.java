@@ -29,7 +29,7 @@ final class MakerProtections implements CommandHandler {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
         final Account account = state.accounts.customer(command.account());
         if (account == null) {
-            return AccountRegistry.whyNoCustomer(command.account());
+            return AccountRegistry.nonCustomerReason(command.account());
         }
         final Instrument instrument = state.instruments.get(decoder.instrumentId());
         if (instrument == null) {

@@ -25,9 +25,9 @@ final class MassCancelHandler implements CommandHandler {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
         final boolean isOperator = command.role() == Role.OPERATOR;
         final boolean isFirm = command.templateId() == FirmMassCancelDecoder.TEMPLATE_ID;
-        final boolean isEverybody = isOperator && !isFirm && command.account() == 0;
+        final boolean isAllAccounts = isOperator && !isFirm && command.account() == 0;
         final Account account = state.accounts.get(command.account());
-        if (account == null && !isEverybody) {
+        if (account == null && !isAllAccounts) {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
         final Instrument instrument = state.instruments.get(decoder.instrumentId());
@@ -39,8 +39,8 @@ final class MassCancelHandler implements CommandHandler {
             return RejectReason.UNKNOWN_ENUM_VALUE;
         }
         final CancelReason reason = isOperator ? CancelReason.OPERATOR : CancelReason.MASS_CANCEL;
-        if (isEverybody) {
-            cancellation.cancelEverybodys(instrument, sides, reason);
+        if (isAllAccounts) {
+            cancellation.cancelForAllAccounts(instrument, sides, reason);
         } else {
             cancellation.cancel(account, instrument, sides, reason);
         }

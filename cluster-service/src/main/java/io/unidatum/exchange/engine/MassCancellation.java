@@ -35,7 +35,7 @@ final class MassCancellation {
     }
 
     /** Cancels all accounts' open orders on the given sides. A null instrument means all instruments. */
-    void cancelEverybodys(final Instrument instrument, final OrderSides sides, final CancelReason reason) {
+    void cancelForAllAccounts(final Instrument instrument, final OrderSides sides, final CancelReason reason) {
         count = 0;
         state.openOrders.forEach(order -> gather(order, instrument, sides));
         Arrays.sort(ids, 0, count);

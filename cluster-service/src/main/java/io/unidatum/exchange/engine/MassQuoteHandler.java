@@ -12,7 +12,7 @@ final class MassQuoteHandler implements CommandHandler {
     private final MassQuoteDecoder decoder = new MassQuoteDecoder();
     private final QuoteLevels levels = new QuoteLevels();
     /** A scratch outcome, because the results of individual levels are not reported. */
-    private final Outcome unasked = new Outcome();
+    private final Outcome ignoredOutcome = new Outcome();
 
     private final ExchangeState state;
     private final CurrentRates rates;
@@ -46,7 +46,7 @@ final class MassQuoteHandler implements CommandHandler {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
         final Account account = state.accounts.customer(command.account());
         if (account == null) {
-            return AccountRegistry.whyNoCustomer(command.account());
+            return AccountRegistry.nonCustomerReason(command.account());
         }
         if (state.retention.isOrderEntrySuspended() && hasLevels(command)) {
             return RejectReason.ORDER_ENTRY_SUSPENDED;
@@ -144,7 +144,7 @@ final class MassQuoteHandler implements CommandHandler {
             if (levels.lots(order) != 0) {
                 index++;
             } else {
-                execution.cancel(order, CancelReason.MASS_QUOTE, unasked);
+                execution.cancel(order, CancelReason.MASS_QUOTE, ignoredOutcome);
             }
         }
     }
@@ -175,7 +175,7 @@ final class MassQuoteHandler implements CommandHandler {
                 order.reopen(order.price(), lots);
                 resize(order, lots - oldLots);
                 events.amended(order, order.price(), oldLots, oldLots, false);
-                execution.execute(order, unasked);
+                execution.execute(order, ignoredOutcome);
             }
         }
     }
@@ -199,7 +199,7 @@ final class MassQuoteHandler implements CommandHandler {
                 order.hold = order.holdFor(order.price(), order.leaves());
                 acceptance.number(order, command, NO_CLIENT_ORDER_ID);
                 acceptance.announce(order);
-                execution.execute(order, unasked);
+                execution.execute(order, ignoredOutcome);
             }
         }
     }

@@ -42,7 +42,7 @@ final class NewOrderHandler implements CommandHandler {
     /** Validates the draft's fields. The account and the instrument are null if they are unknown. */
     RejectReason checkForm(final Command command, final Account account, final Instrument instrument) {
         if (account == null) {
-            return AccountRegistry.whyNoCustomer(command.account());
+            return AccountRegistry.nonCustomerReason(command.account());
         }
         if (state.retention.isOrderEntrySuspended()) {
             return RejectReason.ORDER_ENTRY_SUSPENDED;

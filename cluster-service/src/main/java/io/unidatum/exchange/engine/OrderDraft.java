@@ -181,8 +181,8 @@ final class OrderDraft {
     }
 
     private RejectReason checkRoom(final EngineOrder order) {
-        final EngineOrder namesake = state.openOrders.get(order.account, clientOrderId);
-        if (namesake != null && !replaced.contains(namesake)) {
+        final EngineOrder duplicate = state.openOrders.get(order.account, clientOrderId);
+        if (duplicate != null && !replaced.contains(duplicate)) {
             return RejectReason.DUPLICATE_CLIENT_ORDER_ID;
         }
         if (!order.mayRest && !order.isConditional()) {
@@ -235,8 +235,8 @@ final class OrderDraft {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
         if (order.quoteAmount != 0) {
-            final long most = instrument.maxOrderQuantity / instrument.lotSize;
-            order.quantityLots = QuoteAmount.lots(order, ticks, most, replaced, isTest);
+            final long max = instrument.maxOrderQuantity / instrument.lotSize;
+            order.quantityLots = QuoteAmount.lots(order, ticks, max, replaced, isTest);
             if (order.quantityLots == 0) {
                 return RejectReason.INVALID_QUOTE_AMOUNT;
             }

@@ -102,7 +102,7 @@ final class OrderExecution implements MarketResumption {
     /** Matches the order, then rests or closes it. The caller has already placed its hold and written its event. */
     void execute(final EngineOrder order, final Outcome outcome) {
         final Instrument instrument = order.instrument;
-        if (!order.special || mayGoOn(order, outcome)) {
+        if (!order.special || passesPreMatchChecks(order, outcome)) {
             place(order, outcome);
         }
         if (instrument.highestTraded != 0) {
@@ -258,11 +258,11 @@ final class OrderExecution implements MarketResumption {
      * Applies the checks that only special orders need before they are matched, and returns false if one cancels the
      * order.
      */
-    private boolean mayGoOn(final EngineOrder order, final Outcome outcome) {
+    private boolean passesPreMatchChecks(final EngineOrder order, final Outcome outcome) {
         if (order.has(OrderFlag.REDUCE_ONLY) && !reduceToPosition(order, outcome)) {
             return false;
         }
-        if ((order.isConditional() || order.list != null) && mayOnlyRest(order)) {
+        if ((order.isConditional() || order.list != null) && violatesPostOnly(order)) {
             cancel(order, CancelReason.POST_ONLY, outcome);
             return false;
         }
@@ -274,7 +274,7 @@ final class OrderExecution implements MarketResumption {
     }
 
     /** Whether a triggered or activated order would violate a post-only rule. Other orders are rejected on entry. */
-    private static boolean mayOnlyRest(final EngineOrder order) {
+    private static boolean violatesPostOnly(final EngineOrder order) {
         final boolean postOnlyMarket = order.instrument.status == InstrumentStatus.POST_ONLY;
         return postOnlyMarket && !order.mayRest
                 || (postOnlyMarket || order.has(OrderFlag.POST_ONLY))

@@ -68,7 +68,7 @@ final class QuoteLevels {
                 return reason;
             }
         }
-        return count > Quotes.MAX || areDouble() || areCrossed() ? RejectReason.INVALID_QUOTE : RejectReason.NONE;
+        return count > Quotes.MAX || hasDuplicates() || areCrossed() ? RejectReason.INVALID_QUOTE : RejectReason.NONE;
     }
 
     /** Whether any level is below the minimum notional. */
@@ -122,7 +122,7 @@ final class QuoteLevels {
         return reason;
     }
 
-    private boolean areDouble() {
+    private boolean hasDuplicates() {
         for (int i = 1; i < size; i++) {
             for (int j = 0; j < i; j++) {
                 if (ticks[i] == ticks[j] && sides[i] == sides[j]) {

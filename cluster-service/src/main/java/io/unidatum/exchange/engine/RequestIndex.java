@@ -63,7 +63,7 @@ final class RequestIndex {
         while (true) {
             final int start = line << LINE_SHIFT;
             for (int i = start + 1; i < start + LINE_WORDS; i++) {
-                if (isRoom(words[i], currentTick)) {
+                if (isFree(words[i], currentTick)) {
                     words[i] = word;
                     return;
                 }
@@ -95,7 +95,7 @@ final class RequestIndex {
     void sweep(final long currentTick) {
         final int start = sweptLine << LINE_SHIFT;
         for (int i = start + 1; i < start + LINE_WORDS; i++) {
-            if (isRoom(words[i], currentTick)) {
+            if (isFree(words[i], currentTick)) {
                 words[i] = 0;
             }
         }
@@ -127,7 +127,7 @@ final class RequestIndex {
                 && RequestWheel.tick(table.get(number, RequestTable.VALID_UNTIL)) >= currentTick;
     }
 
-    private static boolean isRoom(final long word, final long currentTick) {
+    private static boolean isFree(final long word, final long currentTick) {
         // A live entry is at most one wheel turn ahead, so a larger difference means that it has expired.
         return word == 0 || ((word >>> NUMBER_BITS) - currentTick & TICK_MASK) > RequestWheel.TICKS;
     }

@@ -27,7 +27,7 @@ final class RequestWithdrawalHandler implements CommandHandler {
         }
         final Account account = state.accounts.customer(command.account());
         if (account == null) {
-            return AccountRegistry.whyNoCustomer(command.account());
+            return AccountRegistry.nonCustomerReason(command.account());
         }
         if (account.isSubAccount()) {
             return RejectReason.MASTER_ACCOUNT_ONLY;

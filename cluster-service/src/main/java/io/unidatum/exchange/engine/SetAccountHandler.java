@@ -21,7 +21,7 @@ final class SetAccountHandler implements CommandHandler {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
         final Account account = state.accounts.customer(command.account());
         if (account == null) {
-            return AccountRegistry.whyNoCustomer(command.account());
+            return AccountRegistry.nonCustomerReason(command.account());
         }
         final AccountStatus status = decoder.status();
         if (status != AccountStatus.ACTIVE && status != AccountStatus.BLOCKED) {

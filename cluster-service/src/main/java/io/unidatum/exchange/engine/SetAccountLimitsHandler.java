@@ -23,7 +23,7 @@ final class SetAccountLimitsHandler implements CommandHandler {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
         final Account account = state.accounts.customer(command.account());
         if (account == null) {
-            return AccountRegistry.whyNoCustomer(command.account());
+            return AccountRegistry.nonCustomerReason(command.account());
         }
         final RejectReason refusal = account.isSubAccount() ? checkMaster(account.master, command) : RejectReason.NONE;
         if (refusal != RejectReason.NONE) {

@@ -22,7 +22,7 @@ final class SetApiKeyHandler implements CommandHandler {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
         final Account account = state.accounts.customer(command.account());
         if (account == null) {
-            return AccountRegistry.whyNoCustomer(command.account());
+            return AccountRegistry.nonCustomerReason(command.account());
         }
         if (decoder.apiKeyId() <= 0 || decoder.generation() == SetApiKeyDecoder.generationNullValue()) {
             return RejectReason.MALFORMED;

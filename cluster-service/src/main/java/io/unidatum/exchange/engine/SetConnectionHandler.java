@@ -21,7 +21,7 @@ final class SetConnectionHandler implements CommandHandler {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
         final Account account = state.accounts.customer(command.account());
         if (account == null) {
-            return AccountRegistry.whyNoCustomer(command.account());
+            return AccountRegistry.nonCustomerReason(command.account());
         }
         final ConnectionState newState = decoder.state();
         if (newState == ConnectionState.SBE_UNKNOWN || newState == ConnectionState.NULL_VAL) {

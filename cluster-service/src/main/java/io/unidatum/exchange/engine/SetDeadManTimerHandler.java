@@ -24,7 +24,7 @@ final class SetDeadManTimerHandler implements CommandHandler {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
         final Account account = state.accounts.customer(command.account());
         if (account == null) {
-            return AccountRegistry.whyNoCustomer(command.account());
+            return AccountRegistry.nonCustomerReason(command.account());
         }
         final long timeoutNs = decoder.timeoutNs();
         if (timeoutNs != 0

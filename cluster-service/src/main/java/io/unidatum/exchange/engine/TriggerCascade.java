@@ -16,7 +16,7 @@ final class TriggerCascade {
     private final OrderExecution execution;
     private final Exits exits;
     /** A scratch outcome for triggered orders other than the command's own, whose results are not returned. */
-    private final Outcome unasked = new Outcome();
+    private final Outcome ignoredOutcome = new Outcome();
 
     /** The head of the FIFO queue of instruments that have elected or standby orders to process. */
     private Instrument first;
@@ -72,7 +72,7 @@ final class TriggerCascade {
 
     /** Drains the queues of all instruments whose status allows triggered orders to execute. */
     void run() {
-        run(unasked);
+        run(ignoredOutcome);
     }
 
     /** As above, and updates the outcome if the cascade affects the command's own order. */
@@ -100,14 +100,14 @@ final class TriggerCascade {
         }
         order.instrument.triggers.remove(order);
         if (!order.isConditional()) {
-            execution.execute(order, unasked);
+            execution.execute(order, ignoredOutcome);
             return;
         }
         if (!order.has(OrderFlag.SUSPENDED)) {
             trigger(order, outcome);
         }
         order.flags &= ~OrderFlag.INTERRUPTED;
-        execution.execute(order, order.id == outcome.orderId ? outcome : unasked);
+        execution.execute(order, order.id == outcome.orderId ? outcome : ignoredOutcome);
     }
 
     /** A post-only instrument would cancel most triggered orders, so from encoding version 9 on they wait. */

@@ -11,7 +11,7 @@ import io.aeron.driver.MediaDriver;
 import io.unidatum.exchange.node.archive.FrameChecksum;
 import io.unidatum.exchange.node.election.ClusterTime;
 import io.unidatum.exchange.node.election.LogInvitation;
-import io.unidatum.exchange.node.election.LogPace;
+import io.unidatum.exchange.node.election.LogFlowControl;
 import io.unidatum.exchange.node.election.LogReceiver;
 import io.unidatum.exchange.node.election.ServiceClient;
 import io.unidatum.exchange.node.journal.JournalFlush;
@@ -64,7 +64,7 @@ final class ComponentContexts {
                 .sendChannelEndpointSupplier((channel, status, context) ->
                         LogInvitation.endpoint(channel, status, context).mutedWhile(() -> isMuted))
                 .receiveChannelEndpointSupplier(LogReceiver::new)
-                .multicastFlowControlSupplier((channel, streamId, registrationId) -> new LogPace())
+                .multicastFlowControlSupplier((channel, streamId, registrationId) -> new LogFlowControl())
                 .errorHandler(errors.of("media-driver"));
     }
 

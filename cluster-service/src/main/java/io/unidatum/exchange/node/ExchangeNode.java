@@ -122,7 +122,7 @@ public final class ExchangeNode implements AutoCloseable {
     /** Returns the fields of the {@code /health} response. */
     public Map<String, Object> health() {
         watch();
-        final Map<String, Object> facts = health.answer(failure.get());
+        final Map<String, Object> facts = health.response(failure.get());
         restoreMark.sequence().ifPresent(sequence -> facts.put("restoredSequence", sequence));
         return facts;
     }
@@ -138,7 +138,7 @@ public final class ExchangeNode implements AutoCloseable {
                 new StuckElection(TimeUnit.NANOSECONDS.toMillis(ctx.serviceJoinTimeoutNs) / WATCH_INTERVAL_MS);
         while (!ended.await(WATCH_INTERVAL_MS, TimeUnit.MILLISECONDS)) {
             watch();
-            if (stuck.look(electionTrace, health.facts().servicePosition())) {
+            if (stuck.sample(electionTrace, health.facts().servicePosition())) {
                 onFailure(new IllegalStateException(
                         "this node's service cannot join the new leader's log: the node must be restarted"));
             }
@@ -261,12 +261,12 @@ public final class ExchangeNode implements AutoCloseable {
         }
     }
 
-    private void closeConsensusModule(final Runnable lastWord) {
+    private void closeConsensusModule(final Runnable beforeClose) {
         final CompletableFuture<ConsensusModule> module = consensusModule;
         if (module != null) {
             // By the time this runs, the module has either started or had its start aborted.
             threads.close(() -> {
-                lastWord.run();
+                beforeClose.run();
                 CloseHelper.close(module.getNow(null));
             });
         }

@@ -122,14 +122,14 @@ public final class ExchangeNodeContext {
         SettingField.check(this);
         SettingField.check(housekeeping);
         Checks.check(members != null && !members.isEmpty(), "members: none given");
-        Checks.check(memberId < members.size(), "memberId: " + memberId + " is none of " + members.size());
+        Checks.check(memberId < members.size(), "memberId: " + memberId + " must be less than " + members.size());
         Checks.check(dataDir != null, "dataDir: not given");
         dataDir = dataDir.toAbsolutePath().normalize();
         requireTermLength("logTermLength", logTermLength);
         requireTermLength("streamTermLength", streamTermLength);
         Checks.check(
                 streamTermLength >= MIN_STREAM_TERM_LENGTH,
-                "streamTermLength: " + streamTermLength + " is below 128 KiB, the answer to a batch would not fit");
+                "streamTermLength: " + streamTermLength + " is below 128 KiB, a batch response would not fit");
         requireTermLength("archiveSegmentLength", archiveSegmentLength);
         Checks.check(
                 archiveSegmentLength >= Math.max(logTermLength, JournalLayout.TERM_LENGTH),

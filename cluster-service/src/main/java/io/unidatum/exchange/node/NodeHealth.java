@@ -60,66 +60,66 @@ public final class NodeHealth {
      *
      * @param failure the cause of the node's failure, or null.
      */
-    Map<String, Object> answer(final Throwable failure) {
+    Map<String, Object> response(final Throwable failure) {
         final Reading last = reading;
         final ServiceFacts facts = last.facts;
         final long ageNs = System.nanoTime() - last.nanoTime;
         final boolean isTakingPart = facts.electionClosed() && facts.term() >= 0 && ageNs < STALE_NS;
-        final Map<String, Object> answer = new LinkedHashMap<>();
-        answer.put("status", failure != null ? "DOWN" : isTakingPart ? "UP" : "DEGRADED");
+        final Map<String, Object> response = new LinkedHashMap<>();
+        response.put("status", failure != null ? "DOWN" : isTakingPart ? "UP" : "DEGRADED");
         if (failure != null) {
-            answer.put("error", String.valueOf(failure.getMessage()));
+            response.put("error", String.valueOf(failure.getMessage()));
         }
-        answer.put("memberId", memberId);
-        answer.put("version", version);
+        response.put("memberId", memberId);
+        response.put("version", version);
         final String waitingFor = joining;
         if (!waitingFor.isEmpty()) {
-            answer.put("joining", waitingFor);
+            response.put("joining", waitingFor);
         }
-        answer.put("role", facts.role().name());
+        response.put("role", facts.role().name());
         if (isTakingPart && facts.leaderId() >= 0) {
-            answer.put("leaderId", facts.leaderId());
+            response.put("leaderId", facts.leaderId());
         }
-        answer.put("election", !facts.electionClosed());
-        answer.put("electionState", elections.state());
-        answer.put("elections", elections.count());
-        answer.put("lastElectionMs", elections.lastDurationMs());
-        answer.put("term", facts.term());
-        answer.put("commitPosition", facts.commitPosition());
-        answer.put("servicePosition", facts.servicePosition());
-        answer.put("lastSequence", facts.lastSequence());
-        answer.put("chainHash", String.format("%016x", facts.chainHash()));
-        answer.put("journalPosition", facts.journalPosition());
-        answer.put("recordedPosition", facts.recordedPosition());
-        answer.put("journalLive", facts.journalLive());
-        answer.put("clusterTime", facts.clusterTime());
-        answer.put("orders", facts.trading().orders());
-        answer.put("trades", facts.trading().trades());
-        answer.put("openOrders", facts.trading().openOrders());
-        answer.put("sessions", facts.sessions());
-        answer.put("egressDropped", facts.egressDropped());
-        answer.put("journalLagBytes", Math.max(0, facts.journalPosition() - facts.recordedPosition()));
-        answer.put("journalBackPressured", facts.pressure().journalBackPressured());
-        answer.put("egressBackPressured", facts.pressure().egressBackPressured());
-        answer.put("clockSkewMs", facts.pressure().clockSkewMs());
-        answer.put("snapshots", facts.snapshots());
-        answer.put("snapshotPauseMs", millis(facts.snapshotPauseNs()));
-        answer.put("longestSnapshotPauseMs", millis(facts.longestPauseNs()));
-        answer.put("encodingVersion", facts.encodingVersion());
-        answer.put("knownEncodingVersion", EncodingVersions.LAST);
+        response.put("election", !facts.electionClosed());
+        response.put("electionState", elections.state());
+        response.put("elections", elections.count());
+        response.put("lastElectionMs", elections.lastDurationMs());
+        response.put("term", facts.term());
+        response.put("commitPosition", facts.commitPosition());
+        response.put("servicePosition", facts.servicePosition());
+        response.put("lastSequence", facts.lastSequence());
+        response.put("chainHash", String.format("%016x", facts.chainHash()));
+        response.put("journalPosition", facts.journalPosition());
+        response.put("recordedPosition", facts.recordedPosition());
+        response.put("journalLive", facts.journalLive());
+        response.put("clusterTime", facts.clusterTime());
+        response.put("orders", facts.trading().orders());
+        response.put("trades", facts.trading().trades());
+        response.put("openOrders", facts.trading().openOrders());
+        response.put("sessions", facts.sessions());
+        response.put("egressDropped", facts.egressDropped());
+        response.put("journalLagBytes", Math.max(0, facts.journalPosition() - facts.recordedPosition()));
+        response.put("journalBackPressured", facts.pressure().journalBackPressured());
+        response.put("egressBackPressured", facts.pressure().egressBackPressured());
+        response.put("clockSkewMs", facts.pressure().clockSkewMs());
+        response.put("snapshots", facts.snapshots());
+        response.put("snapshotPauseMs", millis(facts.snapshotPauseNs()));
+        response.put("longestSnapshotPauseMs", millis(facts.longestPauseNs()));
+        response.put("encodingVersion", facts.encodingVersion());
+        response.put("knownEncodingVersion", EncodingVersions.LAST);
         if (facts.snapshotNanoTime() != 0) {
-            answer.put(
+            response.put(
                     "snapshotAgeSeconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - facts.snapshotNanoTime()));
         }
-        putRetention(answer, facts.retention(), housekeeping);
+        putRetention(response, facts.retention(), housekeeping);
         final Path atStart = damagedAtStart;
         final Path damaged = atStart != null ? atStart : housekeeping.damagedFile();
         if (damaged != null) {
-            answer.put("damagedFile", damaged.toString());
+            response.put("damagedFile", damaged.toString());
         }
-        answer.put("damaged", damaged != null);
-        answer.put("factsAgeMs", TimeUnit.NANOSECONDS.toMillis(ageNs));
-        return answer;
+        response.put("damaged", damaged != null);
+        response.put("factsAgeMs", TimeUnit.NANOSECONDS.toMillis(ageNs));
+        return response;
     }
 
     private static double millis(final long ns) {
@@ -127,22 +127,22 @@ public final class NodeHealth {
     }
 
     private static void putRetention(
-            final Map<String, Object> answer, final RetentionFacts retention, final HousekeepingFacts disk) {
+            final Map<String, Object> response, final RetentionFacts retention, final HousekeepingFacts disk) {
         if (disk.snapshotTime() != 0) {
-            answer.put(
+            response.put(
                     "snapshotAgeMs",
                     Math.max(0, System.currentTimeMillis() - TimeUnit.NANOSECONDS.toMillis(disk.snapshotTime())));
         }
-        answer.put("snapshotsKept", disk.snapshots());
-        answer.put("floorSequence", retention.floorSequence());
-        answer.put("floorPosition", retention.floorPosition());
-        answer.put("journalStart", disk.journalStart());
-        answer.put("logStart", disk.logStart());
-        answer.put("diskUsedBytes", disk.diskUsedBytes());
-        answer.put("diskLimitBytes", disk.diskLimitBytes());
-        answer.put("diskScarce", disk.scarce());
-        answer.put("snapshotRoom", disk.snapshotRoom());
-        answer.put("orderEntrySuspended", retention.orderEntrySuspended());
+        response.put("snapshotsKept", disk.snapshots());
+        response.put("floorSequence", retention.floorSequence());
+        response.put("floorPosition", retention.floorPosition());
+        response.put("journalStart", disk.journalStart());
+        response.put("logStart", disk.logStart());
+        response.put("diskUsedBytes", disk.diskUsedBytes());
+        response.put("diskLimitBytes", disk.diskLimitBytes());
+        response.put("diskScarce", disk.scarce());
+        response.put("snapshotRoom", disk.snapshotRoom());
+        response.put("orderEntrySuspended", retention.orderEntrySuspended());
     }
 
     private record Reading(ServiceFacts facts, long nanoTime) {}

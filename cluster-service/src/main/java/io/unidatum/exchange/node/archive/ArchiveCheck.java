@@ -44,12 +44,12 @@ public final class ArchiveCheck {
     /**
      * Checks an archive that is not running.
      *
-     * @param leastLogEnd the position up to which the log is known to have been written. A bad frame before it is
+     * @param minLogEnd the position up to which the log is known to have been written. A bad frame before it is
      *     corruption rather than a torn write.
      * @return a damaged file that the node needs in order to start, if any.
      * @throws IOException if a torn write cannot be erased.
      */
-    public static Optional<Path> run(final Path archiveDir, final SnapshotList snapshots, final long leastLogEnd)
+    public static Optional<Path> run(final Path archiveDir, final SnapshotList snapshots, final long minLogEnd)
             throws IOException {
         final Set<Long> idsWithFiles = idsWithFiles(archiveDir);
         final Set<Long> neededIds = neededIds(snapshots);
@@ -65,7 +65,7 @@ public final class ArchiveCheck {
         final List<Path> damaged = new ArrayList<>();
         try (CatalogFile catalog = new CatalogFile(archiveDir)) {
             // The log's known minimum end is a stronger check of its stop position than the catalog's checksum.
-            final long guardedId = leastLogEnd == UNKNOWN ? UNKNOWN : snapshots.logRecordingId();
+            final long guardedId = minLogEnd == UNKNOWN ? UNKNOWN : snapshots.logRecordingId();
             if (!catalog.isIntact(idsWithFiles, neededIds, recording -> recording.recordingId() == guardedId)) {
                 return damagedCatalog(archiveDir);
             }
@@ -79,7 +79,7 @@ public final class ArchiveCheck {
             for (final RecordingExtent recording : catalog.recordings()) {
                 final long id = recording.recordingId();
                 if (id == snapshots.logRecordingId()) {
-                    check.needed(recording, newest == null ? 0 : newest.logPosition(), leastLogEnd)
+                    check.needed(recording, newest == null ? 0 : newest.logPosition(), minLogEnd)
                             .ifPresent(damaged::add);
                 } else if (neededIds.contains(id)) {
                     check.needed(recording, 0, UNKNOWN).ifPresent(damaged::add);
@@ -125,28 +125,28 @@ public final class ArchiveCheck {
         return Optional.of(file);
     }
 
-    /** Checks a recording that must be intact from {@code position} on and must reach {@code leastEnd}. */
-    private Optional<Path> needed(final RecordingExtent recording, final long position, final long leastEnd)
+    /** Checks a recording that must be intact from {@code position} on and must reach {@code minEnd}. */
+    private Optional<Path> needed(final RecordingExtent recording, final long position, final long minEnd)
             throws IOException {
         if (recording.startPosition() > position) {
             return damagedCatalog(archiveDir);
         }
         final long from = Math.max(recording.startPosition(), position - position % recording.termLength());
         final long stop = recording.isActive() ? Long.MAX_VALUE : recording.stopPosition();
-        final long end = frames.wholeUpTo(recording, from, stop);
-        if (end < Math.max(position, leastEnd)) {
+        final long end = frames.intactUpTo(recording, from, stop);
+        if (end < Math.max(position, minEnd)) {
             return Optional.of(damaged(recording, end));
         }
         if (recording.isActive()) {
             final long lastBase = lastSegmentBase(recording);
-            final boolean isUnwritten = leastEnd != UNKNOWN && lastBase < 0;
+            final boolean isUnwritten = minEnd != UNKNOWN && lastBase < 0;
             if (!isUnwritten && !isEnd(recording, end, lastBase)) {
                 return Optional.of(damaged(recording, end));
             }
             catalog.stop(recording, end);
         } else if (end != stop) {
             return Optional.of(damaged(recording, end));
-        } else if (leastEnd != UNKNOWN) {
+        } else if (minEnd != UNKNOWN) {
             // An interrupted truncation or a failed write leaves frames that would look valid after the next crash.
             final Path file = recording.file(archiveDir, end);
             if (Files.exists(file)) {
@@ -174,7 +174,7 @@ public final class ArchiveCheck {
         final boolean isActive = recording.isActive();
         final long stop = isActive ? Long.MAX_VALUE : recording.stopPosition();
         final long from = isActive ? Math.min(flushed, lastSegmentBase(recording)) : Math.min(flushed, stop);
-        final long end = frames.wholeUpTo(recording, Math.max(recording.startPosition(), from), stop);
+        final long end = frames.intactUpTo(recording, Math.max(recording.startPosition(), from), stop);
         if (end < flushed) {
             if (isActive) {
                 replaceable(recording);
@@ -203,7 +203,7 @@ public final class ArchiveCheck {
         long end = Math.max(recording.startPosition(), lastBase);
         // The archive adds a recording to the catalog before it creates the first segment file.
         if (lastBase >= 0) {
-            end = frames.wholeUpTo(recording, end, Long.MAX_VALUE);
+            end = frames.intactUpTo(recording, end, Long.MAX_VALUE);
             if (!isEnd(recording, end, lastBase)) {
                 damaged(recording, end);
             }

@@ -79,7 +79,7 @@ public final class PositionFile {
     }
 
     /** The minimum end position of an undamaged log. */
-    public long leastLogEnd() {
+    public long minLogEnd() {
         return Math.max(executed(), get(REPORTED_OFFSET));
     }
 

@@ -19,7 +19,7 @@ public final class PositionFlush implements Agent {
     @Override
     public int doWork() {
         final long executed = positions.executed();
-        final long logEnd = positions.leastLogEnd();
+        final long logEnd = positions.minLogEnd();
         if (executed != flushedExecuted || logEnd != flushedLogEnd) {
             positions.flush();
             flushedExecuted = executed;

@@ -71,14 +71,14 @@ public final class ReadOnlyArchiveProxy implements Agent {
     private static final String NETWORK = "aeron:udp";
     private static final String TO_ARCHIVE = "aeron:ipc?term-length=64k";
     private static final int FRAGMENT_LIMIT = 10;
-    private static final int MAX_VISITORS = 200;
+    private static final int MAX_CLIENTS = 200;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ConnectRequestDecoder connect = new ConnectRequestDecoder();
     private final AuthConnectRequestDecoder authConnect = new AuthConnectRequestDecoder();
     private final ReplayRequestDecoder replay = new ReplayRequestDecoder();
     private final BoundedReplayRequestDecoder boundedReplay = new BoundedReplayRequestDecoder();
-    private final List<Visitor> visitors = new ArrayList<>();
+    private final List<RemoteClient> clients = new ArrayList<>();
     private final Aeron aeron;
     private final Subscription subscription;
 
@@ -119,16 +119,16 @@ public final class ReadOnlyArchiveProxy implements Agent {
             return 0;
         }
         int work = aeron.conductorAgentInvoker().invoke();
-        for (int i = visitors.size() - 1; i >= 0; i--) {
-            final Visitor visitor = visitors.get(i);
-            if (visitor.image.isClosed()) {
-                visitors.remove(i);
-                CloseHelper.quietClose(visitor.toArchive);
+        for (int i = clients.size() - 1; i >= 0; i--) {
+            final RemoteClient client = clients.get(i);
+            if (client.image.isClosed()) {
+                clients.remove(i);
+                CloseHelper.quietClose(client.toArchive);
             } else {
-                work += visitor.poll();
+                work += client.poll();
             }
         }
-        if (subscription.imageCount() > visitors.size()) {
+        if (subscription.imageCount() > clients.size()) {
             subscription.forEachImage(this::admit);
             work++;
         }
@@ -146,17 +146,17 @@ public final class ReadOnlyArchiveProxy implements Agent {
     }
 
     private void admit(final Image image) {
-        for (final Visitor visitor : visitors) {
-            if (visitor.image == image) {
+        for (final RemoteClient client : clients) {
+            if (client.image == image) {
                 return;
             }
         }
-        if (visitors.size() == MAX_VISITORS) {
-            image.reject("the archive has " + MAX_VISITORS + " clients");
+        if (clients.size() == MAX_CLIENTS) {
+            image.reject("the archive has " + MAX_CLIENTS + " clients");
             return;
         }
         // Each client gets its own publication, because the archive closes a session when its stream closes.
-        visitors.add(new Visitor(
+        clients.add(new RemoteClient(
                 image, aeron.addExclusivePublication(TO_ARCHIVE, AeronArchive.Configuration.localControlStreamId())));
     }
 
@@ -169,14 +169,14 @@ public final class ReadOnlyArchiveProxy implements Agent {
             return false;
         }
         try {
-            return goesOutAgain(buffer, offset);
+            return targetsNetwork(buffer, offset);
         } catch (final IndexOutOfBoundsException ex) {
             return false;
         }
     }
 
     /** Whether the response or replay channel is UDP, which keeps the data out of this node's IPC streams. */
-    private boolean goesOutAgain(final DirectBuffer buffer, final int offset) {
+    private boolean targetsNetwork(final DirectBuffer buffer, final int offset) {
         return switch (header.templateId()) {
             case ConnectRequestDecoder.TEMPLATE_ID ->
                 connect.wrapAndApplyHeader(buffer, offset, header)
@@ -201,13 +201,13 @@ public final class ReadOnlyArchiveProxy implements Agent {
     }
 
     /** A remote client's request stream and the publication that forwards it to the archive. */
-    private final class Visitor implements ControlledFragmentHandler {
+    private final class RemoteClient implements ControlledFragmentHandler {
         private final ControlledFragmentAssembler assembler = new ControlledFragmentAssembler(this);
         private final Image image;
         private final ExclusivePublication toArchive;
         private boolean wasRefused;
 
-        private Visitor(final Image image, final ExclusivePublication toArchive) {
+        private RemoteClient(final Image image, final ExclusivePublication toArchive) {
             this.image = image;
             this.toArchive = toArchive;
         }

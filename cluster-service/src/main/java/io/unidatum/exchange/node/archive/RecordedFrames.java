@@ -51,7 +51,7 @@ public final class RecordedFrames {
      * @return the position of the first missing, unreadable or corrupt frame; {@code to} if there is none.
      * @throws UncheckedIOException if a file cannot be opened.
      */
-    public long wholeUpTo(final RecordingExtent recording, final long from, final long to) {
+    public long intactUpTo(final RecordingExtent recording, final long from, final long to) {
         position = from;
         isInMessage = false;
         long before = -1;

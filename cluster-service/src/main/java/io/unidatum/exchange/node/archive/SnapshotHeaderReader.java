@@ -33,7 +33,7 @@ public final class SnapshotHeaderReader {
     private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
 
     /** Only the cluster's sessions precede the header, at a few hundred bytes each. */
-    private static final int MOST_BEFORE_HEADER = 4 * 1024 * 1024;
+    private static final int MAX_HEADER_OFFSET = 4 * 1024 * 1024;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final SnapshotHeaderDecoder decoder = new SnapshotHeaderDecoder();
@@ -74,7 +74,7 @@ public final class SnapshotHeaderReader {
         final Path file = recording.file(archiveDir, recording.startPosition());
         final UnsafeBuffer frames;
         try (InputStream in = Files.newInputStream(file)) {
-            frames = new UnsafeBuffer(in.readNBytes(MOST_BEFORE_HEADER));
+            frames = new UnsafeBuffer(in.readNBytes(MAX_HEADER_OFFSET));
         } catch (final IOException ex) {
             return Long.MAX_VALUE;
         }

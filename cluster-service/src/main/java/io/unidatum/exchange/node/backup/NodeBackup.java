@@ -50,7 +50,7 @@ public final class NodeBackup {
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS'Z'").withZone(ZoneOffset.UTC);
     private static final int ROUNDS = 3;
     private static final long ELECTION_NS = TimeUnit.SECONDS.toNanos(20);
-    private static final long ASK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final List<MemberEndpoints> members;
     private final Path directory;
@@ -211,17 +211,17 @@ public final class NodeBackup {
     private JoinDecision decide(final PeerStates peers) {
         final long deadlineNs = System.nanoTime() + ELECTION_NS;
         while (true) {
-            final List<MemberState> answers = peers.ask();
-            final JoinDecision decision = JoinDecision.of(answers, members.size());
+            final List<MemberState> responses = peers.query();
+            final JoinDecision decision = JoinDecision.of(responses, members.size());
             if (decision.action() == JoinDecision.Action.COPY) {
                 return decision;
             }
-            if (answers.size() <= members.size() / 2 || System.nanoTime() - deadlineNs > 0) {
+            if (responses.size() <= members.size() / 2 || System.nanoTime() - deadlineNs > 0) {
                 throw new BackupException("no backup was made: no leader with a majority answers at "
                         + members.stream().map(MemberEndpoints::status).toList()
                         + "; 'exchange status' shows the nodes");
             }
-            LockSupport.parkNanos(ASK_INTERVAL_NS);
+            LockSupport.parkNanos(POLL_INTERVAL_NS);
         }
     }
 

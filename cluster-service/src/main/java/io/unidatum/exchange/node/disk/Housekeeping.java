@@ -52,7 +52,7 @@ public final class Housekeeping implements Agent {
      */
     private static final long SNAPSHOT_MARGIN_BYTES = 32L * 1024 * 1024;
 
-    private static final long AWAY_REMINDER_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long INACTIVE_REMINDER_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final LocalMember self;
     private final HousekeepingContext ctx;
@@ -68,14 +68,14 @@ public final class Housekeeping implements Agent {
     private AeronArchive archive;
     private Trimmer trimmer;
     private long nextNs = System.nanoTime();
-    private long awaySinceNs;
+    private long inactiveSinceNs;
     /** The newest snapshot at the time of the last request. Prevents duplicate requests while one is pending. */
     private SnapshotList.Snapshot requestedAfter;
 
     private long requestedNs = nextNs - REQUEST_AGAIN_NS;
     private HousekeepingFacts published = HousekeepingFacts.NONE;
     private boolean hasRepairRoom = true;
-    private boolean isAway;
+    private boolean isInactive;
     private String problem = "";
 
     /**
@@ -172,7 +172,7 @@ public final class Housekeeping implements Agent {
                 hasSnapshotRoom(newest),
                 scrubber.damaged()));
         if (isTakingPart) {
-            isAway = false;
+            isInactive = false;
             try {
                 takeSnapshotIfDue(snapshots, facts);
             } finally {
@@ -216,7 +216,7 @@ public final class Housekeeping implements Agent {
         if (hadRoom && !hasRepairRoom) {
             LOGGER.warn("there is no room to repair this node: add disk space; neededBytes={}", diskWatch.usedBytes());
         }
-        if (hasRepairRoom && peers.areAllSound()) {
+        if (hasRepairRoom && peers.areAllHealthy()) {
             DamageNote.write(self, damaged);
             throw new AgentTerminationException(new IllegalStateException("the file " + damaged
                     + " is damaged: start the node again, and it copies the data of another member"));
@@ -312,14 +312,14 @@ public final class Housekeeping implements Agent {
     /** Logs an error if the peers have trimmed the log that this node needs to catch up. Nothing else reports this. */
     private void checkIfLeftBehind(final RecordingExtent log) {
         final long nowNs = System.nanoTime();
-        if (!isAway) {
-            isAway = true;
-            awaySinceNs = nowNs;
+        if (!isInactive) {
+            isInactive = true;
+            inactiveSinceNs = nowNs;
         }
-        if (self.members().size() == 1 || nowNs - awaySinceNs < ctx.awayNs) {
+        if (self.members().size() == 1 || nowNs - inactiveSinceNs < ctx.inactiveTimeoutNs) {
             return;
         }
-        awaySinceNs = nowNs + AWAY_REMINDER_NS - ctx.awayNs;
+        inactiveSinceNs = nowNs + INACTIVE_REMINDER_NS - ctx.inactiveTimeoutNs;
         final long end = log == null ? 0 : end(log);
         final long earliest = peers.earliestLogStart();
         if (earliest > end) {

@@ -39,7 +39,7 @@ public final class HousekeepingContext {
     public long scrubPauseNs = 86_400 * Setting.S_IN_NS;
 
     /** The time that a node may be inactive in the cluster before it checks whether it can still catch up. */
-    public long awayNs = 15 * Setting.S_IN_NS;
+    public long inactiveTimeoutNs = 15 * Setting.S_IN_NS;
 
     /** The key, with the node role, that authenticates disk space reports; null disables the reports. */
     public Ed25519Key key;

@@ -28,7 +28,7 @@ final class PeerHealth {
     /** The earliest position of the log, in bytes, that another member still has; -1 if none responds. */
     long earliestLogStart() {
         long earliest = -1;
-        for (final JsonNode health : ask()) {
+        for (final JsonNode health : query()) {
             final long start = health.path("logStart").asLong(-1);
             if (start >= 0 && (earliest < 0 || start < earliest)) {
                 earliest = start;
@@ -40,7 +40,7 @@ final class PeerHealth {
     /** The ids of the responding members that lack the disk space for another snapshot. */
     List<Integer> withoutSnapshotRoom() {
         final List<Integer> members = new ArrayList<>();
-        for (final JsonNode health : ask()) {
+        for (final JsonNode health : query()) {
             if (!health.path("snapshotRoom").asBoolean(true)) {
                 members.add(health.path("memberId").asInt());
             }
@@ -49,28 +49,28 @@ final class PeerHealth {
     }
 
     /** Whether all other members are up and none reports a damaged file. */
-    boolean areAllSound() {
-        final long sound = ask().stream()
+    boolean areAllHealthy() {
+        final long sound = query().stream()
                 .filter(health -> health.path("status").asText().equals("UP"))
                 .filter(health -> !health.path("damaged").asBoolean())
                 .count();
         return sound > 0 && sound == self.members().size() - 1;
     }
 
-    private List<JsonNode> ask() {
-        final List<JsonNode> answers = new ArrayList<>();
+    private List<JsonNode> query() {
+        final List<JsonNode> responses = new ArrayList<>();
         for (final MemberEndpoints member : self.members()) {
             if (member.memberId() != self.memberId()) {
-                final JsonNode answer = ask(member);
-                if (answer != null) {
-                    answers.add(answer);
+                final JsonNode response = query(member);
+                if (response != null) {
+                    responses.add(response);
                 }
             }
         }
-        return answers;
+        return responses;
     }
 
-    private JsonNode ask(final MemberEndpoints member) {
+    private JsonNode query(final MemberEndpoints member) {
         final HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + member.status() + "/health"))
                 .build();
         try {

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Scrubber {
     private static final Logger LOGGER = LoggerFactory.getLogger(Scrubber.class);
-    private static final long BYTES_A_ROUND = 16L * 1024 * 1024;
+    private static final long BYTES_PER_ROUND = 16L * 1024 * 1024;
 
     private final Path archiveDir;
     private final long pauseNs;
@@ -47,7 +47,7 @@ public final class Scrubber {
         if (System.nanoTime() - nextPassNs < 0) {
             return;
         }
-        long left = BYTES_A_ROUND;
+        long left = BYTES_PER_ROUND;
         for (final RecordingExtent recording : recordings) {
             if (recording.recordingId() < recordingId) {
                 continue;
@@ -75,7 +75,7 @@ public final class Scrubber {
     }
 
     private boolean isWhole(final RecordingExtent recording, final long to) {
-        final long whole = frames.wholeUpTo(recording, position, to);
+        final long whole = frames.intactUpTo(recording, position, to);
         if (whole >= to) {
             suspect = -1;
             damaged = null;

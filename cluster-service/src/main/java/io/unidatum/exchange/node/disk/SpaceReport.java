@@ -45,7 +45,7 @@ final class SpaceReport implements EgressListener, CredentialsSupplier {
     private final Ed25519Key key;
     private long requestIdHigh;
     private long requestIdLow;
-    private RejectReason answer;
+    private RejectReason response;
 
     SpaceReport(final LocalMember self, final Ed25519Key key) {
         members = self.members();
@@ -63,7 +63,7 @@ final class SpaceReport implements EgressListener, CredentialsSupplier {
     RejectReason send(final Aeron aeron, final boolean isScarce, final long freeBytes, final long clusterTime) {
         requestIdHigh = random.nextLong();
         requestIdLow = random.nextLong();
-        answer = null;
+        response = null;
         commands.requestId(requestIdHigh, requestIdLow)
                 .validUntil(clusterTime + VALID_NS)
                 .reportJournalSpace()
@@ -85,7 +85,7 @@ final class SpaceReport implements EgressListener, CredentialsSupplier {
             final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
             int length = LENGTH;
             boolean isSent = false;
-            while (answer == null && System.nanoTime() - deadlineNs < 0 && !cluster.isClosed()) {
+            while (response == null && System.nanoTime() - deadlineNs < 0 && !cluster.isClosed()) {
                 if (!isSent) {
                     final long result = cluster.offer(buffer, 0, length);
                     isSent = result > 0;
@@ -94,16 +94,16 @@ final class SpaceReport implements EgressListener, CredentialsSupplier {
                     }
                 }
                 cluster.pollEgress();
-                if (answer == RejectReason.NOT_PROVEN && length == LENGTH) {
+                if (response == RejectReason.NOT_PROVEN && length == LENGTH) {
                     // A signature is required from encoding version 4 on, and is not accepted before that.
                     length = CommandProof.append(buffer, 0, length, key::sign);
                     isSent = false;
-                    answer = null;
+                    response = null;
                 }
                 LockSupport.parkNanos(PARK_NS);
             }
         }
-        return answer;
+        return response;
     }
 
     @Override
@@ -128,7 +128,7 @@ final class SpaceReport implements EgressListener, CredentialsSupplier {
         if (header.templateId() == CommandOutcomeDecoder.TEMPLATE_ID) {
             decoder.wrapAndApplyHeader(message, offset, header);
             if (decoder.requestIdHigh() == requestIdHigh && decoder.requestIdLow() == requestIdLow) {
-                answer = decoder.rejectReason();
+                response = decoder.rejectReason();
             }
         }
     }

@@ -52,7 +52,7 @@ public final class ElectionTrace {
         return new IdleStrategy() {
             @Override
             public void idle(final int workCount) {
-                look(context.electionStateCounter());
+                sample(context.electionStateCounter());
                 delegate.idle(workCount);
             }
 
@@ -69,7 +69,7 @@ public final class ElectionTrace {
     }
 
     /** Samples the election state. Call once per duty cycle on the consensus module's thread. */
-    public void look(final Counter counter) {
+    public void sample(final Counter counter) {
         if (counter == null || counter.isClosed()) {
             return;
         }

@@ -22,7 +22,7 @@ public final class LeaderChange {
     private static final long SETTLE_NS = TimeUnit.MILLISECONDS.toNanos(30);
 
     /** The period after an election during which the new leader may still be notifying clients. */
-    private static final long AFTERMATH_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long POST_ELECTION_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final long UNSEEN = Long.MIN_VALUE;
 
@@ -101,7 +101,7 @@ public final class LeaderChange {
         if (isChanging) {
             // Several election steps wait for events that Aeron otherwise polls only every 10 ms.
             module.requestSlowTick();
-            isChanging = System.nanoTime() - changedNs < AFTERMATH_NS;
+            isChanging = System.nanoTime() - changedNs < POST_ELECTION_NS;
         }
     }
 

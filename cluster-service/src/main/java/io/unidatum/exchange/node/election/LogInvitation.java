@@ -41,7 +41,7 @@ public final class LogInvitation extends WatchedSendEndpoint {
     /** A follower that comes later has missed the election, and catches up through a replay. */
     private static final long ELECTION_NS = TimeUnit.SECONDS.toNanos(2);
     /** The maximum gap in bytes for joining at the start: half of what a receiver accepts before it reports status. */
-    private static final int MOST_MISSED = 64 * 1024;
+    private static final int MAX_GAP_BYTES = 64 * 1024;
 
     private static final Executor SOON =
             CompletableFuture.delayedExecutor(INTERVAL_MS, TimeUnit.MILLISECONDS, Runnable::run);
@@ -150,7 +150,7 @@ public final class LogInvitation extends WatchedSendEndpoint {
 
         boolean isNear(final ByteBuffer later) {
             final SetupFlyweight frame = new SetupFlyweight(later);
-            return frame.activeTermId() == termId && frame.termOffset() - termOffset <= MOST_MISSED;
+            return frame.activeTermId() == termId && frame.termOffset() - termOffset <= MAX_GAP_BYTES;
         }
     }
 }

@@ -17,7 +17,7 @@ import org.agrona.concurrent.status.AtomicCounter;
  */
 public final class LogReceiver extends WatchedReceiveEndpoint {
     /** The maximum length requested by one NAK. More would overflow the socket buffer. */
-    private static final int MOST_AT_ONCE = 64 * 1024;
+    private static final int MAX_NAK_LENGTH = 64 * 1024;
 
     private int missedTermId;
     private int missedTermOffset = -1;
@@ -55,7 +55,7 @@ public final class LogReceiver extends WatchedReceiveEndpoint {
         if (replay == sources) {
             super.sendNakMessage(sources, sessionId, streamId, termId, termOffset, length);
         } else if (termId == missedTermId && termOffset == missedTermOffset) {
-            super.sendNakMessage(replay, sessionId, streamId, termId, termOffset, Math.min(length, MOST_AT_ONCE));
+            super.sendNakMessage(replay, sessionId, streamId, termId, termOffset, Math.min(length, MAX_NAK_LENGTH));
         } else {
             // The replay's next data always appears as a gap. Treat it as lost only if the same gap is reported again.
             missedTermId = termId;

@@ -25,8 +25,8 @@ import org.agrona.CloseHelper;
  * another thread, so that a slow name server cannot delay failure detection for other members.
  */
 final class PeerLink {
-    private static final long CALM_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(500);
-    private static final long HASTY_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long SLOW_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long FAST_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long SUSPICION_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -120,8 +120,8 @@ final class PeerLink {
 
     /** Shortens the pause before the next attempt to connect. */
     void retrySoon(final long nowNs) {
-        if (nextAttemptNs - nowNs > HASTY_RETRY_NS) {
-            nextAttemptNs = nowNs + HASTY_RETRY_NS;
+        if (nextAttemptNs - nowNs > FAST_RETRY_NS) {
+            nextAttemptNs = nowNs + FAST_RETRY_NS;
         }
     }
 
@@ -154,7 +154,7 @@ final class PeerLink {
         if (hasEnded) {
             isSuspected = false;
             hasIncarnation = false;
-            nextAttemptNs = nowNs + CALM_RETRY_NS;
+            nextAttemptNs = nowNs + SLOW_RETRY_NS;
         }
         return hasEnded;
     }
@@ -165,9 +165,9 @@ final class PeerLink {
             suspectedNs = nowNs;
             nextAttemptNs = nowNs;
         } else {
-            final boolean isHasty = isSuspected && nowNs - suspectedNs < SUSPICION_NS;
-            nextAttemptNs = nowNs + (isHasty ? HASTY_RETRY_NS : CALM_RETRY_NS);
-            if (!isHasty && lookup.isDone()) {
+            final boolean isFastRetry = isSuspected && nowNs - suspectedNs < SUSPICION_NS;
+            nextAttemptNs = nowNs + (isFastRetry ? FAST_RETRY_NS : SLOW_RETRY_NS);
+            if (!isFastRetry && lookup.isDone()) {
                 // A slow name server must not block the common pool, on which the JDK completes all HTTP calls.
                 lookup = CompletableFuture.supplyAsync(resolver, task -> Daemons.start("peer-lookup", task));
             }

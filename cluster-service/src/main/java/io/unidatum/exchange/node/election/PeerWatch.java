@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class PeerWatch implements AutoCloseable, Runnable {
     private static final Logger LOGGER = LoggerFactory.getLogger(PeerWatch.class);
-    private static final long LONGEST_SELECT_MS = 500;
+    private static final long MAX_SELECT_MS = 500;
     private static final long CLOSE_TIMEOUT_MS = 2_000;
     private static final long REFUSED_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -126,7 +126,7 @@ public final class PeerWatch implements AutoCloseable, Runnable {
 
     private void step() throws IOException {
         final long nowNs = System.nanoTime();
-        long waitNs = TimeUnit.MILLISECONDS.toNanos(LONGEST_SELECT_MS);
+        long waitNs = TimeUnit.MILLISECONDS.toNanos(MAX_SELECT_MS);
         int up = 0;
         for (final PeerLink link : links) {
             if (link.step(nowNs)) {
@@ -141,7 +141,7 @@ public final class PeerWatch implements AutoCloseable, Runnable {
         linksUp = up;
         if (isLeaving) {
             isLeaving = false;
-            sayGoodbye();
+            notifyLeaving();
         }
         selector.select(Math.max(1, TimeUnit.NANOSECONDS.toMillis(waitNs)));
         final long selectedNs = System.nanoTime();
@@ -164,7 +164,7 @@ public final class PeerWatch implements AutoCloseable, Runnable {
         selector.selectedKeys().clear();
     }
 
-    private void sayGoodbye() {
+    private void notifyLeaving() {
         for (final SelectionKey key : List.copyOf(selector.keys())) {
             if (key.isValid() && key.attachment() == null && key.channel() instanceof SocketChannel peer) {
                 try {

@@ -25,10 +25,10 @@ public final class ServiceClient {
 
     public static Aeron connect(final Aeron.Context context, final Runnable wakeDriver) {
         final ServiceClient client = new ServiceClient(wakeDriver);
-        final long calmSleepNs = context.idleSleepDurationNs();
+        final long idleSleepNs = context.idleSleepDurationNs();
         return Aeron.connect(
                 context.awaitingIdleStrategy(new Sleep(() -> LockSupport.parkNanos(CALL_SLEEP_NS), client::onCall))
-                        .idleStrategy(new Sleep(() -> client.sleep(calmSleepNs), () -> {})));
+                        .idleStrategy(new Sleep(() -> client.sleep(idleSleepNs), () -> {})));
     }
 
     private void onCall() {
@@ -37,9 +37,9 @@ public final class ServiceClient {
         LockSupport.unpark(conductor);
     }
 
-    private void sleep(final long calmSleepNs) {
+    private void sleep(final long idleSleepNs) {
         conductor = Thread.currentThread();
-        LockSupport.parkNanos(System.nanoTime() - calledNs < ALERT_NS ? ALERT_SLEEP_NS : calmSleepNs);
+        LockSupport.parkNanos(System.nanoTime() - calledNs < ALERT_NS ? ALERT_SLEEP_NS : idleSleepNs);
     }
 
     /** An idle strategy that detects client calls: Aeron resets the strategy before it waits for a response. */

@@ -19,18 +19,18 @@ public final class StuckElection {
             ElectionState.LEADER_INIT.name(),
             ElectionState.LEADER_REPLAY.name());
 
-    private final long mostLooks;
+    private final long maxSamples;
     private long step;
     private long position;
-    private long looks;
+    private long samples;
 
     /**
      * Creates the detector.
      *
-     * @param mostLooks the number of consecutive samples without progress after which an election is stuck.
+     * @param maxSamples the number of consecutive samples without progress after which an election is stuck.
      */
-    public StuckElection(final long mostLooks) {
-        this.mostLooks = mostLooks;
+    public StuckElection(final long maxSamples) {
+        this.maxSamples = maxSamples;
     }
 
     /**
@@ -40,15 +40,15 @@ public final class StuckElection {
      *     it needs before it can join.
      * @return true if the election is stuck.
      */
-    public boolean look(final ElectionTrace trace, final long servicePosition) {
-        return look(trace.state(), trace.steps(), servicePosition);
+    public boolean sample(final ElectionTrace trace, final long servicePosition) {
+        return sample(trace.state(), trace.steps(), servicePosition);
     }
 
-    boolean look(final String state, final long newStep, final long newPosition) {
+    boolean sample(final String state, final long newStep, final long newPosition) {
         final boolean isWaiting = newStep == step && newPosition == position && WAITING.contains(state);
-        looks = isWaiting ? looks + 1 : 0;
+        samples = isWaiting ? samples + 1 : 0;
         step = newStep;
         position = newPosition;
-        return looks >= mostLooks;
+        return samples >= maxSamples;
     }
 }

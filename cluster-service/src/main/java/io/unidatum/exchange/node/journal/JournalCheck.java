@@ -24,7 +24,7 @@ public final class JournalCheck {
     private static final String CHANNEL = "aeron:ipc?alias=journal-check";
     private static final int STREAM_ID = JournalLayout.STREAM_ID + 6;
     private static final int FRAGMENT_LIMIT = 256;
-    private static final int POLLS_A_SIGN_OF_LIFE = 1_000;
+    private static final int POLLS_PER_KEEP_ALIVE = 1_000;
     private static final long STALL_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long PARK_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
@@ -94,7 +94,7 @@ public final class JournalCheck {
                 } else {
                     LockSupport.parkNanos(PARK_NS);
                 }
-                if (++polls % POLLS_A_SIGN_OF_LIFE == 0) {
+                if (++polls % POLLS_PER_KEEP_ALIVE == 0) {
                     archive.checkForErrorResponse();
                 }
             }
@@ -105,7 +105,7 @@ public final class JournalCheck {
         header.wrap(buffer, offset);
         if (header.schemaId() != JournalFrameDecoder.SCHEMA_ID
                 || header.templateId() != JournalFrameDecoder.TEMPLATE_ID) {
-            throw new JournalException("no frame of the journal before position " + fragmentHeader.position());
+            throw new JournalException("invalid journal frame before position " + fragmentHeader.position());
         }
         decoder.wrapAndApplyHeader(buffer, offset, header);
         if (!isBegun) {

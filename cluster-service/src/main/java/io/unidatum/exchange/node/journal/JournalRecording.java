@@ -41,7 +41,7 @@ public final class JournalRecording implements AutoCloseable {
     private long stopPosition;
     private int counterId = CountersReader.NULL_COUNTER_ID;
     private boolean deleted;
-    private Throwable complaint;
+    private Throwable archiveError;
 
     public JournalRecording(
             final AeronArchive.Context archiveContext, final IdleStrategy idleStrategy, final long timeoutNs) {
@@ -51,7 +51,7 @@ public final class JournalRecording implements AutoCloseable {
         archive = AeronArchive.connect(archiveContext
                 .clone()
                 .errorHandler(error -> {
-                    complaint = error;
+                    archiveError = error;
                     if (reporter != null) {
                         reporter.onError(error);
                     }
@@ -230,15 +230,15 @@ public final class JournalRecording implements AutoCloseable {
 
     void await(final String what, final BooleanSupplier condition) {
         final long deadlineNs = System.nanoTime() + timeoutNs;
-        complaint = null;
+        archiveError = null;
         idleStrategy.reset();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadlineNs > 0) {
                 throw new JournalException(
                         "gave up after " + TimeUnit.NANOSECONDS.toSeconds(timeoutNs) + " s of waiting for " + what);
             }
-            if (complaint != null) {
-                throw new JournalException("while waiting for " + what + ": " + complaint.getMessage());
+            if (archiveError != null) {
+                throw new JournalException("while waiting for " + what + ": " + archiveError.getMessage());
             }
             idleStrategy.idle();
         }

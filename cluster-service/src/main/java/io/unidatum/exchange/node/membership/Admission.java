@@ -71,7 +71,7 @@ public final class Admission implements AutoCloseable {
         };
         if (damaged.isPresent() && self.members().size() > 1) {
             onDamage.accept(damaged.get());
-            run(() -> mend(damaged.get(), needed.isPresent(), startArchive), start, onFailure);
+            run(() -> replaceDamaged(damaged.get(), needed.isPresent(), startArchive), start, onFailure);
             return;
         }
         if (needed.isPresent()) {
@@ -97,7 +97,7 @@ public final class Admission implements AutoCloseable {
                 : Unchecked.get(() -> RecordingLogCheck.isStillIntact(self.clusterDir(), positions.executed() > 0));
     }
 
-    private void mend(final Path damaged, final boolean isNeeded, final Runnable startArchive) {
+    private void replaceDamaged(final Path damaged, final boolean isNeeded, final Runnable startArchive) {
         joining.setDamagedAside(damaged, isNeeded);
         startArchive.run();
         copying().ifPresent(Runnable::run);

@@ -73,7 +73,7 @@ final class FolderCheck {
             // An older build may have truncated what was reported. Without a term, Aeron begins a new recording.
             positions.onReported(0);
         }
-        return ArchiveCheck.run(self.archiveDir(), snapshots, positions.leastLogEnd());
+        return ArchiveCheck.run(self.archiveDir(), snapshots, positions.minLogEnd());
     }
 
     /** Seals a folder that has passed the check, is new, or holds a verified copy. */

@@ -86,7 +86,7 @@ final class JournalRepair {
      * need this node.
      */
     private static boolean isUp(final MemberEndpoints member, final PeerStates peers) {
-        final boolean isUp = peers.ask(member) != null;
+        final boolean isUp = peers.query(member) != null;
         if (!isUp) {
             LOGGER.warn(
                     "the journal could not be copied from member {}: no answer at {}",

@@ -132,7 +132,7 @@ public final class MemberCopy {
         final RecordedFrames frames = new RecordedFrames(archiveDir);
         for (final RecordingExtent recording : RecordingCopy.list(recordings.local())) {
             if (!recording.isJournal()) {
-                final long end = frames.wholeUpTo(recording, recording.startPosition(), recording.stopPosition());
+                final long end = frames.intactUpTo(recording, recording.startPosition(), recording.stopPosition());
                 if (end != recording.stopPosition()) {
                     throw new IllegalStateException("the copy has a bad frame in " + recording.file(archiveDir, end));
                 }
@@ -188,14 +188,14 @@ public final class MemberCopy {
     }
 
     /** Copies or extends the journal. The two positions are the minimum and maximum end of the copy. */
-    private void copyJournal(final MemberState source, final long needed, final long most) {
+    private void copyJournal(final MemberState source, final long needed, final long max) {
         final AeronArchive remote = recordings.connect(control(source), localHost);
         try {
             final RecordingExtent recording = journalOf(RecordingCopy.list(remote));
             if (recording == null) {
                 throw new IllegalStateException("member " + source.memberId() + " has no journal");
             }
-            final long end = Math.min(most, remote.getMaxRecordedPosition(recording.recordingId()));
+            final long end = Math.min(max, remote.getMaxRecordedPosition(recording.recordingId()));
             if (end < needed) {
                 throw new IllegalStateException("the journal of member " + source.memberId() + " ends at " + end
                         + ", before its snapshot, which is at " + needed);

@@ -24,14 +24,14 @@ import org.slf4j.LoggerFactory;
  */
 final class MemberJoining {
     private static final Logger LOGGER = LoggerFactory.getLogger(MemberJoining.class);
-    private static final long ASK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long DAMAGE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long REMINDER_NS = TimeUnit.MINUTES.toNanos(1);
     /** The log lag at which copying stops. The consensus module catches up on the rest after it starts. */
     private static final long CLOSE_BYTES = 4L * 1024 * 1024;
 
-    private static final int MOST_ROUNDS = 20;
+    private static final int MAX_ROUNDS = 20;
 
     private final LocalMember self;
     private final CopyFolder folder;
@@ -42,8 +42,8 @@ final class MemberJoining {
     private final long startNs = System.nanoTime();
     private volatile boolean isCancelled;
     private boolean isLeaderSource;
-    private String said = "";
-    private long saidNs;
+    private String lastReport = "";
+    private long lastReportNs;
 
     /**
      * Creates the join procedure for a node.
@@ -78,9 +78,9 @@ final class MemberJoining {
                 onState.accept("");
                 return;
             }
-            say("the file " + file + " is damaged: this node waits for the other members to elect a leader,"
+            report("the file " + file + " is damaged: this node waits for the other members to elect a leader,"
                     + " and then copies their data. If a majority has damaged files, restore a backup on all nodes");
-            pause(ASK_INTERVAL_NS);
+            pause(POLL_INTERVAL_NS);
         }
         LOGGER.warn("replacing this node's data by a copy of another member's: damaged={}", file);
         Unchecked.run(folder::setAside);
@@ -102,7 +102,7 @@ final class MemberJoining {
         while (true) {
             final JoinDecision decision = decide();
             if (decision.action() == JoinDecision.Action.FOUND && folder.hasOldData()) {
-                say("no other member has data, and this node's data in " + folder.oldData()
+                report("no other member has data, and this node's data in " + folder.oldData()
                         + " is damaged: restore a backup on all nodes");
                 pause(RETRY_NS);
             } else if (decision.action() == JoinDecision.Action.FOUND) {
@@ -123,12 +123,12 @@ final class MemberJoining {
                     pause(RETRY_NS);
                 }
             } else {
-                say(
+                report(
                         decision.action() == JoinDecision.Action.COPY
                                 ? "this node has no data and copies it from member "
                                         + decision.source().memberId()
                                 : decision.reason());
-                pause(ASK_INTERVAL_NS);
+                pause(POLL_INTERVAL_NS);
             }
         }
     }
@@ -144,7 +144,7 @@ final class MemberJoining {
     }
 
     private JoinDecision decide() {
-        return decide(peers.ask());
+        return decide(peers.query());
     }
 
     private JoinDecision decide(final List<MemberState> others) {
@@ -160,7 +160,7 @@ final class MemberJoining {
             folder.begin();
             recordings.discardAll();
             awaitRoom(first.source());
-            say("copying from member " + first.source().memberId());
+            report("copying from member " + first.source().memberId());
             final MemberCopy copy = new MemberCopy(recordings, self.members(), own.host());
             copy.copyJournalAndSnapshot(() -> awaitLeader().source(), false);
             final JoinDecision last = copyLog(copy);
@@ -184,7 +184,7 @@ final class MemberJoining {
 
     private void awaitRoom(final MemberState source) {
         while (folder.hasOldData() && usableSpace.applyAsLong(self.dataDir()) < source.diskUsedBytes()) {
-            say("there is no room for a copy of " + source.diskUsedBytes() + " bytes beside this node's old data:"
+            report("there is no room for a copy of " + source.diskUsedBytes() + " bytes beside this node's old data:"
                     + " add disk space, or move " + folder.oldData() + " to another disk");
             pause(RETRY_NS);
         }
@@ -200,7 +200,7 @@ final class MemberJoining {
             copy.copyLog(before.source(), before.leader().commitPosition());
             final JoinDecision after = awaitLeader();
             final long missing = after.leader().commitPosition() - copy.logPosition();
-            if (after.leader().term() == before.leader().term() && (missing < CLOSE_BYTES || round >= MOST_ROUNDS)) {
+            if (after.leader().term() == before.leader().term() && (missing < CLOSE_BYTES || round >= MAX_ROUNDS)) {
                 return after;
             }
             before = after;
@@ -210,24 +210,24 @@ final class MemberJoining {
     /** Ignores states that were sampled too early to include all that was committed with this node's help. */
     private JoinDecision awaitLeader() {
         while (true) {
-            final long askedNs = System.nanoTime();
-            final JoinDecision decision = decide(peers.ask().stream()
-                    .filter(other -> hasWaited(askedNs - TimeUnit.MILLISECONDS.toNanos(other.ageMs())))
+            final long requestNs = System.nanoTime();
+            final JoinDecision decision = decide(peers.query().stream()
+                    .filter(other -> hasWaited(requestNs - TimeUnit.MILLISECONDS.toNanos(other.ageMs())))
                     .toList());
             if (decision.action() == JoinDecision.Action.COPY) {
                 return decision;
             }
-            say("the copy waits for a leader that a majority of the members follows");
-            pause(ASK_INTERVAL_NS);
+            report("the copy waits for a leader that a majority of the members follows");
+            pause(POLL_INTERVAL_NS);
         }
     }
 
-    private void say(final String state) {
+    private void report(final String state) {
         final long nowNs = System.nanoTime();
         onState.accept(state);
-        if (!state.equals(said) || nowNs - saidNs > REMINDER_NS) {
-            said = state;
-            saidNs = nowNs;
+        if (!state.equals(lastReport) || nowNs - lastReportNs > REMINDER_NS) {
+            lastReport = state;
+            lastReportNs = nowNs;
             LOGGER.info("joining: {}", state);
         }
     }
@@ -236,7 +236,7 @@ final class MemberJoining {
         final long deadlineNs = System.nanoTime() + ns;
         while (System.nanoTime() - deadlineNs < 0) {
             checkNotCancelled();
-            LockSupport.parkNanos(Math.min(ns, ASK_INTERVAL_NS));
+            LockSupport.parkNanos(Math.min(ns, POLL_INTERVAL_NS));
         }
     }
 

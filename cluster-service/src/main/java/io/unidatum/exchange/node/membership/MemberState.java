@@ -93,7 +93,7 @@ public record MemberState(
         }
         for (final Object row : rows) {
             if (!(row instanceof List<?> fields) || fields.size() != FIELDS) {
-                throw new IllegalArgumentException("no entry of a recording log: " + row);
+                throw new IllegalArgumentException("invalid recording log entry: " + row);
             }
             entries.add(new RecordingLog.Entry(
                     number(fields.get(0)),
@@ -128,6 +128,6 @@ public record MemberState(
         if (value instanceof Number number) {
             return number.longValue();
         }
-        throw new IllegalArgumentException("no number: " + value);
+        throw new IllegalArgumentException("not a number: " + value);
     }
 }

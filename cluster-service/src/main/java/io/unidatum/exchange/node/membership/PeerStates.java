@@ -31,19 +31,19 @@ public final class PeerStates {
     }
 
     /** Queries each member in turn and returns the states of those that respond. */
-    public List<MemberState> ask() {
-        final List<MemberState> answers = new ArrayList<>();
+    public List<MemberState> query() {
+        final List<MemberState> responses = new ArrayList<>();
         for (final MemberEndpoints member : members) {
-            final MemberState state = ask(member);
+            final MemberState state = query(member);
             if (state != null) {
-                answers.add(state);
+                responses.add(state);
             }
         }
-        return answers;
+        return responses;
     }
 
     /** Queries one member; returns null if it does not respond. */
-    public MemberState ask(final MemberEndpoints member) {
+    public MemberState query(final MemberEndpoints member) {
         try {
             final MemberState state =
                     MemberState.fromMap(mapper.treeToValue(client.get(member.status(), PATH), Map.class));

@@ -143,16 +143,16 @@ public final class ExchangeService implements ClusteredService {
                 lookahead.onCommand(buffer, header.offset());
             }
             final PrincipalKey principal = principals.get(session.id());
-            final int answerLength = machine.onCommand(
+            final int responseLength = machine.onCommand(
                     timestamp, session.id(), principal == null ? PrincipalKey.NONE : principal, buffer, offset, length);
-            versions.check(buffer, offset, length, machine.response(), answerLength);
+            versions.check(buffer, offset, length, machine.response(), responseLength);
             recordExecuted();
             timer.update();
             if (changesRoles(buffer, offset, length)) {
                 ctx.operators().update(machine);
             }
-            if (answerLength > 0) {
-                egress.send(session, machine.response(), answerLength);
+            if (responseLength > 0) {
+                egress.send(session, machine.response(), responseLength);
             }
         } catch (final RuntimeException | Error ex) {
             throw failed(ex);

@@ -19,17 +19,17 @@ final class VersionGuard {
     /**
      * Checks a command after it was executed.
      *
-     * @param answer contains the outcome at offset 0.
-     * @param answerLength the length of the outcome; 0 if there is none.
+     * @param response contains the outcome at offset 0.
+     * @param responseLength the length of the outcome; 0 if there is none.
      * @throws IllegalStateException if an operator switched to the version after the last one that this build supports.
      */
     void check(
             final DirectBuffer buffer,
             final int offset,
             final int length,
-            final DirectBuffer answer,
-            final int answerLength) {
-        if (length < MessageHeaderDecoder.ENCODED_LENGTH || answerLength == 0) {
+            final DirectBuffer response,
+            final int responseLength) {
+        if (length < MessageHeaderDecoder.ENCODED_LENGTH || responseLength == 0) {
             return;
         }
         header.wrap(buffer, offset);
@@ -40,9 +40,9 @@ final class VersionGuard {
         if (command.encodingVersion() != EncodingVersions.LAST + 1) {
             return;
         }
-        header.wrap(answer, 0);
+        header.wrap(response, 0);
         if (header.templateId() == CommandOutcomeDecoder.TEMPLATE_ID) {
-            outcome.wrapAndApplyHeader(answer, 0, header);
+            outcome.wrapAndApplyHeader(response, 0, header);
             if (outcome.rejectReason() == RejectReason.UNSUPPORTED_VERSION) {
                 throw new IllegalStateException("the cluster was switched to encoding version "
                         + command.encodingVersion() + ", this build knows 1 to " + EncodingVersions.LAST

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 /** Checks that the second site's copies are good enough for a take-over. Changes nothing. Blocks. */
 public record CopyCheck(SiteSurvey site) {
     /** A lag above this cannot be explained by a final election at the first site plus clock skew between hosts. */
-    private static final long MOST_BEHIND_MS = 15_000;
+    private static final long MAX_LAG_MS = 15_000;
 
     private static final long CATCH_UP_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long POLL_MS = 100;
@@ -19,7 +19,7 @@ public record CopyCheck(SiteSurvey site) {
     public void requireCaughtUp(final FirstSite first) throws IOException, InterruptedException {
         final long ranAgoMs = System.currentTimeMillis() - first.lastGrantMs();
         final long lagMs = lagMs().orElseThrow(() -> new IOException("no standby knows how far behind it is" + ADVICE));
-        if (lagMs - ranAgoMs > MOST_BEHIND_MS) {
+        if (lagMs - ranAgoMs > MAX_LAG_MS) {
             throw new IOException(
                     "the first site went on for " + (lagMs - ranAgoMs) / 1_000 + " s that the standbys lack" + ADVICE);
         }
@@ -65,7 +65,7 @@ public record CopyCheck(SiteSurvey site) {
         }
         // A standby of an older build reports only when it last supplied a replica.
         return site.standbys.size() == site.members.size()
-                || health.path("postgresLagMs").asLong() - health.path("lagMs").asLong() <= MOST_BEHIND_MS;
+                || health.path("postgresLagMs").asLong() - health.path("lagMs").asLong() <= MAX_LAG_MS;
     }
 
     /** Returns the lag of the best copy, which is the one that the site takes over with. */

@@ -26,14 +26,15 @@ public final class Fencing {
     private final SiteSurvey site;
     private final FirstSite first;
     private final GrantorClient grantors;
-    private final Consumer<String> say;
+    private final Consumer<String> progress;
     private String revocableWitness;
     private boolean reliesOnLeases;
 
-    private Fencing(final SiteSurvey site, final FirstSite first, final String secret, final Consumer<String> say) {
+    private Fencing(
+            final SiteSurvey site, final FirstSite first, final String secret, final Consumer<String> progress) {
         this.site = site;
         this.first = first;
-        this.say = say;
+        this.progress = progress;
         grantors = new GrantorClient(new JsonClient(TIMEOUT), secret);
     }
 
@@ -42,7 +43,7 @@ public final class Fencing {
      *
      * @param witness as host:port, or null.
      * @param isOff whether the operator confirms that the first site is off.
-     * @param say receives messages for the operator.
+     * @param progress receives messages for the operator.
      */
     public static Fencing prepare(
             final SiteSurvey site,
@@ -50,9 +51,9 @@ public final class Fencing {
             final String witness,
             final boolean isOff,
             final String secret,
-            final Consumer<String> say)
+            final Consumer<String> progress)
             throws IOException, InterruptedException {
-        final Fencing fencing = new Fencing(site, first, secret, say);
+        final Fencing fencing = new Fencing(site, first, secret, progress);
         fencing.check(witness, isOff || site.isBegun());
         return fencing;
     }
@@ -70,7 +71,7 @@ public final class Fencing {
             agoMs = Math.min(agoMs, grantors.revoke(revocableWitness).toMillis());
             lastGrantMs = site.health(revocableWitness).path("lastGrantMs").asLong();
         }
-        say.accept("The first site's leases are revoked: the last one ends in " + (WAIT_MS - agoMs) + " ms.");
+        progress.accept("The first site's leases are revoked: the last one ends in " + (WAIT_MS - agoMs) + " ms.");
         TimeUnit.MILLISECONDS.sleep(WAIT_MS - agoMs);
         if (!site.isBegun()) {
             first.requireNotFollowed();
@@ -98,7 +99,7 @@ public final class Fencing {
                 if (!isVouchedFor) {
                     throw new IOException(ex.getMessage() + ". Without the witness, " + OTHERWISE, ex);
                 }
-                say.accept("The witness may still let the first site start: " + ex.getMessage());
+                progress.accept("The witness may still let the first site start: " + ex.getMessage());
             }
         }
         if (!reliesOnLeases && !site.isBegun()) {
@@ -125,9 +126,9 @@ public final class Fencing {
             throw new IOException("the first site has run without a lease, so a revocation would not stop it");
         }
         // A lease holder of an older build needs only a majority of the standbys listed in its STANDBYS.
-        final boolean isAnyUnasked = site.health(site.grantors).stream()
+        final boolean isAnyUnused = site.health(site.grantors).stream()
                 .anyMatch(standby -> standby.path("hasCopy").asBoolean() && isUnused(standby));
-        if (isAnyUnasked && site.grantors.size() + site.nodes() < site.members.size()) {
+        if (isAnyUnused && site.grantors.size() + site.nodes() < site.members.size()) {
             throw new IOException("the first site's STANDBYS does not name every standby, so the one that is left out"
                     + " could keep it running");
         }

@@ -104,7 +104,7 @@ final class LogFollower {
     }
 
     private JoinDecision decide() {
-        final JoinDecision decision = JoinDecision.of(peers.ask(), members.size());
+        final JoinDecision decision = JoinDecision.of(peers.query(), members.size());
         if (decision.action() != JoinDecision.Action.COPY) {
             throw new IllegalStateException("no leader with a majority answers at "
                     + members.stream().map(MemberEndpoints::status).toList());
@@ -142,7 +142,7 @@ final class LogFollower {
                 || terms.get(0).termBaseLogPosition != own.termBaseLogPosition
                 || terms.size() > 1 && terms.get(1).termBaseLogPosition < folder.committed()) {
             throw new IllegalStateException("the first site lacks what it had committed, as after a restore: keep this"
-                    + " folder for what it knows, and start the standby with an empty one");
+                    + " folder for data recovery, and start the standby with an empty one");
         }
         final RecordingLog.Entry current = terms.get(terms.size() - 1);
         if (current.leadershipTermId != decision.leader().term()
@@ -171,7 +171,7 @@ final class LogFollower {
         long position = 0;
         long movedNs = System.nanoTime();
         while (!isStopped.getAsBoolean()) {
-            final long askedNs = System.nanoTime();
+            final long requestNs = System.nanoTime();
             final JsonNode health = client.get(members.get(leader.memberId()).status(), "/health");
             if (!"LEADER".equals(health.path("role").asText())
                     || health.path("term").asLong() != leader.term()) {
@@ -181,7 +181,7 @@ final class LogFollower {
             final Commit newest = new Commit(
                     health.path("commitPosition").asLong(),
                     health.path("lastSequence").asLong(),
-                    askedNs
+                    requestNs
                             - TimeUnit.MILLISECONDS.toNanos(
                                     health.path("factsAgeMs").asLong() + 1));
             final long before = position;
@@ -191,11 +191,11 @@ final class LogFollower {
                 folder.complete(awaited.position, awaited.sequence, awaited.momentNs);
                 onProgress.run();
                 awaited = newest;
-                movedNs = askedNs;
+                movedNs = requestNs;
                 source = new Source(member, health.path("floorPosition").asLong());
             } else if (position != before) {
-                movedNs = askedNs;
-            } else if (askedNs - movedNs > STALL_NS || !recordings.isFollowing()) {
+                movedNs = requestNs;
+            } else if (requestNs - movedNs > STALL_NS || !recordings.isFollowing()) {
                 throw new IllegalStateException("member " + member.memberId() + " does not send its log");
             }
             LockSupport.parkNanos(ROUND_NS);

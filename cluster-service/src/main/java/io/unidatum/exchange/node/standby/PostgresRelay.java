@@ -118,7 +118,7 @@ final class PostgresRelay implements AutoCloseable {
         }
     }
 
-    private Socket firstThatAnswers() throws IOException {
+    private Socket connectToFirstReachable() throws IOException {
         for (final String server : servers) {
             final String[] hostAndPort = server.split(":");
             final Socket socket = new Socket();
@@ -147,7 +147,7 @@ final class PostgresRelay implements AutoCloseable {
         }
 
         private void connect() throws IOException {
-            server = firstThatAnswers();
+            server = connectToFirstReachable();
             server.setTcpNoDelay(true);
             replica.setTcpNoDelay(true);
             start(this::pass);

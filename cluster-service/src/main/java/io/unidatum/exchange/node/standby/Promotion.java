@@ -32,7 +32,7 @@ public final class Promotion {
     private final SiteSurvey site;
     private final String secret;
     private final long lastGrantMs;
-    private final Consumer<String> say;
+    private final Consumer<String> progress;
     private final JsonClient commands = new JsonClient(COMMAND_TIMEOUT);
     private int nodes;
 
@@ -40,13 +40,14 @@ public final class Promotion {
      * Prepares a promotion without changing anything.
      *
      * @param lastGrantMs the result of {@link Fencing#execute()}.
-     * @param say receives messages for the operator.
+     * @param progress receives messages for the operator.
      */
-    public Promotion(final SiteSurvey site, final String secret, final long lastGrantMs, final Consumer<String> say) {
+    public Promotion(
+            final SiteSurvey site, final String secret, final long lastGrantMs, final Consumer<String> progress) {
         this.site = site;
         this.secret = secret;
         this.lastGrantMs = lastGrantMs;
-        this.say = say;
+        this.progress = progress;
         nodes = site.nodes();
     }
 
@@ -69,8 +70,9 @@ public final class Promotion {
         for (final MemberEndpoints member : waiting) {
             final int order = ends.get(member).compareTo(chosen);
             if (order > 0) {
-                say.accept("Member " + member.memberId() + " is left out: it has more of the log than this site took"
-                        + " over with. Keep its folder for what it knows, and start a node there with an empty one.");
+                progress.accept("Member " + member.memberId()
+                        + " is left out: it has more of the log than this site took"
+                        + " over with. Keep its folder for data recovery, and start a node there with an empty one.");
             } else if (order == 0 || nodes <= site.members.size() / 2) {
                 release(member, chosen);
             } else {
@@ -88,7 +90,7 @@ public final class Promotion {
     private TakeOver awaitLeader() throws IOException, InterruptedException {
         final long deadlineNs = System.nanoTime() + START_NS;
         while (System.nanoTime() - deadlineNs < 0) {
-            final Optional<TakeOver> takeOver = TakeOver.askForComplete(site.questions, site.members);
+            final Optional<TakeOver> takeOver = TakeOver.askForComplete(site.client, site.members);
             if (takeOver.isPresent()) {
                 return takeOver.get();
             }

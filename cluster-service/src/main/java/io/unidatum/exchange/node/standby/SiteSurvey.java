@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 public final class SiteSurvey {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    final JsonClient questions = new JsonClient(TIMEOUT);
+    final JsonClient client = new JsonClient(TIMEOUT);
     final List<MemberEndpoints> members;
 
     /** All standbys that respond. Each of them must revoke its leases. */
@@ -30,16 +30,16 @@ public final class SiteSurvey {
     /**
      * Queries each member.
      *
-     * @param say receives messages for the operator.
+     * @param progress receives messages for the operator.
      * @throws IOException unless a majority of them is fit to take over, or has begun to.
      */
-    public SiteSurvey(final List<MemberEndpoints> members, final Consumer<String> say) throws IOException {
+    public SiteSurvey(final List<MemberEndpoints> members, final Consumer<String> progress) throws IOException {
         this.members = members;
         for (final MemberEndpoints member : members) {
             try {
-                add(member, say);
+                add(member, progress);
             } catch (final IOException ex) {
-                say.accept("Member " + member.memberId() + " is left out: " + ex.getMessage()
+                progress.accept("Member " + member.memberId() + " is left out: " + ex.getMessage()
                         + ". Promote again once it runs.");
             }
         }
@@ -64,7 +64,7 @@ public final class SiteSurvey {
     }
 
     JsonNode health(final String endpoint) throws IOException {
-        return questions.get(endpoint, "/health");
+        return client.get(endpoint, "/health");
     }
 
     List<JsonNode> health(final List<MemberEndpoints> some) throws IOException {
@@ -75,16 +75,16 @@ public final class SiteSurvey {
         return all;
     }
 
-    private void add(final MemberEndpoints member, final Consumer<String> say) throws IOException {
+    private void add(final MemberEndpoints member, final Consumer<String> progress) throws IOException {
         final JsonNode health = health(member.status());
         if (!Standby.ROLE.equals(health.path("role").asText())) {
-            begun = TakeOver.ask(questions, member).orElse(begun);
+            begun = TakeOver.ask(client, member).orElse(begun);
             nodes++;
             return;
         }
         grantors.add(member);
         if (health.has("damagedFile")) {
-            say.accept("Member " + member.memberId() + " is left out: "
+            progress.accept("Member " + member.memberId() + " is left out: "
                     + health.path("damagedFile").asText() + " is damaged. Start it with an empty folder.");
             return;
         }

@@ -52,7 +52,7 @@ public final class Standby implements AutoCloseable {
     private static final Duration FILE_CHECK_ROUND = Duration.ofSeconds(1);
 
     /** The delay that lets the last response be sent before the status port closes. */
-    private static final long ANSWER_MS = 200;
+    private static final long RESPONSE_DELAY_MS = 200;
 
     private final ExchangeNodeContext ctx;
     private final StandbyOptions options;
@@ -193,17 +193,17 @@ public final class Standby implements AutoCloseable {
 
     private void follow() {
         final LocalMember self = ctx.localMember();
-        log = new LogFollower(options.firstSite, self, folder, this::isStopped, () -> mended("log"));
+        log = new LogFollower(options.firstSite, self, folder, this::isStopped, () -> clearProblem("log"));
         final SnapshotFollower snapshots = new SnapshotFollower(options.firstSite, self, folder, this::isStopped);
         final PeerStates peers = new PeerStates(options.firstSite);
         repeat("log", RETRY, log::follow);
         // Snapshots have their own thread, because copying one can take minutes.
         repeat("snapshots", options.snapshotInterval, () -> {
             final LogFollower.Source source = log.source();
-            final MemberState member = source == null ? null : peers.ask(source.member());
+            final MemberState member = source == null ? null : peers.query(source.member());
             if (member != null) {
                 snapshots.update(member, source.floorPosition());
-                mended("snapshots");
+                clearProblem("snapshots");
             }
         });
     }
@@ -216,7 +216,7 @@ public final class Standby implements AutoCloseable {
         if (files.damaged() != null) {
             throw damage(files.damaged());
         }
-        mended("files");
+        clearProblem("files");
     }
 
     private static IOException damage(final Path file) {
@@ -249,7 +249,7 @@ public final class Standby implements AutoCloseable {
         }
     }
 
-    private void mended(final String what) {
+    private void clearProblem(final String what) {
         problems.remove(what);
     }
 
@@ -292,7 +292,7 @@ public final class Standby implements AutoCloseable {
             archive.close();
             folder.release(planned, ctx.archiveDir());
             LOGGER.info("released: term={} logPosition={}", planned.term(), planned.logPosition());
-            released.completeOnTimeout(null, ANSWER_MS, TimeUnit.MILLISECONDS);
+            released.completeOnTimeout(null, RESPONSE_DELAY_MS, TimeUnit.MILLISECONDS);
         }
         return JsonAnswer.ok(Map.of());
     }

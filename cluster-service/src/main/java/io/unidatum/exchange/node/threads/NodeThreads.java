@@ -24,8 +24,8 @@ public interface NodeThreads extends AutoCloseable {
             final NodeErrors errors,
             final ElectionTrace electionTrace) {
         return idleStrategy == IdleStrategies.ADAPTIVE
-                ? new FewThreads(errors, electionTrace, !isDiskAwaited)
-                : new OwnThreads(idleStrategy::create, errors, electionTrace);
+                ? new SharedThreads(errors, electionTrace, !isDiskAwaited)
+                : new DedicatedThreads(idleStrategy::create, errors, electionTrace);
     }
 
     /** Starts the media driver. */

@@ -350,8 +350,8 @@ class ArchiveCheckTest {
         return ArchiveCheck.run(segment.getParent(), new SnapshotList(List.of(), 0, 0));
     }
 
-    private static Optional<Path> check(final Path segment, final long leastLogEnd) throws IOException {
-        return ArchiveCheck.run(segment.getParent(), new SnapshotList(List.of(), 0, 0), leastLogEnd);
+    private static Optional<Path> check(final Path segment, final long minLogEnd) throws IOException {
+        return ArchiveCheck.run(segment.getParent(), new SnapshotList(List.of(), 0, 0), minLogEnd);
     }
 
     private static byte[] begin(final Path file, final int length) throws IOException {

@@ -156,7 +156,7 @@ class DamagedFileTest {
         assertThat(cluster.node(0).health())
                 .containsEntry("status", "DEGRADED")
                 .containsEntry("damagedFile", terms.toString());
-        assertThat(new PeerStates(cluster.members()).ask())
+        assertThat(new PeerStates(cluster.members()).query())
                 .extracting(MemberState::memberId)
                 .containsExactly(1);
 

@@ -42,7 +42,7 @@ class HousekeepingTest {
             ctx.housekeeping.intervalNs = TimeUnit.MILLISECONDS.toNanos(100);
             ctx.housekeeping.snapshotLogBytes = MIB;
             ctx.housekeeping.diskLimitBytes = LIMIT;
-            ctx.housekeeping.awayNs = TimeUnit.SECONDS.toNanos(3);
+            ctx.housekeeping.inactiveTimeoutNs = TimeUnit.SECONDS.toNanos(3);
         });
         cluster.bootstrap(2);
         try (TestSession operator = cluster.connect(cluster.operatorKey())) {

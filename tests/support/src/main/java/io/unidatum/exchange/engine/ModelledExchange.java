@@ -118,7 +118,7 @@ final class ModelledExchange {
             answer = engine.apply(input);
             answers.add(answer);
             if (verdict != null && !isSizedByAmount(input.message())) {
-                requireForetold(verdict, answer);
+                requirePredicted(verdict, answer);
             }
         } catch (final RuntimeException | AssertionError e) {
             throw new AssertionError(describe("the engine threw " + e), e);
@@ -150,7 +150,7 @@ final class ModelledExchange {
     }
 
     /** Checks that TestOrder predicted the result. It ignores request ids, rate limits and a dormant ReplaceOrder. */
-    private void requireForetold(final RejectReason verdict, final byte[] response) {
+    private void requirePredicted(final RejectReason verdict, final byte[] response) {
 
         final Answer answer = Answer.decode(new UnsafeBuffer(response));
         final boolean isExempt = answer.replayed()

@@ -28,7 +28,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class Reference {
     private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int PROOFS_VERSION = 4;
-    private static final int MOST_DAYS_OPEN = 40;
+    private static final int MAX_DAYS_OPEN = 40;
 
     /** The step kinds that are not generated, because they occur naturally in a cluster. */
     private static final Set<Kind> NO_COMMANDS = EnumSet.of(Kind.TIMER, Kind.SESSION_CLOSED, Kind.REPEAT);
@@ -69,7 +69,7 @@ public final class Reference {
         if (step.kind() == Kind.GTD && random.nextBoolean()) {
             new NewOrderEncoder()
                     .wrap(new UnsafeBuffer(message), MessageHeaderEncoder.ENCODED_LENGTH)
-                    .expireTime(writer.now() + random.nextLong(TimeUnit.DAYS.toNanos(MOST_DAYS_OPEN)));
+                    .expireTime(writer.now() + random.nextLong(TimeUnit.DAYS.toNanos(MAX_DAYS_OPEN)));
         }
         return new Request(key, ByteBuffer.wrap(message));
     }

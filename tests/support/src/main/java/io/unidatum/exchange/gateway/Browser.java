@@ -227,7 +227,8 @@ public final class Browser implements AutoCloseable {
         final String[] seen = {""};
         waiting()
                 .withMessage(
-                        () -> selector + " has no \"" + part + "\" but \"" + seen[0] + "\"; " + errors() + pictured())
+                        () -> selector + " has no \"" + part + "\" but \"" + seen[0] + "\"; " + errors()
+                                + failureScreenshot())
                 .until(done -> {
                     seen[0] = String.join(
                             " | ",
@@ -297,7 +298,7 @@ public final class Browser implements AutoCloseable {
     /** Acts on the first usable match. The driver sends no input to an element that is covered or was replaced. */
     private void act(final String selector, final Consumer<WebElement> action) {
         waiting()
-                .withMessage(() -> "not usable: " + selector + "; " + errors() + pictured())
+                .withMessage(() -> "not usable: " + selector + "; " + errors() + failureScreenshot())
                 .ignoring(ElementNotInteractableException.class)
                 .until(page -> {
                     final List<WebElement> usable = find(PageScripts.AWAIT_USABLE, selector);
@@ -321,7 +322,7 @@ public final class Browser implements AutoCloseable {
     }
 
     /** Saves a screenshot for diagnosis and returns a reference to it for the failure message. */
-    private String pictured() {
+    private String failureScreenshot() {
         final Path file = Path.of("target", "browser.png").toAbsolutePath();
         savePicture(file);
         return "; see " + file;

@@ -39,7 +39,7 @@ public final class RandomHistory {
     private static final long ONE = 100_000_000L;
     private static final long CENT = 1_000_000L;
     private static final long SECOND = 1_000_000_000L;
-    private static final long LARGEST = 1_000 * ONE;
+    private static final long MAX_QUANTITY = 1_000 * ONE;
     private static final long OPERATOR = 1;
     private static final long GATEWAY = 2;
     private static final int ASSETS = 3;
@@ -80,8 +80,8 @@ public final class RandomHistory {
         operate("asset", next().asset(1, "DEC"));
         operate("asset", next().asset(2, "USD"));
         operate("asset", next().asset(3, "BTC"));
-        operate("instrument", next().instrument(1, "DEC/USD", 1, 2, CENT, LARGEST));
-        operate("instrument", next().instrument(2, "DEC/BTC", 1, 3, CENT, LARGEST));
+        operate("instrument", next().instrument(1, "DEC/USD", 1, 2, CENT, MAX_QUANTITY));
+        operate("instrument", next().instrument(2, "DEC/BTC", 1, 3, CENT, MAX_QUANTITY));
         for (int i = 0; i < ACCOUNTS; i++) {
             operate("account", next(FIRST_ACCOUNT + i).createAccount());
             for (int asset = 1; asset <= ASSETS; asset++) {
@@ -223,7 +223,7 @@ public final class RandomHistory {
                         "rules",
                         next().rules(
                                         anyInstrument(),
-                                        LARGEST,
+                                        MAX_QUANTITY,
                                         random.nextInt(3) * 20_000,
                                         random.nextInt(3) * SECOND,
                                         random.nextInt(3) * SECOND));

@@ -224,11 +224,11 @@ public final class Btcd implements AutoCloseable {
     }
 
     private JsonNode call(final String method, final Object... parameters) throws IOException {
-        final JsonNode answer = answer(method, MAPPER.valueToTree(parameters));
-        if (answer.hasNonNull("error")) {
-            throw new IOException(method + ": " + answer.path("error"));
+        final JsonNode reply = reply(method, MAPPER.valueToTree(parameters));
+        if (reply.hasNonNull("error")) {
+            throw new IOException(method + ": " + reply.path("error"));
         }
-        return answer.path("result");
+        return reply.path("result");
     }
 
     private void handle(final HttpExchange exchange) throws IOException {
@@ -239,10 +239,10 @@ public final class Btcd implements AutoCloseable {
                     respond(call.path("method").asText(), call.path("params")).deepCopy();
             responses.add(response.set("id", call.get("id")));
         }
-        final byte[] answer = MAPPER.writeValueAsBytes(request.isArray() ? responses : responses.get(0));
+        final byte[] reply = MAPPER.writeValueAsBytes(request.isArray() ? responses : responses.get(0));
         exchange.getResponseHeaders().set("Connection", "close");
-        exchange.sendResponseHeaders(200, answer.length);
-        exchange.getResponseBody().write(answer);
+        exchange.sendResponseHeaders(200, reply.length);
+        exchange.getResponseBody().write(reply);
         exchange.close();
     }
 
@@ -261,7 +261,7 @@ public final class Btcd implements AutoCloseable {
                 && isTooCheap(parameters.get(0).asText())) {
             return refusal(REJECTED, "mempool min fee not met");
         }
-        return answer(method, parameters);
+        return reply(method, parameters);
     }
 
     private boolean isTooCheap(final String transaction) throws IOException {
@@ -272,36 +272,36 @@ public final class Btcd implements AutoCloseable {
                 && fee < poolMinimum * trial.path("vsize").asLong();
     }
 
-    private synchronized JsonNode answer(final String method, final JsonNode parameters) {
-        final String question = method + parameters;
+    private synchronized JsonNode reply(final String method, final JsonNode parameters) {
+        final String requestKey = method + parameters;
         if (node == null) {
             // If this part has no such request, use the most recent response from an earlier part.
             for (int i = part; i >= 0; i--) {
-                if (parts.get(i).has(question)) {
-                    return parts.get(i).get(question);
+                if (parts.get(i).has(requestKey)) {
+                    return parts.get(i).get(requestKey);
                 }
             }
-            return refusal(OTHER_ERROR, "btcd was not asked for " + question + " when this was recorded");
+            return refusal(OTHER_ERROR, "btcd was not asked for " + requestKey + " when this was recorded");
         }
-        final ObjectNode answer = MAPPER.createObjectNode();
+        final ObjectNode reply = MAPPER.createObjectNode();
         try {
-            answer.set("result", node.call(method, MAPPER.convertValue(parameters, Object[].class)));
+            reply.set("result", node.call(method, MAPPER.convertValue(parameters, Object[].class)));
         } catch (final NodeException ex) {
-            answer.setAll(ex.rpcError()
+            reply.setAll(ex.rpcError()
                     .map(error -> refusal(error.code(), error.message()))
                     .orElseGet(() -> refusal(OTHER_ERROR, ex.getMessage())));
         }
         // A transaction that is sent again is rejected, which must not replace the record of its acceptance.
-        if (!"sendrawtransaction".equals(method) || !parts.get(part).has(question)) {
-            parts.get(part).set(question, answer);
+        if (!"sendrawtransaction".equals(method) || !parts.get(part).has(requestKey)) {
+            parts.get(part).set(requestKey, reply);
         }
-        return answer;
+        return reply;
     }
 
     private static ObjectNode refusal(final int code, final String message) {
-        final ObjectNode answer = MAPPER.createObjectNode();
-        answer.putObject("error").put("code", code).put("message", message);
-        return answer;
+        final ObjectNode reply = MAPPER.createObjectNode();
+        reply.putObject("error").put("code", code).put("message", message);
+        return reply;
     }
 
     private static int freePort() throws IOException {

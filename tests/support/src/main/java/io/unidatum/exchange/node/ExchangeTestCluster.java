@@ -201,8 +201,8 @@ public final class ExchangeTestCluster implements AutoCloseable {
     }
 
     /** Stalls a member's disk from its next write on, or resumes it. */
-    public void holdDisk(final int memberId, final boolean isStill) {
-        heldDisks.set(memberId, isStill ? 1 : 0);
+    public void holdDisk(final int memberId, final boolean isStalled) {
+        heldDisks.set(memberId, isStalled ? 1 : 0);
     }
 
     private Checksum disk(final int memberId) {
@@ -318,11 +318,11 @@ public final class ExchangeTestCluster implements AutoCloseable {
             accept(operator, TestCommands.createAsset(BTC, "BTC"));
             accept(operator, TestCommands.createAsset(ETH, "ETH"));
             final long cent = ONE / 100;
-            final long most = 1_000_000 * ONE;
-            accept(operator, TestCommands.createInstrument(DEC_USD, "DEC/USD", DEC, USD, cent, cent, most));
-            accept(operator, TestCommands.createInstrument(2, "BTC/USD", BTC, USD, cent, ONE / 10_000, most));
-            accept(operator, TestCommands.createInstrument(3, "ETH/USD", ETH, USD, cent, ONE / 10_000, most));
-            accept(operator, TestCommands.createInstrument(4, "DEC/BTC", DEC, BTC, 100, ONE, most));
+            final long max = 1_000_000 * ONE;
+            accept(operator, TestCommands.createInstrument(DEC_USD, "DEC/USD", DEC, USD, cent, cent, max));
+            accept(operator, TestCommands.createInstrument(2, "BTC/USD", BTC, USD, cent, ONE / 10_000, max));
+            accept(operator, TestCommands.createInstrument(3, "ETH/USD", ETH, USD, cent, ONE / 10_000, max));
+            accept(operator, TestCommands.createInstrument(4, "DEC/BTC", DEC, BTC, 100, ONE, max));
             for (long account = FIRST_ACCOUNT; account < FIRST_ACCOUNT + accounts; account++) {
                 accept(operator, TestCommands.createAccount(account));
                 accept(operator, TestCommands.deposit(account, USD, 1_000_000 * ONE));
@@ -381,7 +381,7 @@ public final class ExchangeTestCluster implements AutoCloseable {
         final long deadlineNs = System.nanoTime() + DEADLINE_NS;
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadlineNs > 0) {
-                throw new AssertionError("waited in vain for " + what);
+                throw new AssertionError("timed out waiting for " + what);
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
         }

@@ -14,12 +14,12 @@ import java.util.Random;
  */
 public final class FreePorts {
     private static final String HOST = "127.0.0.1";
-    private static final int PORTS_OF_A_FORK = 1_000;
-    private static final int FORKS_OF_A_LANE = 2;
-    private static final int FORK = Integer.getInteger("test.lane", 0) * FORKS_OF_A_LANE
-            + (Integer.getInteger("test.fork", 1) - 1) % FORKS_OF_A_LANE;
-    private static final int FIRST = 12_000 + FORK * PORTS_OF_A_FORK;
-    private static final int LAST = FIRST + PORTS_OF_A_FORK;
+    private static final int PORTS_PER_FORK = 1_000;
+    private static final int FORKS_PER_LANE = 2;
+    private static final int FORK = Integer.getInteger("test.lane", 0) * FORKS_PER_LANE
+            + (Integer.getInteger("test.fork", 1) - 1) % FORKS_PER_LANE;
+    private static final int FIRST = 12_000 + FORK * PORTS_PER_FORK;
+    private static final int LAST = FIRST + PORTS_PER_FORK;
     private static final int ATTEMPTS = 200;
 
     private static final int BLOCK = MemberEndpoints.PORTS_PER_MEMBER;
@@ -29,7 +29,7 @@ public final class FreePorts {
      * Each process starts at a random offset and cycles through its range. Blocks are aligned, because a member binds
      * some of its ports only occasionally: a block that overlapped just those would look free.
      */
-    private static int next = FIRST + BLOCK * new Random().nextInt(PORTS_OF_A_FORK / BLOCK);
+    private static int next = FIRST + BLOCK * new Random().nextInt(PORTS_PER_FORK / BLOCK);
 
     private FreePorts() {}
 

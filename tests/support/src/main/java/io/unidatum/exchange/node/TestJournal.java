@@ -121,7 +121,7 @@ public final class TestJournal {
             final JournalFrameDecoder decoder =
                     new JournalFrameDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder());
             if (!JournalSequences.follows(decoder, sequence) || frame.chainHash() != chainHash) {
-                throw new AssertionError("journal broken behind sequence " + sequence + ": " + frame);
+                throw new AssertionError("journal broken after sequence " + sequence + ": " + frame);
             }
             sequence = frame.firstSequence() + frame.count() - 1;
             chainHash = ChainHash.extend(chainHash, buffer, 0, buffer.capacity());

@@ -36,13 +36,13 @@ public final class TestSession implements AutoCloseable {
     private static final long RESEND_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long PARK_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
-    private final AnswerListener listener = new AnswerListener();
+    private final ResponseListener listener = new ResponseListener();
     private final List<MemberEndpoints> members;
     private final String aeronDirectoryName;
     private final Ed25519Key key;
     private final UnaryOperator<byte[]> signatureFilter;
     private AeronCluster cluster;
-    private boolean isProofAsked;
+    private boolean isProofRequired;
 
     TestSession(
             final List<MemberEndpoints> members,
@@ -102,10 +102,10 @@ public final class TestSession implements AutoCloseable {
                     connectOnce(CONNECT_NS);
                 }
                 if (attempt(command)) {
-                    if (isProofAsked || listener.outcome.reason() != RejectReason.NOT_PROVEN) {
+                    if (isProofRequired || listener.outcome.reason() != RejectReason.NOT_PROVEN) {
                         return listener.outcome;
                     }
-                    isProofAsked = true;
+                    isProofRequired = true;
                     listener.await(command);
                 }
             } catch (final RuntimeException ex) {
@@ -114,12 +114,12 @@ public final class TestSession implements AutoCloseable {
                 LockSupport.parkNanos(RECONNECT_PAUSE_NS);
             }
         }
-        throw new IllegalStateException("no answer in time");
+        throw new IllegalStateException("timed out waiting for a response");
     }
 
     /** Offers a command without blocking, signed if the cluster has required that, and returns whether it was sent. */
     public boolean offer(final TestCommands.Command command) {
-        final boolean isProven = isProofAsked && CommandProof.isNeeded(command.buffer(), 0);
+        final boolean isProven = isProofRequired && CommandProof.isNeeded(command.buffer(), 0);
         return offerAsItIs(isProven ? command.provenBy(key) : command);
     }
 
@@ -169,7 +169,7 @@ public final class TestSession implements AutoCloseable {
         }
         while (listener.adminResponse == null) {
             if (System.nanoTime() - deadlineNs > 0) {
-                throw new IllegalStateException("no answer to the request for a snapshot");
+                throw new IllegalStateException("no response to the snapshot request");
             }
             poll();
             LockSupport.parkNanos(PARK_NS);
@@ -215,7 +215,7 @@ public final class TestSession implements AutoCloseable {
         }
     }
 
-    private static final class AnswerListener implements EgressListener {
+    private static final class ResponseListener implements EgressListener {
         private final MessageHeaderDecoder header = new MessageHeaderDecoder();
         private final CommandOutcomeDecoder decoder = new CommandOutcomeDecoder();
         private TestCommands.Command awaited;

@@ -66,7 +66,7 @@ public final class Host {
             world.hosts.remove(this);
             world.network.closeAll(this);
             world.scheduler.wakeAll(this);
-            Surroundings.tellPeersOfEnd(this);
+            Surroundings.notifyPeersOfExit(this);
         }
     }
 

@@ -20,11 +20,11 @@ import java.util.function.BooleanSupplier;
 public final class Scheduler {
     static final long FOREVER = Long.MAX_VALUE / 4;
 
-    private static final int LEAST_STEP_NS = 5_000;
-    private static final int MOST_STEP_NS = 200_000;
+    private static final int MIN_STEP_NS = 5_000;
+    private static final int MAX_STEP_NS = 200_000;
 
     /** The maximum time by which an idle thread oversleeps, as real threads may. This skips most idle cycles. */
-    private static final int MOST_SLACK_NS = 20_000_000;
+    private static final int MAX_SLACK_NS = 20_000_000;
 
     private static final int LONG_WAIT_NS = 1_000_000;
 
@@ -73,7 +73,7 @@ public final class Scheduler {
         if (!self.isCycleOver) {
             block();
         } else if (durationNs >= LONG_WAIT_NS) {
-            self.wakeNs += random.nextInt(MOST_SLACK_NS);
+            self.wakeNs += random.nextInt(MAX_SLACK_NS);
         }
     }
 
@@ -130,7 +130,7 @@ public final class Scheduler {
     }
 
     private long stepNs() {
-        return random.nextInt(LEAST_STEP_NS, MOST_STEP_NS);
+        return random.nextInt(MIN_STEP_NS, MAX_STEP_NS);
     }
 
     private void block() {

@@ -38,7 +38,7 @@ public final class Surroundings {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final long ROUND_TRIP_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final int SHORTEST_SEGMENT = 64 * 1024;
+    private static final int MIN_SEGMENT_LENGTH = 64 * 1024;
 
     private Surroundings() {}
 
@@ -117,7 +117,7 @@ public final class Surroundings {
 
     @Replaces(PeerWatch.class)
     public static void leave(final PeerWatch watch) {
-        tellPeersOfEnd(World.host());
+        notifyPeersOfExit(World.host());
     }
 
     @Replaces(Ed25519Key.class)
@@ -138,7 +138,7 @@ public final class Surroundings {
     /** Shrinks each segment to one term of its recording, so that even a short log is trimmed. */
     @Replaces(Archive.Context.class)
     public static Archive.Context segmentFileLength(final Archive.Context context, final int length) {
-        return context.segmentFileLength(SHORTEST_SEGMENT);
+        return context.segmentFileLength(MIN_SEGMENT_LENGTH);
     }
 
     /** Ignores the JVM's system properties, so that a seed produces the same run everywhere. */
@@ -161,7 +161,7 @@ public final class Surroundings {
     @Replaces(Throwable.class)
     public static void printStackTrace(final Throwable error, final PrintStream console) {}
 
-    static void tellPeersOfEnd(final Host ended) {
+    static void notifyPeersOfExit(final Host ended) {
         for (final Host peer : World.get().hosts) {
             if (ended.onPeerEnded != null && peer.onPeerEnded != null && areConnected(ended, peer)) {
                 Threads.start(peer, new Thread(() -> peer.onPeerEnded.accept(ended.memberId)), ROUND_TRIP_NS);

@@ -34,14 +34,14 @@ class PositionFileTest {
         assertThatThrownBy(() -> positions.beforeTruncation(EXECUTED - 32))
                 .isInstanceOf(AgentTerminationException.class)
                 .hasCauseInstanceOf(ExecutedHistoryException.class);
-        assertThat(positions.leastLogEnd()).isEqualTo(REPORTED);
+        assertThat(positions.minLogEnd()).isEqualTo(REPORTED);
     }
 
     @Test
     void shouldExpectAShorterLogAfterATruncation() throws IOException {
         PositionFile.open(folder).orElseThrow().beforeTruncation(EXECUTED);
 
-        assertThat(PositionFile.open(folder).orElseThrow().leastLogEnd()).isEqualTo(EXECUTED);
+        assertThat(PositionFile.open(folder).orElseThrow().minLogEnd()).isEqualTo(EXECUTED);
     }
 
     @Test
@@ -55,7 +55,7 @@ class PositionFileTest {
 
             PositionFile.open(folder).ifPresent(positions -> assertThat(positions)
                     .returns(EXECUTED, PositionFile::executed)
-                    .returns(REPORTED, PositionFile::leastLogEnd)
+                    .returns(REPORTED, PositionFile::minLogEnd)
                     .returns(false, PositionFile::hasDiverged));
         }
     }

@@ -112,7 +112,7 @@ class LogInvitationTest {
     private static MediaDriver.Context slowLeader() {
         return new MediaDriver.Context()
                 .nanoClock(() -> SystemNanoClock.INSTANCE.nanoTime() / 4)
-                .multicastFlowControlSupplier((channel, streamId, registrationId) -> new LogPace())
+                .multicastFlowControlSupplier((channel, streamId, registrationId) -> new LogFlowControl())
                 .sendChannelEndpointSupplier(LogInvitation::endpoint);
     }
 

@@ -200,12 +200,12 @@ final class ModelAccounts {
 
     /** Marks the open connections of a closed cluster session as lost. */
     void sessionClosed(final long clusterSessionId) {
-        final long least = state.encodingVersion < 4 ? 0 : 10 * ModelState.SECOND;
+        final long min = state.encodingVersion < 4 ? 0 : 10 * ModelState.SECOND;
         for (final ModelAccount account : state.accounts.values()) {
             for (final ModelConnection connection :
                     account.connections.values().stream().toList()) {
                 if (connection.clusterSessionId == clusterSessionId && connection.deadline == 0) {
-                    final long period = Math.max(least, connection.gracePeriod);
+                    final long period = Math.max(min, connection.gracePeriod);
                     if (period == 0) {
                         close(account, connection);
                     } else {

@@ -10,7 +10,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Models BalancesQuery. */
 final class ModelBalances {
-    private static final int MOST = 40;
+    private static final int PAGE_SIZE = 40;
 
     private record Entry(long account, int asset, long available, long held) {}
 
@@ -23,7 +23,7 @@ final class ModelBalances {
         for (final ModelAccount account : state.accounts.values()) {
             if (cursor >= 0 && account.id >= cursor) {
                 final List<Entry> own = entries(state, account);
-                if (!page.isEmpty() && page.size() + own.size() > MOST) {
+                if (!page.isEmpty() && page.size() + own.size() > PAGE_SIZE) {
                     next = account.id;
                     break;
                 }

@@ -29,7 +29,7 @@ final class ModelClock {
                 changeStates();
                 exchange.fees.review();
             }
-            exchange.triggers.workOff();
+            exchange.triggers.drain();
             exchange.spending.announce();
         }
     }

@@ -77,7 +77,7 @@ public final class ModelExchange {
         onTimer(timestamp);
         beginByItself();
         accounts.sessionClosed(clusterSessionId);
-        triggers.workOff();
+        triggers.drain();
         spending.announce();
     }
 
@@ -265,7 +265,7 @@ public final class ModelExchange {
             commands.carryOut(command);
             lastOfItsOwn = writer.last();
             outcome.freeze();
-            triggers.workOff();
+            triggers.drain();
         } catch (final Rejected e) {
             outcome.reason = e.reason;
         }

@@ -73,8 +73,8 @@ final class ModelFees {
     }
 
     void checkRates(final int maker, final int taker) {
-        final int least = state.encodingVersion < 8 ? 0 : -MAX_RATE;
-        Rejected.when(maker < least || maker > MAX_RATE || taker < 0 || taker > MAX_RATE, RejectReason.INVALID_RATE);
+        final int min = state.encodingVersion < 8 ? 0 : -MAX_RATE;
+        Rejected.when(maker < min || maker > MAX_RATE || taker < 0 || taker > MAX_RATE, RejectReason.INVALID_RATE);
     }
 
     void onSetVolumeTier(final ModelCommand command) {

@@ -11,7 +11,7 @@ import java.util.Map;
 
 /** Models how the fills and closures of a list's entry and exits affect each other. */
 final class ModelLists {
-    private final Deque<ModelOrder> noted = new ArrayDeque<>();
+    private final Deque<ModelOrder> queued = new ArrayDeque<>();
     private final ModelExchange exchange;
     private final ModelState state;
 
@@ -38,13 +38,13 @@ final class ModelLists {
         if (exit.listType == ListType.BRACKET) {
             exit.promised += pays ? quantity : 0;
             exit.due += quantity;
-            noted.add(exit);
+            queued.add(exit);
             return;
         }
         exit.promised += pays ? Math.min(quantity, exit.quantity - exit.promised) : 0;
         if (order.leaves == 0) {
             exit.due = exit.promised;
-            noted.add(exit);
+            queued.add(exit);
         }
     }
 
@@ -53,13 +53,13 @@ final class ModelLists {
         final ModelOrder exit = exitOf(order);
         if (exit != null) {
             exit.entry = null;
-            noted.add(exit);
+            queued.add(exit);
         }
     }
 
     void onExit(final ModelOrder order) {
         if (order.entry != null) {
-            noted.add(order.entry);
+            queued.add(order.entry);
         }
         order.entry = null;
         order.promised = 0;
@@ -75,12 +75,12 @@ final class ModelLists {
         stop.due = takeProfit.due;
         takeProfit.partner = null;
         takeProfit.entry = null;
-        noted.add(stop);
+        queued.add(stop);
     }
 
     void catchUp() {
-        while (!noted.isEmpty()) {
-            final ModelOrder order = noted.poll();
+        while (!queued.isEmpty()) {
+            final ModelOrder order = queued.poll();
             if (!state.orders.contains(order)) {
                 continue;
             }

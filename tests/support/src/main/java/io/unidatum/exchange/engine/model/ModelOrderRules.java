@@ -14,8 +14,8 @@ import java.util.List;
 final class ModelOrderRules {
     static final int MAX_OPEN_ORDERS = 100_000;
     private static final int MAX_TRAILING_STOPS = 4096;
-    private static final int MAX_TRAILING_STOPS_OF_AN_ACCOUNT = 64;
-    private static final BigInteger LEAST_WORTH = BigInteger.valueOf(1_000);
+    private static final int MAX_TRAILING_STOPS_PER_ACCOUNT = 64;
+    private static final BigInteger MIN_NOTIONAL = BigInteger.valueOf(1_000);
 
     private final ModelState state;
     private final ModelExchange exchange;
@@ -85,7 +85,7 @@ final class ModelOrderRules {
         final BigInteger worth =
                 order.quoteAmount.signum() != 0 ? order.quoteAmount : Exact.notional(price, order.quantity);
         Rejected.when(
-                state.encodingVersion >= 6 && worth.signum() != 0 && worth.compareTo(LEAST_WORTH) < 0,
+                state.encodingVersion >= 6 && worth.signum() != 0 && worth.compareTo(MIN_NOTIONAL) < 0,
                 RejectReason.ORDER_TOO_SMALL);
     }
 
@@ -147,7 +147,7 @@ final class ModelOrderRules {
                 .filter(o -> o.account.master == account.master)
                 .count();
         Rejected.when(
-                trailing.size() >= MAX_TRAILING_STOPS || own >= MAX_TRAILING_STOPS_OF_AN_ACCOUNT,
+                trailing.size() >= MAX_TRAILING_STOPS || own >= MAX_TRAILING_STOPS_PER_ACCOUNT,
                 RejectReason.TOO_MANY_TRAILING_STOPS);
     }
 

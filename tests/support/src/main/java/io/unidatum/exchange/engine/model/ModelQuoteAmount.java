@@ -15,7 +15,7 @@ final class ModelQuoteAmount {
     /** Walks the asks up to the order's price for as long as the amount, less the fee, pays for them. */
     long quantity(final ModelOrder order) {
         final long lot = order.instrument.lot;
-        final BigInteger most = Exact.of(order.instrument.maxQuantity / lot);
+        final BigInteger max = Exact.of(order.instrument.maxQuantity / lot);
         BigInteger left = maxNotional(order);
         BigInteger lots = BigInteger.ZERO;
         for (final ModelOrder maker : state.book(order.instrument, Side.SELL)) {
@@ -30,13 +30,13 @@ final class ModelQuoteAmount {
             final BigInteger affordable = left.divide(perLot);
             final BigInteger offered = Exact.of(maker.leaves / lot);
             if (affordable.compareTo(offered) < 0) {
-                return lots.add(affordable).min(most).longValueExact() * lot;
+                return lots.add(affordable).min(max).longValueExact() * lot;
             }
             lots = lots.add(offered);
             left = left.subtract(perLot.multiply(offered));
         }
         lots = lots.add(left.divide(Exact.notional(order.price, lot)));
-        return lots.min(most).longValueExact() * lot;
+        return lots.min(max).longValueExact() * lot;
     }
 
     /** The largest N such that N and the taker's fee on it are within the amount. */

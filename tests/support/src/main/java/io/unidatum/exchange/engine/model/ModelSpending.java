@@ -30,7 +30,7 @@ final class ModelSpending {
         long resetTime;
 
         /** The reserved amount in the last event; null forces a new event. */
-        BigInteger told;
+        BigInteger reported;
     }
 
     final Map<Long, Map<Integer, Limit>> limits = new TreeMap<>();
@@ -132,7 +132,7 @@ final class ModelSpending {
             final Limit limit = limits.get(key).get(asset);
             limit.spent = spent(limit).add(more).min(Exact.of(Long.MAX_VALUE));
             limit.resetTime = end(limit.period);
-            limit.told = null;
+            limit.reported = null;
         }
     }
 
@@ -148,13 +148,13 @@ final class ModelSpending {
     }
 
     private void announce(final Limit limit) {
-        if (!reserved(limit).equals(limit.told)) {
-            limit.told = reserved(limit);
+        if (!reserved(limit).equals(limit.reported)) {
+            limit.reported = reserved(limit);
             writer.addVersion4(writer.next(new SpendingChangedEncoder())
                     .apiKeyId(limit.key)
                     .amount(limit.amount)
                     .spent(limit.spent.longValueExact())
-                    .reserved(limit.told.longValueExact())
+                    .reserved(limit.reported.longValueExact())
                     .resetTime(limit.resetTime)
                     .assetId(limit.asset)
                     .period(limit.period));

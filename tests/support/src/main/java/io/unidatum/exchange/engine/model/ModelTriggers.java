@@ -82,16 +82,16 @@ final class ModelTriggers {
     }
 
     /** Drains all queues after a command or scheduled action, starting with the resumed instruments in order. */
-    void workOff() {
+    void drain() {
         exchange.lists.catchUp();
         final List<ModelInstrument> order = new ArrayList<>(resumed);
         resumed.clear();
         order.addAll(state.instruments.values());
-        order.forEach(this::workOff);
+        order.forEach(this::drain);
     }
 
     /** Executes queued orders one by one for as long as the instrument is trading. */
-    private void workOff(final ModelInstrument instrument) {
+    private void drain(final ModelInstrument instrument) {
         while (next(instrument).isPresent()) {
             trigger(next(instrument).get());
             exchange.outcome.freeze();

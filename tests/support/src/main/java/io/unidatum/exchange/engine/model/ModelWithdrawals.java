@@ -60,7 +60,7 @@ final class ModelWithdrawals {
         Rejected.when(rules == null || !rules.enabled(), RejectReason.WITHDRAWALS_DISABLED);
         Rejected.when(amount < rules.minimum(), RejectReason.WITHDRAWAL_TOO_SMALL);
         Rejected.when(rules.fee() > d.maxFee(), RejectReason.WITHDRAWAL_FEE_TOO_HIGH);
-        final BigInteger ofDay = askedToday(account.id, asset).add(Exact.of(amount));
+        final BigInteger ofDay = requestedToday(account.id, asset).add(Exact.of(amount));
         final boolean tooMuch = Exact.exceeds63Bits(ofDay)
                 || rules.dailyLimit() > 0 && ofDay.compareTo(Exact.of(rules.dailyLimit())) > 0;
         Rejected.when(tooMuch, RejectReason.WITHDRAWAL_LIMIT);
@@ -107,7 +107,7 @@ final class ModelWithdrawals {
     }
 
     /** Returns the amount that an account has requested today. */
-    private BigInteger askedToday(final long account, final int asset) {
+    private BigInteger requestedToday(final long account, final int asset) {
         return state.withdrawals.stream()
                 .filter(w -> w.account.id == account && w.asset == asset && w.day() == state.time / ModelState.DAY)
                 .map(w -> Exact.of(w.amount))
@@ -120,7 +120,7 @@ final class ModelWithdrawals {
         state.withdrawals.stream()
                 .filter(w -> w.day() == state.time / ModelState.DAY)
                 .forEach(w -> sums.computeIfAbsent(w.account.id, id -> new TreeMap<>())
-                        .put(w.asset, askedToday(w.account.id, w.asset)));
+                        .put(w.asset, requestedToday(w.account.id, w.asset)));
         return sums;
     }
 }

@@ -28,20 +28,20 @@ import org.slf4j.LoggerFactory;
 /** A simulated client with one session per key. It retries each command and checks the response against the model. */
 final class Client {
     private static final Logger LOGGER = LoggerFactory.getLogger(Client.class);
-    private static final long AGAIN_NS = TimeUnit.MILLISECONDS.toNanos(700);
+    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(700);
     private static final long KEEP_ALIVE_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final Map<PrincipalKey, Session> sessions = new LinkedHashMap<>();
     private final DriverLoop loop = DriverLoop.start("client", Thread::new);
     private final List<MemberEndpoints> members;
-    private final Judge judge;
+    private final HistoryChecker checker;
     private final Aeron aeron;
     private int unanswered;
     private long answered;
 
-    Client(final List<MemberEndpoints> members, final Path folder, final Judge judge) {
+    Client(final List<MemberEndpoints> members, final Path folder, final HistoryChecker checker) {
         this.members = members;
-        this.judge = judge;
+        this.checker = checker;
         loop.launch(new MediaDriver.Context()
                 .epochClock(ProcessClock.INSTANCE)
                 .aeronDirectoryName(folder.toString())
@@ -104,7 +104,7 @@ final class Client {
         }
 
         Open add(final Request request) {
-            return open.put(request.message(), new Open(judge.reference.withProof(request)));
+            return open.put(request.message(), new Open(checker.reference.withProof(request)));
         }
 
         int doWork(final long nowNs) {
@@ -157,7 +157,7 @@ final class Client {
                     if (cluster.offer(new UnsafeBuffer(command.bytes), 0, command.bytes.length) < 0) {
                         break;
                     }
-                    command.dueNs = nowNs + AGAIN_NS;
+                    command.dueNs = nowNs + RETRY_NS;
                     work++;
                 }
             }
@@ -177,9 +177,9 @@ final class Client {
                 final Header header) {
             final byte[] answer = new byte[length];
             buffer.getBytes(offset, answer);
-            final ByteBuffer command = judge.reference.commandOf(answer);
+            final ByteBuffer command = checker.reference.commandOf(answer);
             if (command == null) {
-                judge.report("an answer that the model has not given: "
+                checker.report("a response unknown to the model: "
                         + HexFormat.of().formatHex(answer));
             } else if (open.remove(command) != null) {
                 unanswered--;

@@ -21,7 +21,7 @@ enum Damage {
 
     static final int SECTOR = 512;
 
-    private static final int MOST_USED_BYTES = 1024 * 1024;
+    private static final int MAX_USED_BYTES = 1024 * 1024;
 
     /** Damages any one file. Half of the time it is a file that decides the node's vote. */
     static void atRandom(final SimulatedCluster cluster, final SimulatedNode node) {
@@ -30,7 +30,7 @@ enum Damage {
         try (Stream<Path> all = Files.walk(node.dataDir())) {
             final Stream<Path> decisive = Stream.of(
                     log.termTable(),
-                    log.segmentOf(cluster.judge.executedPosition()),
+                    log.segmentOf(cluster.checker.executedPosition()),
                     node.clusterDir().resolve(NodeStateFile.FILENAME),
                     node.archiveDir().resolve("archive.catalog"));
             final List<Path> files = (random.nextBoolean() ? all : decisive)
@@ -88,7 +88,7 @@ enum Damage {
     /** Most files are allocated in advance, and end in zeros. */
     private static int usedLength(final Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            final byte[] bytes = in.readNBytes(MOST_USED_BYTES);
+            final byte[] bytes = in.readNBytes(MAX_USED_BYTES);
             int length = bytes.length;
             while (length > 0 && bytes[length - 1] == 0) {
                 length--;

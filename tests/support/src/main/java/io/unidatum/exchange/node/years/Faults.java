@@ -61,10 +61,10 @@ final class Faults {
             case 0 -> kill(node, 5_000);
             case 1 -> nodes.forEach(each -> kill(each, 2_000));
             case 2 -> node.stop(lasting("is stopped", node, 3_000));
-            case 3 -> node.pause(lasting("stands still", node, 15_000));
+            case 3 -> node.pause(lasting("is paused", node, 15_000));
             case 4 -> isolate(node, 6_000);
             case 5 -> cutOneLink(node);
-            case 6 -> spoilNetwork();
+            case 6 -> degradeNetwork();
             case 7 -> stepClock(node);
             case 8 -> fillDisks(random.nextBoolean() ? nodes : List.of(node));
             case 9 ->
@@ -74,15 +74,15 @@ final class Faults {
         }
     }
 
-    private void kill(final SimulatedNode node, final int mostMs) {
+    private void kill(final SimulatedNode node, final int maxMs) {
         node.kill();
-        node.start(lasting("is killed", node, mostMs));
+        node.start(lasting("is killed", node, maxMs));
     }
 
     /** Partitions a node from its peers but not from clients, so that a leader's log grows an unreplicated tail. */
-    private void isolate(final SimulatedNode node, final int mostMs) {
+    private void isolate(final SimulatedNode node, final int maxMs) {
         final int ways = random.nextInt(4);
-        final long durationNs = lasting(ways == 0 ? "is deaf" : ways == 1 ? "is mute" : "is cut off", node, mostMs);
+        final long durationNs = lasting(ways == 0 ? "is deaf" : ways == 1 ? "is mute" : "is cut off", node, maxMs);
         for (final SimulatedNode other : nodes) {
             world.network.cut(node.machine, other.machine, ways == 0 ? 0 : durationNs);
             world.network.cut(other.machine, node.machine, ways == 1 ? 0 : durationNs);
@@ -98,7 +98,7 @@ final class Faults {
         world.network.cut(other, node.machine, durationNs);
     }
 
-    private void spoilNetwork() {
+    private void degradeNetwork() {
         world.network.loss = random.nextInt(30) / 100.0;
         world.network.jitterNs = upTo(300);
         final String what = "loses " + world.network.loss + " and delays by " + world.network.jitterNs + " ns";
@@ -166,7 +166,7 @@ final class Faults {
     private void takeAway(final SimulatedNode node) {
         switch (random.nextInt(4)) {
             case 0 -> kill(node, 2_000);
-            case 1 -> node.pause(lasting("stands still", node, 3_000));
+            case 1 -> node.pause(lasting("is paused", node, 3_000));
             default -> isolate(node, 4_000);
         }
     }
@@ -184,21 +184,21 @@ final class Faults {
         return random.nextBoolean() ? cluster.leader() : nodes.get(random.nextInt(nodes.size()));
     }
 
-    private long lasting(final String what, final SimulatedNode node, final int mostMs) {
-        return lasting(node + " " + what, mostMs);
+    private long lasting(final String what, final SimulatedNode node, final int maxMs) {
+        return lasting(node + " " + what, maxMs);
     }
 
     /** Picks a random duration for a fault and logs the fault. */
-    private long lasting(final String what, final int mostMs) {
-        final long durationNs = TimeUnit.MILLISECONDS.toNanos(10) + upTo(mostMs);
+    private long lasting(final String what, final int maxMs) {
+        final long durationNs = TimeUnit.MILLISECONDS.toNanos(10) + upTo(maxMs);
         healedNs = Math.max(healedNs, world.scheduler.nowNs() + durationNs);
         cluster.onFault(what + " for " + TimeUnit.NANOSECONDS.toMillis(durationNs) + " ms");
         return durationNs;
     }
 
     /** Returns a random duration in ns, biased towards short ones. */
-    private long upTo(final int mostMs) {
+    private long upTo(final int maxMs) {
         final double share = random.nextDouble();
-        return (long) (share * share * TimeUnit.MILLISECONDS.toNanos(mostMs));
+        return (long) (share * share * TimeUnit.MILLISECONDS.toNanos(maxMs));
     }
 }

@@ -13,7 +13,7 @@ import java.util.Map;
 
 /**
  * Checks Raft's guarantees against the nodes' files. A broken guarantee shows here at once, whereas it takes several
- * more faults to turn it into a loss that the {@link Judge} can see.
+ * more faults to turn it into a loss that the {@link HistoryChecker} can see.
  *
  * <ul>
  *   <li>A term has at most one leader.
@@ -37,7 +37,7 @@ final class RaftInvariants {
     void onMessage(final ConsensusMessage message) {
         if (message.type() == NEW_LEADERSHIP_TERM
                 && leaders.computeIfAbsent(message.term(), term -> message.from()) != message.from()) {
-            cluster.judge.report("term " + message.term() + " has two leaders");
+            cluster.checker.report("term " + message.term() + " has two leaders");
         }
     }
 
@@ -56,7 +56,7 @@ final class RaftInvariants {
         final StoredLog log = cluster.logOf(node);
         final Frame frame = log.lastFrame(from, to);
         if (frame == null || frame.end() != to) {
-            cluster.judge.report(node + " executes the entry at " + to + ", which it has not recorded");
+            cluster.checker.report(node + " executes the entry at " + to + ", which it has not recorded");
             return;
         }
         committed = frame;
@@ -89,7 +89,7 @@ final class RaftInvariants {
                     kept.put(node, committed);
                 }
             } else if (kept.containsKey(node) && !log.holds(kept.get(node))) {
-                cluster.judge.report(node + " has discarded the committed entry at "
+                cluster.checker.report(node + " has discarded the committed entry at "
                         + kept.get(node).end());
             } else if (log.lastTerm() > rivalTerm) {
                 rivalTerm = log.lastTerm();
@@ -101,9 +101,9 @@ final class RaftInvariants {
 
     private void checkMajority(final List<Long> termsOfHolders, final SimulatedNode rival, final long rivalTerm) {
         if (termsOfHolders.size() <= cluster.minority()) {
-            cluster.judge.report("only a minority has recorded the committed entry at " + committed.end());
+            cluster.checker.report("only a minority has recorded the committed entry at " + committed.end());
         } else if (termsOfHolders.stream().filter(term -> term >= rivalTerm).count() <= cluster.minority()) {
-            cluster.judge.report(rival + " could be elected without the committed entry at " + committed.end()
+            cluster.checker.report(rival + " could be elected without the committed entry at " + committed.end()
                     + ": its log ends in term " + rivalTerm + ", and those with the entry in " + termsOfHolders);
         }
     }

@@ -17,7 +17,7 @@ enum Rule {
     CHECK_RECORDING_LOG("io.unidatum.exchange.node.membership.RecordingLogCheck", "isIntact", true),
     CHECK_NODE_STATE("io.unidatum.exchange.node.membership.NodeStateCheck", "isIntact", true),
     CHECK_CATALOG("io.unidatum.exchange.node.archive.CatalogFile", "isIntact", true),
-    CHECK_LOG_END("io.unidatum.exchange.node.archive.PositionFile", "leastLogEnd", 0L),
+    CHECK_LOG_END("io.unidatum.exchange.node.archive.PositionFile", "minLogEnd", 0L),
     KEEP_EXECUTED("io.unidatum.exchange.node.archive.PositionFile", "mayTruncate", true);
 
     private final String owner;

@@ -54,7 +54,7 @@ final class Scripts {
         scripted.script.accept(this);
         links.heal();
         cluster.send(1);
-        cluster.awaitSound();
+        cluster.awaitHealthy();
     }
 
     /** The followers elect a second leader, miss its announcement, and then receive messages from the first again. */
@@ -121,7 +121,7 @@ final class Scripts {
         links.reconnect();
         links.isolate(List.of(second));
         awaitAny(List.of(first), "LEADER_");
-        await("the old tail is executed", () -> cluster.judge.executedPosition() >= tailEnd);
+        await("the old tail is executed", () -> cluster.checker.executedPosition() >= tailEnd);
     }
 
     /** Followers report more than their slow leader has recorded, and the reports arrive in its next term. */
@@ -213,7 +213,7 @@ final class Scripts {
     /** A follower loses a sector of acknowledged entries, and then meets only members that never had them. */
     void zeroedSector() {
         left.forEach(SimulatedNode::kill);
-        final long position = cluster.judge.executedPosition() + Damage.SECTOR;
+        final long position = cluster.checker.executedPosition() + Damage.SECTOR;
         commit(40);
         final SimulatedNode victim = right.get(0);
         await(
@@ -241,13 +241,13 @@ final class Scripts {
         cluster.send(commands);
         cluster.sleep(100);
         await(group + " record uncommitted entries", () -> group.stream()
-                .allMatch(node -> logEnd(node) > cluster.judge.executedPosition()));
+                .allMatch(node -> logEnd(node) > cluster.checker.executedPosition()));
     }
 
     /** Waits until each sender has claimed to have the leader's first uncommitted entry, and the leader has acted. */
     private void awaitClaims(
             final List<SimulatedNode> senders, final SimulatedNode leader, final ConsensusMessage.Type type) {
-        final long executed = cluster.judge.executedPosition();
+        final long executed = cluster.checker.executedPosition();
         final long position =
                 cluster.logOf(leader).lastFrame(executed, executed).end();
         delivered.clear();
@@ -265,7 +265,7 @@ final class Scripts {
 
     /** The end of a node's log, or the executed position if that is later. */
     private long logEnd(final SimulatedNode node) {
-        final long executed = cluster.judge.executedPosition();
+        final long executed = cluster.checker.executedPosition();
         final StoredLog.Frame last = cluster.logOf(node).lastFrame(executed, Long.MAX_VALUE);
         return last == null ? executed : last.end();
     }

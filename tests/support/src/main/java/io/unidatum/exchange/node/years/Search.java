@@ -85,7 +85,7 @@ final class Search {
         }
         links.heal();
         cluster.send(1);
-        cluster.awaitSound();
+        cluster.awaitHealthy();
     }
 
     /** Drops some delayed messages, so that messages sent far apart arrive back to back. */
@@ -297,11 +297,11 @@ final class Search {
     }
 
     /** Returns a random number below the bound, biased towards small values. */
-    private int upTo(final int most) {
-        return random.nextInt(1 + random.nextInt(most));
+    private int upTo(final int max) {
+        return random.nextInt(1 + random.nextInt(max));
     }
 
-    private long nsUpTo(final int mostMs) {
-        return TimeUnit.MILLISECONDS.toNanos(10 + upTo(mostMs));
+    private long nsUpTo(final int maxMs) {
+        return TimeUnit.MILLISECONDS.toNanos(10 + upTo(maxMs));
     }
 }

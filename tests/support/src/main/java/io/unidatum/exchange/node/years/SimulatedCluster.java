@@ -41,9 +41,9 @@ final class SimulatedCluster {
     private static final Instant START = Instant.parse("2028-02-27T23:59:45Z");
 
     private static final long RECOVERY_NS = TimeUnit.MINUTES.toNanos(3);
-    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final int MOST_LINES = 20_000;
-    private static final int MOST_UNANSWERED = 100;
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final int MAX_LINES = 20_000;
+    private static final int MAX_IN_FLIGHT = 100;
     private static final int SMALL_TERM_LENGTH = 256 * 1024;
     private static final List<String> DEFENSIVE_STOPS =
             List.of("journal diverges", "refuses to discard what it has executed", "a file is damaged");
@@ -51,7 +51,7 @@ final class SimulatedCluster {
     final List<SimulatedNode> nodes = new ArrayList<>();
     final Machine clientMachine = new Machine("client");
     final RaftInvariants invariants = new RaftInvariants(this);
-    final Judge judge = new Judge(invariants::onExecuted);
+    final HistoryChecker checker = new HistoryChecker(invariants::onExecuted);
     final Random random;
     final World world;
 
@@ -69,7 +69,7 @@ final class SimulatedCluster {
     private final PrintWriter log;
     private Client client;
     private int logTermLength;
-    private int linesSinceSound;
+    private int linesSinceHealthy;
 
     /**
      * The configuration of the nodes.
@@ -100,7 +100,7 @@ final class SimulatedCluster {
                 open();
                 script.run();
             } catch (final AssertionError | RuntimeException ex) {
-                judge.report(ex instanceof AssertionError ? ex.getMessage() : ex.toString());
+                checker.report(ex instanceof AssertionError ? ex.getMessage() : ex.toString());
                 ex.printStackTrace(log);
                 nodes.forEach(node -> log.println(node.health()));
             }
@@ -133,7 +133,7 @@ final class SimulatedCluster {
 
     void send(final int commands) {
         for (int i = 0; i < commands; i++) {
-            client.send(judge.reference.draw(random, world.wallNs()));
+            client.send(checker.reference.draw(random, world.wallNs()));
         }
     }
 
@@ -169,10 +169,10 @@ final class SimulatedCluster {
         final long deadlineNs = world.scheduler.nowNs() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         boolean isMet;
         do {
-            isMet = world.scheduler.await(condition, Math.min(LOOK_NS, deadlineNs - world.scheduler.nowNs()));
+            isMet = world.scheduler.await(condition, Math.min(POLL_NS, deadlineNs - world.scheduler.nowNs()));
             invariants.check();
-            if (judge.violation() != null) {
-                throw new AssertionError(judge.violation());
+            if (checker.violation() != null) {
+                throw new AssertionError(checker.violation());
             }
         } while (!isMet && world.scheduler.nowNs() < deadlineNs);
         return isMet;
@@ -190,18 +190,18 @@ final class SimulatedCluster {
     }
 
     /** Stops trading, and waits for the cluster to recover by itself. */
-    void awaitSound() {
+    void awaitHealthy() {
         isTrading = false;
-        await("a sound cluster", this::isSound);
-        linesSinceSound = 0;
+        await("a healthy cluster", this::isHealthy);
+        linesSinceHealthy = 0;
     }
 
     /** Compares the state and the journals of a healthy cluster with the model. */
     void compareWithModel() {
-        judge.reference.compareStates();
+        checker.reference.compareStates();
         for (final SimulatedNode node : nodes) {
             if (!damaged.contains(node)) {
-                judge.compareJournal(node, (long) node.health().get("journalStart"), judge.reference.journalEnd());
+                checker.compareJournal(node, (long) node.health().get("journalStart"), checker.reference.journalEnd());
             }
         }
     }
@@ -220,14 +220,15 @@ final class SimulatedCluster {
     private void open() {
         logTermLength = shape.isSmall() ? SMALL_TERM_LENGTH : new ExchangeNodeContext().logTermLength;
         for (final MemberEndpoints member : members) {
-            nodes.add(new SimulatedNode(world, () -> settings(member.memberId()), judge::witness, this::onNodeFailed));
+            nodes.add(
+                    new SimulatedNode(world, () -> settings(member.memberId()), checker::witness, this::onNodeFailed));
         }
         if (shape.hasPowerCuts()) {
             nodes.forEach(node -> node.machine.pageCache.track(node.dataDir()));
         }
         nodes.forEach(node -> node.start(0));
-        world.start(clientMachine, () -> client = new Client(members, folder.resolve("aeron-client"), judge));
-        await("a cluster", () -> client != null && isSound());
+        world.start(clientMachine, () -> client = new Client(members, folder.resolve("aeron-client"), checker));
+        await("a cluster", () -> client != null && isHealthy());
         for (final Reference.Request request : Reference.opening(world.wallNs() + TimeUnit.SECONDS.toNanos(25))) {
             client.send(request);
             world.scheduler.await(() -> client.unanswered() == 0, RECOVERY_NS);
@@ -238,14 +239,14 @@ final class SimulatedCluster {
     /** Sends commands in bursts, because simulating one command after a pause costs as much as simulating many. */
     private void trade() {
         while (true) {
-            world.scheduler.await(() -> isTrading && client.unanswered() < MOST_UNANSWERED, Long.MAX_VALUE);
+            world.scheduler.await(() -> isTrading && client.unanswered() < MAX_IN_FLIGHT, Long.MAX_VALUE);
             send(1 + random.nextInt(8));
-            world.scheduler.sleep(random.nextLong(2 * LOOK_NS));
+            world.scheduler.sleep(random.nextLong(2 * POLL_NS));
         }
     }
 
     /** Whether no command is pending, all nodes are up and have recorded the whole journal, and no timer is overdue. */
-    private boolean isSound() {
+    private boolean isHealthy() {
         if (client.unanswered() > 0
                 || nodes.stream().filter(SimulatedNode::isLeader).count() != 1) {
             return false;
@@ -254,20 +255,20 @@ final class SimulatedCluster {
             final Map<String, Object> health = node.health();
             if (!health.get("status").equals("UP")
                     || !node.electionState().equals("CLOSED")
-                    || !health.get("recordedPosition").equals(judge.reference.journalEnd())) {
+                    || !health.get("recordedPosition").equals(checker.reference.journalEnd())) {
                 return false;
             }
         }
-        return judge.reference.nextDeadline() > world.wallNs() - TimeUnit.HOURS.toNanos(3);
+        return checker.reference.nextDeadline() > world.wallNs() - TimeUnit.HOURS.toNanos(3);
     }
 
     private void await(final String what, final BooleanSupplier condition) {
         final long deadlineNs = world.scheduler.nowNs() + RECOVERY_NS;
         while (!condition.getAsBoolean()) {
             if (world.scheduler.nowNs() > deadlineNs) {
-                judge.report("waited 3 minutes in vain for " + what + "; elections: " + electionStates());
+                checker.report("timed out after 3 minutes waiting for " + what + "; elections: " + electionStates());
             }
-            sleep(TimeUnit.NANOSECONDS.toMillis(LOOK_NS));
+            sleep(TimeUnit.NANOSECONDS.toMillis(POLL_NS));
         }
     }
 
@@ -309,13 +310,13 @@ final class SimulatedCluster {
 
     private void onLog(final Machine machine, final String line) {
         log.println(Instant.ofEpochSecond(0, world.wallNs()) + " " + machine.name + " " + line);
-        if (++linesSinceSound == MOST_LINES) {
-            judge.report("the process log is flooded: " + machine.name + " "
+        if (++linesSinceHealthy == MAX_LINES) {
+            checker.report("the process log is flooded: " + machine.name + " "
                     + line.lines().findFirst().orElse(""));
         } else if (DEFENSIVE_STOPS.stream().anyMatch(line::contains)) {
             count("damage_reports");
             if (damaged.stream().noneMatch(node -> node.machine == machine)) {
-                judge.report(machine.name + " stops defensively without a damaged file: "
+                checker.report(machine.name + " stops defensively without a damaged file: "
                         + line.lines().findFirst().orElse(""));
             }
         } else if (line.contains("node started:")) {
@@ -329,7 +330,7 @@ final class SimulatedCluster {
             count("nodes_left_behind");
             nodes.stream()
                     .filter(node -> node.machine == machine)
-                    .forEach(node -> world.scheduler.after(0, () -> wipe(node, LOOK_NS)));
+                    .forEach(node -> world.scheduler.after(0, () -> wipe(node, POLL_NS)));
         }
     }
 
@@ -342,11 +343,11 @@ final class SimulatedCluster {
         outcome.put("lived_seconds", TimeUnit.NANOSECONDS.toSeconds(world.scheduler.nowNs()));
         outcome.put("commands", client == null ? 0 : client.answered());
         outcome.put("packets", world.network.packets());
-        outcome.put("terms", judge.terms());
+        outcome.put("terms", checker.terms());
         outcome.putAll(counts);
         outcome.put("hash", Long.toHexString(world.hash()));
-        if (judge.violation() != null) {
-            outcome.put("violation", judge.violation());
+        if (checker.violation() != null) {
+            outcome.put("violation", checker.violation());
         }
         return outcome;
     }

@@ -30,7 +30,7 @@ public record Trial(String name, int members, long seed, String without) {
             rule.removeFrom(cluster.world);
         }
         return cluster.run(() -> {
-            cluster.awaitSound();
+            cluster.awaitHealthy();
             if (isSearch) {
                 new Search(cluster).run();
             } else {

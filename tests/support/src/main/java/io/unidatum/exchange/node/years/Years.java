@@ -38,11 +38,11 @@ public final class Years {
         final Faults faults = new Faults(cluster);
         for (int day = 1; day <= days; day++) {
             cluster.count("days");
-            cluster.awaitSound();
+            cluster.awaitHealthy();
             cluster.isTrading = true;
             cluster.sleep(cluster.random.nextInt(1_000));
             faults.strike(areOnlyElections);
-            cluster.awaitSound();
+            cluster.awaitHealthy();
             // A node that lost its data has a complete copy again.
             cluster.damaged.clear();
             if (day == days || day % DAYS_BETWEEN_COMPARISONS == 0) {

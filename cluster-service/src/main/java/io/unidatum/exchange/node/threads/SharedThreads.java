@@ -30,7 +30,7 @@ import org.agrona.concurrent.NoOpLock;
  * through a node with two thread switches, and both threads sleep when idle. An archive that syncs to disk gets its own
  * thread, so that a slow disk does not delay the node's heartbeats and votes.
  */
-final class FewThreads implements NodeThreads {
+final class SharedThreads implements NodeThreads {
     private static final long FOLLOWER_REST_NS = TimeUnit.MICROSECONDS.toNanos(500);
 
     private final NodeErrors errors;
@@ -44,7 +44,7 @@ final class FewThreads implements NodeThreads {
     /** A cached copy, because the counter's memory is released when the consensus module closes. */
     private volatile long commitPosition;
 
-    FewThreads(final NodeErrors errors, final ElectionTrace electionTrace, final boolean isArchiveInLoop) {
+    SharedThreads(final NodeErrors errors, final ElectionTrace electionTrace, final boolean isArchiveInLoop) {
         this.errors = errors;
         this.electionTrace = electionTrace;
         this.isArchiveInLoop = isArchiveInLoop;
@@ -159,8 +159,8 @@ final class FewThreads implements NodeThreads {
                         context.clusterId()))
                 .useAgentInvoker(true));
         loop.add(() -> {
-            electionTrace.look(context.electionStateCounter());
-            lookAtRole(context.clusterNodeRoleCounter());
+            electionTrace.sample(context.electionStateCounter());
+            updateRole(context.clusterNodeRoleCounter());
             final int work = module.conductorAgentInvoker().invoke();
             if (work > 0 && !context.commitPositionCounter().isClosed()) {
                 commitPosition = context.commitPositionCounter().get();
@@ -170,7 +170,7 @@ final class FewThreads implements NodeThreads {
         return module;
     }
 
-    private void lookAtRole(final Counter role) {
+    private void updateRole(final Counter role) {
         final boolean isLeading = !role.isClosed() && role.get() == Cluster.Role.LEADER.code();
         if (isLeading != isLeader) {
             isLeader = isLeading;

@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What counts as progress; a real node is ended by StuckElectionTest. */
-class StuckElectionLooksTest {
+class StuckElectionSamplesTest {
     private final StuckElection election = new StuckElection(3);
 
     @Test
@@ -42,7 +42,7 @@ class StuckElectionLooksTest {
     private boolean looks(final int times, final String state, final int steps, final int bytes) {
         boolean isStuck = false;
         for (int i = 1; i <= times; i++) {
-            isStuck |= election.look(state, 7 + (long) i * steps, 4_096 + (long) i * bytes);
+            isStuck |= election.sample(state, 7 + (long) i * steps, 4_096 + (long) i * bytes);
         }
         return isStuck;
     }

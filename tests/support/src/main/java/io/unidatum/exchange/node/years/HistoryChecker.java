@@ -33,7 +33,7 @@ import org.agrona.DirectBuffer;
  * to the {@link Reference}. Every node must then execute the same entry at that position, even after a restart. This
  * proves that no acknowledged command is lost or changed.
  */
-final class Judge {
+final class HistoryChecker {
     final Reference reference = new Reference();
 
     private final NavigableMap<Long, Entry> history = new TreeMap<>();
@@ -46,7 +46,7 @@ final class Judge {
         void onExecuted(int memberId, long from, long to);
     }
 
-    Judge(final Listener listener) {
+    HistoryChecker(final Listener listener) {
         this.listener = listener;
     }
 
@@ -72,7 +72,7 @@ final class Judge {
 
     ClusteredService witness(final ClusteredService service) {
         return (ClusteredService) Proxy.newProxyInstance(
-                Judge.class.getClassLoader(), new Class<?>[] {ClusteredService.class}, new Witness(service));
+                HistoryChecker.class.getClassLoader(), new Class<?>[] {ClusteredService.class}, new Witness(service));
     }
 
     /** Compares a node's journal files with the reference, byte by byte, between two positions. */
@@ -129,7 +129,7 @@ final class Judge {
         @Override
         public Object invoke(final Object proxy, final Method method, final Object[] values) throws Throwable {
             try {
-                look(method.getName(), values);
+                observe(method.getName(), values);
             } catch (final AssertionError | RuntimeException ex) {
                 report(ex.toString());
             }
@@ -140,7 +140,7 @@ final class Judge {
             }
         }
 
-        private void look(final String call, final Object[] values) {
+        private void observe(final String call, final Object[] values) {
             switch (call) {
                 case "onStart" -> {
                     cluster = (Cluster) values[0];

@@ -13,13 +13,13 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 
 /** Runs the media driver, archive, consensus module and service on dedicated threads. Needs a core for each. */
-final class OwnThreads implements NodeThreads {
+final class DedicatedThreads implements NodeThreads {
     private final Supplier<IdleStrategy> idle;
     private final NodeErrors errors;
     private final ElectionTrace electionTrace;
     private AutoCloseable archiveProxy;
 
-    OwnThreads(final Supplier<IdleStrategy> idle, final NodeErrors errors, final ElectionTrace electionTrace) {
+    DedicatedThreads(final Supplier<IdleStrategy> idle, final NodeErrors errors, final ElectionTrace electionTrace) {
         this.idle = idle;
         this.errors = errors;
         this.electionTrace = electionTrace;

@@ -20,7 +20,7 @@ import org.agrona.concurrent.status.CountersManager;
  * pauses for a follower that is a quarter of a term behind, but for at most a tenth of the time. Beyond that, a slow
  * follower is left behind, since a majority is sufficient.
  */
-public final class LogPace implements FlowControl {
+public final class LogFlowControl implements FlowControl {
     private static final long ALLOWANCE_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final int REGAIN_DIVISOR = 10;
     private static final long RECEIVER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
@@ -101,8 +101,8 @@ public final class LogPace implements FlowControl {
         long limit = fastest;
         if (allowanceNs > 0) {
             for (int i = 0; i < receiverCount; i++) {
-                final boolean isDeaf = fastest - windowEnds[i] >= termLength / 2;
-                if (isPresent(i, timeNs) && !isDeaf) {
+                final boolean isOutOfWindow = fastest - windowEnds[i] >= termLength / 2;
+                if (isPresent(i, timeNs) && !isOutOfWindow) {
                     limit = Math.min(limit, positions[i] + termLength / 4);
                 }
             }

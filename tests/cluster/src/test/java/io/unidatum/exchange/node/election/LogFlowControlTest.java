@@ -10,12 +10,12 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class LogPaceTest {
+class LogFlowControlTest {
     private static final long TERM = 1024 * 1024;
     private static final int WINDOW = 64 * 1024;
     private static final long MS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    private final LogPace pace = new LogPace();
+    private final LogFlowControl pace = new LogFlowControl();
     private final Map<Long, Long> positions = new HashMap<>();
     private long nowNs = 1;
     private long limit;
