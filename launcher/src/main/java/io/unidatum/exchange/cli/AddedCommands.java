@@ -2,8 +2,11 @@ package io.unidatum.exchange.cli;
 
 import java.util.List;
 
-/** Commands that another module adds to those of production. Found as a service, so the launcher knows none of them. */
+/**
+ * Supplies additional commands from another module. Implementations are loaded as services, so the launcher does not
+ * depend on them.
+ */
 public interface AddedCommands {
-    /** The commands' classes, each with picocli's annotation, in the order in which the help lists them. */
+    /** Returns the picocli-annotated command classes, in the order in which the help lists them. */
     List<Class<?>> commands();
 }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/** Runs the last command of the line, unless a secret was given on the line or its settings conflict. */
+/** Runs the innermost subcommand, unless a secret was passed on the command line or its settings conflict. */
 final class CheckedExecution implements IExecutionStrategy {
     private final SettingSource source;
 

@@ -5,7 +5,7 @@ import java.lang.reflect.Constructor;
 import picocli.CommandLine;
 import picocli.CommandLine.IFactory;
 
-/** Makes commands; those whose constructor asks for it get the source of settings. */
+/** Instantiates commands, passing the {@link SettingSource} to those whose constructor takes one. */
 final class CommandFactory implements IFactory {
     private final IFactory fallback = CommandLine.defaultFactory();
     private final SettingSource source;

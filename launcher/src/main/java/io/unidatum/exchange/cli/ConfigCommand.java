@@ -16,7 +16,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code exchange config}: all settings. */
+/** {@code exchange config}: prints all settings. */
 @Command(
         name = "config",
         description = {
@@ -45,7 +45,7 @@ public final class ConfigCommand extends BaseCommand implements NeedsAllCommands
         } else if (example) {
             out.print(SettingTable.of(root).example());
         } else {
-            // First, so that the table shows the defaults that follow other settings.
+            // Run the checks first, because they compute the defaults that depend on other settings.
             final Map<String, List<String>> problems = problems(root);
             out.print(SettingTable.of(root).values(source));
             out.flush();

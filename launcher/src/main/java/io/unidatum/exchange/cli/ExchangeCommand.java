@@ -50,7 +50,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The {@code exchange} command. Exit codes: 0 done, 1 failed, 2 used wrongly. */
+/** The {@code exchange} command. It exits with 0 on success, 1 on failure and 2 on a usage error. */
 @Command(
         name = "exchange",
         versionProvider = Version.class,
@@ -64,7 +64,7 @@ import picocli.CommandLine.Spec;
             "'exchange config' shows all settings, 'exchange COMMAND --help' those of a command."
         })
 public final class ExchangeCommand implements Runnable {
-    /** The commands of production, in the order in which help lists them. */
+    /** The production commands, in the order in which the help lists them. */
     private static final List<Class<?>> COMMANDS = List.of(
             NodeCommand.class,
             GatewayCommand.class,
@@ -123,7 +123,7 @@ public final class ExchangeCommand implements Runnable {
         return commandLine.execute(args);
     }
 
-    /** Builds the command line: the commands of production and those that the class path adds. */
+    /** Builds the command line from the production commands and any others found on the class path. */
     public static CommandLine commandLine(final SettingSource source) {
         final CommandLine root = root(source);
         COMMANDS.forEach(root::addSubcommand);
@@ -133,7 +133,10 @@ public final class ExchangeCommand implements Runnable {
         return configured(root, source);
     }
 
-    /** With one command only if that is all it takes: to describe the others costs more than most commands do. */
+    /**
+     * Builds a command line with only the requested command where possible. Building the models of all commands takes
+     * longer than most commands take to run.
+     */
     public static CommandLine commandLineFor(final String[] args, final SettingSource source) {
         final Optional<Class<?>> only = args.length == 0
                 ? Optional.empty()

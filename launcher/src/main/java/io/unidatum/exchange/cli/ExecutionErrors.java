@@ -6,7 +6,9 @@ import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.ParseResult;
 
-/** Says in one line why a command failed; what is not the user's to put right goes to the log with its stack trace. */
+/**
+ * Prints a one-line error when a command fails. Anything but a {@link UserError} is also logged with its stack trace.
+ */
 final class ExecutionErrors implements IExecutionExceptionHandler {
     @Override
     public int handleExecutionException(final Exception ex, final CommandLine commandLine, final ParseResult result) {

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code exchange keygen}: a new key for a gateway, an adapter or an operator. */
+/** {@code exchange keygen}: generates a key for a gateway, an adapter or an operator. */
 @Command(
         name = "keygen",
         description = {

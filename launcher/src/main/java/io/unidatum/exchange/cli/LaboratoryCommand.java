@@ -6,19 +6,19 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Unmatched;
 
-/** Stands in production for a command of development and tests, and says where that is. */
+/** A placeholder for a development command in the production distribution. It explains how to build the real one. */
 @Command(
         hidden = true,
         description = "For development and tests; not part of this distribution, which is for production.")
 final class LaboratoryCommand extends BaseCommand {
-    /** The laboratory's commands, in the order of its help. */
+    /** The names of the development commands, in the order in which the help lists them. */
     static final List<String> NAMES = List.of(
             "run", "down", "clean", "demo", "replay", "bench", "drill", "decoin-devnet", "prepare", "train-all");
 
     @Unmatched
     private List<String> arguments;
 
-    /** Adds one for each command of the laboratory that is not on the class path. */
+    /** Adds a placeholder for each development command that is not on the class path. */
     static void addMissing(final CommandLine root) {
         NAMES.stream()
                 .filter(name -> !root.getSubcommands().containsKey(name))

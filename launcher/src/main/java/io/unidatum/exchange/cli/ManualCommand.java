@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code exchange manual}: the manual on a host that has no browser. */
+/** {@code exchange manual}: prints the manual, for hosts without a browser. */
 @Command(name = "manual", description = "Prints a page of this version's manual, or one section of it, as Markdown.")
 public final class ManualCommand implements Runnable {
     @Parameters(
@@ -25,7 +25,7 @@ public final class ManualCommand implements Runnable {
 
     @Override
     public void run() {
-        // As people copy it: from a message, a link or the repository.
+        // Accept addresses copied from an error message, a URL or a repository path.
         final String[] parts = address.replaceFirst("^(.*/)?docs/", "").split("#", 2);
         final String name = parts[0].replaceFirst("\\.md$", "").toLowerCase(Locale.ROOT);
         final List<String> page = DocsPages.markdown(name)
@@ -41,7 +41,7 @@ public final class ManualCommand implements Runnable {
         out.flush();
     }
 
-    /** What stands under a heading, or the table rows about a code or an alert. */
+    /** Returns the section under a heading, or the table rows for an error code or alert. */
     private static List<String> section(final List<String> page, final String anchor) {
         final List<String> found = new ArrayList<>();
         int level = 0;

@@ -8,7 +8,7 @@ import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Says in one line what is wrong with a command line or a setting: its name, where it is set, what is allowed. */
+/** Reports an invalid command line or setting in one line, with the setting's name, origin and allowed values. */
 final class ParameterErrors implements IParameterExceptionHandler {
     /** An option that is misspelt, or belongs to another command, can still be followed by a secret. */
     private static final Pattern SECRET_OPTION = Pattern.compile("(?i)-.*(pas+w|secret|mail|repository|url).*");

@@ -1,8 +1,8 @@
 /**
- * The {@code exchange} command: one launcher for every process of the exchange and for those who run it.
+ * The {@code exchange} command, which launches every process and provides the operators' tools.
  *
- * <p>{@link io.unidatum.exchange.cli.ExchangeCommand} is where it starts. Settings are in {@code settings}, one
- * command a production process in {@code component}, what operators do in {@code admin}. Commands of development and
- * tests are another module's, found by {@link io.unidatum.exchange.cli.AddedCommands}.
+ * <p>The entry point is {@link io.unidatum.exchange.cli.ExchangeCommand}. Settings are in {@code settings}, the
+ * commands that run production processes in {@code component}, and operator actions in {@code admin}. Another module
+ * supplies the development commands through {@link io.unidatum.exchange.cli.AddedCommands}.
  */
 package io.unidatum.exchange.cli;

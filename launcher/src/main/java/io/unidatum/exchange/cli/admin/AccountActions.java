@@ -184,7 +184,7 @@ final class AccountActions {
             final long keyId = id == null ? random() : parse(id);
             final ApiKeyView before = id == null ? null : present(keyId);
             final ApiKeyView key = changed(before == null ? newKey(keyId) : before);
-            // A leaked key can be disabled on a machine without the master secret.
+            // Disabling does not need the master secret, so a leaked key can be disabled from a machine that lacks it.
             final String secret = disable ? null : secretOf(key);
             final List<SpendingLimit> limits = limits();
             final String number = id == null ? "" : " " + key.apiKeyId();
@@ -207,7 +207,7 @@ final class AccountActions {
                         commands -> limit.encode(commands.account(account), key.apiKeyId()),
                         "It may spend " + limit);
             }
-            // Approving a change is no reason to learn the secret that a customer is using.
+            // The approver of a change must not see a secret that the customer is already using.
             if (!disable && (second() == null || before == null || before.generation() != key.generation())) {
                 out().println("X-API-Key: " + key.apiKeyId());
                 out().println("secret:    " + secret);
@@ -215,7 +215,9 @@ final class AccountActions {
             }
         }
 
-        /** All that a second person approves. It must read the same each time, so it leaves a random id out. */
+        /**
+         * Describes the full effect for the approver. The text must be repeatable, so it omits a randomly generated id.
+         */
         private String effect(
                 final String summary, final ApiKeyView before, final ApiKeyView key, final List<SpendingLimit> limits) {
             final StringJoiner effect = new StringJoiner(". ");
@@ -237,7 +239,9 @@ final class AccountActions {
             return " of account " + account + " is " + (disable ? "disabled" : "set: " + permissions(key));
         }
 
-        /** Checked before the key is made, so that a typing error leaves none without its limits. */
+        /**
+         * Parses the limits. This runs before the key is created, so that a typo cannot leave an unlimited key behind.
+         */
         private List<SpendingLimit> limits() {
             if (spend.isEmpty()) {
                 return List.of();
@@ -273,7 +277,7 @@ final class AccountActions {
             return new ApiKeyView(keyId, account, 1, true, true, false, true);
         }
 
-        /** Null if there is no such key yet. */
+        /** Returns the existing key, or null if there is none. */
         private ApiKeyView present(final long keyId) {
             final ApiKeyView present = view().apiKey(keyId);
             if (present == null && disable) {
@@ -282,7 +286,7 @@ final class AccountActions {
             return present;
         }
 
-        /** The generation stays unless a new one is asked for: an earlier one's secret may have leaked. */
+        /** Applies the options to a key. The generation is kept by default, since earlier secrets may have leaked. */
         private ApiKeyView changed(final ApiKeyView key) {
             return new ApiKeyView(
                     key.apiKeyId(),

@@ -12,25 +12,25 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
 /**
- * An action of {@code exchange admin} as something to fill in.
+ * Describes an {@code exchange admin} action as a form for the operators' page.
  *
- * @param name of the action; of one of a group, the group's name is before it.
+ * @param name the action's name, prefixed with its group's name if it belongs to one.
  */
 public record ActionForm(String name, List<String> description, List<Field> fields) {
-    /** Why somebody does something: a field of its own wherever the journal takes one. */
+    /** The option that carries the operator's reason, in actions that record one. */
     public static final String REASON = "--reason";
 
     private static final String FLAG = "FLAG";
     private static final Set<Class<?>> WHOLE = Set.of(int.class, long.class, Integer.class, Long.class);
 
     /**
-     * A parameter or an option.
+     * A positional parameter or an option.
      *
-     * @param name as {@link AdminConsole} takes it: {@code SYMBOL} or {@code --for}.
-     * @param kind of its value, as the help has it: {@code ASSET}, {@code PPM}; {@code FLAG} if it takes none, and
-     *     {@code NUMBER} for a whole number without a kind of its own.
-     * @param fallback what it is if it is left out; null if that is nothing.
-     * @param choices what it can be; empty if it is free.
+     * @param name the key that {@link AdminConsole} expects, such as {@code SYMBOL} or {@code --for}.
+     * @param kind the value's label in the help, such as {@code ASSET} or {@code PPM}; {@code FLAG} if it takes no
+     *     value, and {@code NUMBER} for a plain integer.
+     * @param fallback the default value, or null.
+     * @param choices the allowed values; empty if unrestricted.
      */
     public record Field(
             String name,
@@ -40,7 +40,7 @@ public record ActionForm(String name, List<String> description, List<Field> fiel
             String fallback,
             List<String> choices,
             List<String> excludes) {
-        /** One that must be given. */
+        /** Creates a required field. */
         public Field(final String name, final String description, final List<String> choices) {
             this(name, description, true, name, null, choices, List.of());
         }
@@ -59,7 +59,7 @@ public record ActionForm(String name, List<String> description, List<Field> fiel
                 fields(spec));
     }
 
-    /** Settings of the process are none of its users' business. */
+    /** Returns the action's fields. Process settings are excluded, because users of the page must not change them. */
     private static List<Field> fields(final CommandSpec spec) {
         final List<Field> fields = new ArrayList<>();
         for (final PositionalParamSpec parameter : spec.positionalParameters()) {
@@ -80,7 +80,7 @@ public record ActionForm(String name, List<String> description, List<Field> fiel
         }
         final boolean isNumber = WHOLE.contains(arg.type()) && !arg.paramLabel().matches("ACCOUNT|TIER|.*PPM");
         final String kind = flag ? FLAG : isNumber ? "NUMBER" : arg.paramLabel();
-        // Options of a group stand for each other: only the whole says which is needed.
+        // Options in a group are alternatives, so none is required individually.
         final boolean required = arg.required() && arg.group() == null;
         final String description = plain(String.join(" ", arg.description()));
         return new Field(name, description, required, kind, arg.defaultValue(), choices, excludes(arg));
@@ -95,7 +95,7 @@ public record ActionForm(String name, List<String> description, List<Field> fiel
                         .toList();
     }
 
-    /** As picocli would print it. */
+    /** Unescapes percent signs, as picocli does when it prints help. */
     private static String plain(final String description) {
         return description.replace("%%", "%");
     }

@@ -14,28 +14,30 @@ import java.util.Locale;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Mixin;
 
-/** What the actions of {@code exchange admin} share: the settings, the session, and how an outcome is told. */
+/**
+ * Base class of the {@code exchange admin} actions. It provides the settings, the cluster session and result reporting.
+ */
 abstract class AdminAction extends ClusterCommand {
     @Mixin
     private OperatorSettings operator;
 
-    /** Of a process that carries out many actions; null: the state is read anew. */
+    /** The shared view of a long-running process, or null to load the state on each use. */
     private LiveView liveView;
 
-    /** Whoever acts; on a command line, whoever typed it. */
+    /** The acting operator, by default the operating system user. */
     private String by = System.getenv().getOrDefault("SUDO_USER", System.getProperty("user.name"));
 
     private String second;
 
-    /** Carries the action out. Prints to {@link #out()}. */
+    /** Executes the action, printing its result to {@link #out()}. */
     abstract void run(OperatorClient client);
 
-    /** Whether it sends commands; what only asks PostgreSQL needs no operator's key. */
+    /** Returns whether the action sends cluster commands. Actions that only use PostgreSQL need no operator key. */
     boolean sendsCommands() {
         return true;
     }
 
-    /** Money that it moves without a command for the cluster; null if none. */
+    /** Returns the funds that the action moves without a cluster command, or null if there are none. */
     Movement movement() {
         return null;
     }
@@ -50,13 +52,13 @@ abstract class AdminAction extends ClusterCommand {
         return 0;
     }
 
-    /** Has the action read a state that is kept up to date. */
+    /** Makes the action read the given live view instead of loading the state. */
     final AdminAction lookAt(final LiveView view) {
         liveView = view;
         return this;
     }
 
-    /** Has the action act for somebody, and says who has approved it; null: nobody. */
+    /** Sets the acting operator and the approver, which may be null. */
     final AdminAction onBehalfOf(final String person, final String approver) {
         by = person;
         second = approver;
@@ -71,14 +73,14 @@ abstract class AdminAction extends ClusterCommand {
         return second;
     }
 
-    /** Words the action as an instruction, so that a request that awaits approval does not read as if it were done. */
+    /** Describes the action in the imperative, so that a request awaiting approval does not read as completed. */
     static void propose(final OperatorClient client, final String instruction) {
         if (client instanceof Rehearsal rehearsal) {
             rehearsal.propose(instruction);
         }
     }
 
-    /** Ends a rehearsal before a change that the cluster does not know of, or that takes several commands. */
+    /** Ends a dry run. Call this before a change that bypasses the cluster or takes several commands. */
     final void beforeChange(final OperatorClient client, final String effect) {
         if (client instanceof Rehearsal) {
             out().println(effect);
@@ -87,9 +89,9 @@ abstract class AdminAction extends ClusterCommand {
     }
 
     /**
-     * Sends a command and waits.
+     * Sends a command and waits for its result.
      *
-     * @throws UserError if it is rejected, or there is no outcome.
+     * @throws UserError if it is rejected or no result arrives.
      */
     static CommandResult apply(final OperatorClient client, final Request request) {
         final CommandResult result;
@@ -104,7 +106,7 @@ abstract class AdminAction extends ClusterCommand {
         return result;
     }
 
-    /** Sends a command, waits, and tells what was done and at which sequence. */
+    /** Sends a command, waits for its result, and prints the success message with the journal sequence. */
     final void applyAndTell(final OperatorClient client, final Request request, final String done) {
         final CommandResult result;
         try {
@@ -124,7 +126,7 @@ abstract class AdminAction extends ClusterCommand {
         return ViewLoader.load(cluster.members(), network.ownHost(), new RetentionView());
     }
 
-    /** An asset by its number or name. */
+    /** Looks up an asset by id or name. */
     final AssetView asset(final ExchangeView view, final String text) {
         final AssetView asset = text.matches("[0-9]{1,5}")
                 ? view.asset(Integer.parseInt(text))
@@ -135,7 +137,7 @@ abstract class AdminAction extends ClusterCommand {
         return asset;
     }
 
-    /** An instrument by its number or symbol. */
+    /** Looks up an instrument by id or symbol. */
     final InstrumentView instrument(final ExchangeView view, final String text) {
         final InstrumentView instrument = text.matches("[0-9]{1,9}")
                 ? view.instrument(Integer.parseInt(text))
@@ -146,7 +148,7 @@ abstract class AdminAction extends ClusterCommand {
         return instrument;
     }
 
-    /** An amount, price or quantity as people write it. */
+    /** Parses a decimal amount, price or quantity into base units. */
     static long decimal(final String text) {
         try {
             return Decimal8.parse(text);
@@ -155,7 +157,7 @@ abstract class AdminAction extends ClusterCommand {
         }
     }
 
-    /** A reason as the journal can carry it. */
+    /** Checks that a reason fits the journal's field, and returns it. */
     static String reason(final String text) {
         if (!text.matches("[ -~]{0,64}")) {
             throw new UserError("a reason is at most 64 printable ASCII characters");

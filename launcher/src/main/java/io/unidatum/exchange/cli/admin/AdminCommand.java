@@ -6,7 +6,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code exchange admin}: what operators do. */
+/** {@code exchange admin}: the parent command of the operator actions. */
 @Command(
         name = "admin",
         description = {

@@ -25,13 +25,16 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /**
- * The actions of {@code exchange admin} for a process that carries out many: over one session, and on a state that is
- * kept up to date. Thread safe.
+ * Runs {@code exchange admin} actions in a long-running process, sharing one cluster session and one live view of the
+ * state. Thread safe.
  */
 public final class AdminConsole implements AutoCloseable {
     private static final String ADMIN = "admin";
 
-    /** Setting a new exchange up takes keys and files of the operator's machine; the page has searches of its own. */
+    /**
+     * Actions that the page does not offer: {@code init} needs the operator's local keys and files, and the page has
+     * its own searches.
+     */
     private static final Set<String> NOT_HERE = Set.of("init", "find", "requests", "list");
 
     private final SettingSource source;
@@ -40,7 +43,7 @@ public final class AdminConsole implements AutoCloseable {
     private final OperatorClient client;
     private final LiveView view;
 
-    /** Connects as soon as the cluster can be reached. */
+    /** Creates the console, which connects in the background once the cluster is reachable. */
     public AdminConsole(
             final SettingSource source,
             final Ed25519Key key,
@@ -53,16 +56,16 @@ public final class AdminConsole implements AutoCloseable {
         client = OperatorClient.open(key, members, ownHost);
         view = new LiveView(members, client.aeronDirectoryName(), ownHost, () -> client.status()
                 .lastSequence());
-        // Nobody waits for the state while the cluster carries a command out.
+        // Release the view before sending, so that other threads are not blocked while the command is in flight.
         client.beforeSending(view::release);
     }
 
     /**
-     * What an action would do.
+     * The result of a dry run.
      *
-     * @param effect as it is shown beforehand.
-     * @param outcome the same, worded as done.
-     * @param movement null if it moves no money.
+     * @param effect the description shown before execution.
+     * @param outcome the same description, phrased as a completed action.
+     * @param movement the funds that it moves, or null.
      */
     public record Plan(String command, String effect, String outcome, Movement movement) {}
 
@@ -82,10 +85,10 @@ public final class AdminConsole implements AutoCloseable {
     }
 
     /**
-     * Finds out what an action would do, without doing it.
+     * Performs a dry run of an action.
      *
-     * @param values by the names of its form's fields; a flag's is {@code true}.
-     * @throws UserError if it cannot be done.
+     * @param values the form values by field name; a flag is set with {@code true}.
+     * @throws UserError if the action or its arguments are invalid.
      */
     public Plan plan(final String name, final Map<String, String> values) {
         final List<String> words = words(name, values);
@@ -116,11 +119,11 @@ public final class AdminConsole implements AutoCloseable {
     }
 
     /**
-     * Carries an action out.
+     * Executes an action.
      *
-     * @param second who has approved it; null: nobody.
-     * @return what it tells.
-     * @throws UserError if it was rejected, or its outcome is not known.
+     * @param second the approver, or null.
+     * @return the action's output.
+     * @throws UserError if it was rejected or its outcome is unknown.
      */
     public String perform(final String name, final Map<String, String> values, final String by, final String second) {
         final StringWriter out = new StringWriter();
@@ -137,9 +140,9 @@ public final class AdminConsole implements AutoCloseable {
     }
 
     /**
-     * Looks at the state of the exchange.
+     * Applies a function to the current state of the exchange while holding its lock.
      *
-     * @throws UserError if the state cannot be read at present.
+     * @throws UserError if the state is unavailable.
      */
     public <T> T read(final Function<ExchangeView, T> reader) {
         try {
@@ -149,17 +152,17 @@ public final class AdminConsole implements AutoCloseable {
         }
     }
 
-    /** Connections to PostgreSQL, by this process's settings. */
+    /** Returns a PostgreSQL data source configured from this process's settings. */
     public DataSource database() {
         return checks.database();
     }
 
-    /** Customers that wait for a decision, and all open withdrawals with the decisions on them. */
+    /** Returns the customers and deposits awaiting a screening decision, and all open withdrawals. */
     public List<Check> checks() {
         return checks.checks();
     }
 
-    /** What custody has set aside. */
+    /** Returns the items that custody is holding for an operator's decision. */
     public List<HeldDecisions.Entry> held() {
         return checks.held();
     }
@@ -169,7 +172,7 @@ public final class AdminConsole implements AutoCloseable {
         return HexFormat.of().formatHex(Bootstrap.transactionId(reference));
     }
 
-    /** What the session knows of the cluster. */
+    /** Returns the status of the cluster session. */
     public ClusterClientStatus status() {
         return client.status();
     }
@@ -195,7 +198,7 @@ public final class AdminConsole implements AutoCloseable {
                 words.add(field.name());
             }
         }
-        // Behind it a negative amount is no option.
+        // End the options, so that a negative amount is not parsed as one.
         words.add("--");
         words.addAll(parameters);
         return words;
@@ -215,7 +218,7 @@ public final class AdminConsole implements AutoCloseable {
         }
     }
 
-    /** Building all actions for each request would cost more than carrying one out. */
+    /** Builds only the requested action, because building all of them costs more than executing one. */
     private static CommandLine adminWithOnly(final String action) {
         final CommandLine admin = new CommandLine(
                 CommandSpec.wrapWithoutInspection(new AdminCommand()).name(ADMIN));
@@ -230,7 +233,7 @@ public final class AdminConsole implements AutoCloseable {
                 .addSubcommand(ADMIN, admin)
                 .setDefaultValueProvider(source)
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                // What people type must not name files of this machine.
+                // Disable @file expansion: user input must not be able to read local files.
                 .setExpandAtFiles(false);
     }
 

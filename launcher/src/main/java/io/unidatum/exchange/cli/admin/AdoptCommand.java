@@ -12,7 +12,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code exchange settlement adopt}: the way on after a restore. */
+/**
+ * {@code exchange settlement adopt}: reconciles the records with the chains after a restore, and resumes settlement.
+ */
 @Command(
         name = "adopt",
         description = {
@@ -47,7 +49,7 @@ final class AdoptCommand extends ClusterCommand implements LooksAtRunning {
                     + "withdrawals the restored nodes do not know")
     private String before;
 
-    /** Constructs the command, to be filled by picocli. */
+    /** Creates the command; picocli injects its options. */
     AdoptCommand() {}
 
     @Override

@@ -11,7 +11,13 @@ import java.io.PrintWriter;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 
-/** Brings the books of an exchange that has forgotten its last moments up to what the chains know. Not thread safe. */
+/**
+ * Brings the records of a restored or promoted exchange up to date with transfers that are already on chain.
+ *
+ * <p>The exchange may have lost withdrawals that were paid. This class debits them from their accounts, so the funds
+ * cannot be withdrawn twice, and raises the id counters past the lost ids. Each adjustment is identified by its reason
+ * text, so an interrupted run can be repeated. Not thread safe.
+ */
 final class AdoptionRun {
     private static final int DIGITS_IN_REASON = 16;
 
@@ -37,10 +43,10 @@ final class AdoptionRun {
     }
 
     /**
-     * Carries it out, or only shows what it would do.
+     * Runs the adoption, or only prints the findings in a dry run.
      *
-     * @return false if it has printed something that is left for the operator.
-     * @throws UserError if settlement stays stopped.
+     * @return false if the output lists steps that remain for the operator.
+     * @throws UserError if settlement cannot be resumed.
      */
     boolean run(final boolean dryRun) throws SQLException {
         final boolean areNetworksDone = takeOffOnNetworks(dryRun);
@@ -51,7 +57,7 @@ final class AdoptionRun {
             return dryRun || raiseIds(old.lastIds()) && areNetworksDone;
         }
         if (dryRun && !order.isStopped()) {
-            // To look closer it would have to stop.
+            // A full comparison would require stopping settlement.
             out.println("Settlement has resumed: the chain has nothing that the records lack.");
             return true;
         }
@@ -62,7 +68,7 @@ final class AdoptionRun {
             return true;
         }
         final boolean isNumbered = raiseIds(old.lastIds().max(order.lastIds()));
-        // Before settlement goes on, which would find the money missing.
+        // Debit the accounts before settlement resumes, or it would detect a shortfall.
         final boolean isTakenOff = takeOffOnDecoin();
         final String obstacle = order.give(true, client.balances(0).sequence());
         if (obstacle != null) {
@@ -72,7 +78,7 @@ final class AdoptionRun {
         return isTakenOff && isNumbered && areNetworksDone;
     }
 
-    /** Nodes that were restored do not know which ids the lost ones have given since. */
+    /** Raises the id counters, because restored nodes have no record of ids assigned after the backup. */
     private boolean raiseIds(final LastIds last) {
         if (last.equals(LastIds.NONE)) {
             return true;
@@ -87,7 +93,7 @@ final class AdoptionRun {
         }
     }
 
-    /** What left the exchange for withdrawals that it has forgotten leaves their accounts. */
+    /** Debits accounts for DeCoin withdrawals that were paid but lost in the restore. */
     private boolean takeOffOnDecoin() throws SQLException {
         boolean isDone = true;
         for (final LostPayment payment : order.lostPayments()) {
@@ -109,7 +115,7 @@ final class AdoptionRun {
         return isDone;
     }
 
-    /** The vault knows whose they were. */
+    /** Debits accounts for lost withdrawals on the other networks, where the vault's records identify the account. */
     private boolean takeOffOnNetworks(final boolean dryRun) throws SQLException {
         final ForgottenPayments payments = new ForgottenPayments(database);
         boolean isDone = true;

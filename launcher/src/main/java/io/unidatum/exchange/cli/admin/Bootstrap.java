@@ -23,34 +23,35 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Sets up a new exchange: genesis, encoding version, assets, instruments, the roles of gateway and adapter and, for
- * development, funded accounts. Each step can be repeated without a second effect, so an interrupted setup is simply
- * done again.
+ * Initialises a new exchange: genesis, encoding version, assets, instruments, principals and, for development, funded
+ * accounts. Every step is idempotent, so an interrupted setup can be run again.
  */
 public final class Bootstrap {
-    /** Rejects that say that a step was done before. */
+    /** Reject reasons that indicate that a step has already been applied. */
     private static final Set<RejectReason> DONE_BEFORE =
             EnumSet.of(RejectReason.ALREADY_INITIALISED, RejectReason.ALREADY_EXISTS, RejectReason.DUPLICATE_DEPOSIT);
 
-    /** The journal is kept for it. */
+    /** The consumer name under which the journal is retained for the ledger. */
     private static final String LEDGER = "ledger";
 
-    /** With everything that there is; a new exchange begins with it. */
+    /** The latest encoding version, with which a new exchange starts. */
     static final int ENCODING_VERSION = EncodingVersions.LASTING_STOPS;
 
     /**
-     * What a repeated setup raises an exchange to. Containers repeat it at each start, and a newer version
-     * would take away the way back from an upgrade.
+     * The version to which a repeated setup raises an existing exchange. Containers repeat the setup at every start,
+     * and a newer version would make it impossible to roll back an upgrade.
      */
     private static final int REPEATED_ENCODING_VERSION = 6;
 
     /**
-     * The last one that asks for no signature under each command. The hundreds that make the accounts of development go
-     * without: cold JVMs take several seconds to check them.
+     * The last version that does not require signed commands. It is used while creating development accounts, because
+     * cold JVMs take several seconds to verify hundreds of signatures.
      */
     private static final int UNSIGNED_ENCODING_VERSION = 3;
 
-    /** Each has its own time to be answered: an exchange of an earlier build wants signatures, cold as it is. */
+    /**
+     * Maximum commands in flight. Batching avoids timeouts when an existing exchange verifies signatures on cold JVMs.
+     */
     private static final int AT_A_TIME = 32;
 
     private final Ed25519Key operator;
@@ -59,7 +60,7 @@ public final class Bootstrap {
     private final String egressHost;
     private Set<String> withdrawable = Set.of("DEC");
 
-    /** Takes the first operator's key, and the settings with the name and fees of the genesis. */
+    /** Creates a bootstrap from the first operator's key and the settings that hold the exchange's name and fees. */
     public Bootstrap(
             final Ed25519Key operator,
             final OperatorSettings settings,
@@ -71,20 +72,20 @@ public final class Bootstrap {
         this.egressHost = egressHost;
     }
 
-    /** Has test accounts withdraw these assets instead of DEC alone. */
+    /** Sets the assets for which a development exchange enables withdrawals. The default is DEC only. */
     public Bootstrap withdrawing(final Set<String> assets) {
         withdrawable = Set.copyOf(assets);
         return this;
     }
 
     /**
-     * Carries it out.
+     * Runs the setup.
      *
-     * @param gateway public key that gets the gateway's role; null for none.
-     * @param adapter public key that gets the adapter's role; null for none.
-     * @param node public key that gets the nodes' role; null for none.
-     * @param people public key that gets the role of who serves people; null for none.
-     * @param timeoutNs how long to wait for the cluster.
+     * @param gateway the public key to grant the gateway role, or null.
+     * @param adapter the public key to grant the adapter role, or null.
+     * @param node the public key to grant the node role, or null.
+     * @param people the public key to grant the accounts role, or null.
+     * @param timeoutNs the maximum time to wait for a connection to the cluster.
      * @throws UserError if a step is rejected, or the cluster cannot be reached.
      */
     public void run(
@@ -95,7 +96,7 @@ public final class Bootstrap {
             final boolean testAccounts,
             final long timeoutNs) {
         try (OperatorClient client = OperatorClient.connect(operator, members, egressHost, timeoutNs)) {
-            // Stage by stage: each needs what the one before it made.
+            // The stages run in sequence, because each depends on the previous one.
             final boolean isNew = apply(client, List.of(genesis()));
             if (isNew) {
                 apply(
@@ -103,14 +104,14 @@ public final class Bootstrap {
                         List.of(Requests.setEncodingVersion(
                                 testAccounts ? UNSIGNED_ENCODING_VERSION : ENCODING_VERSION)));
             } else {
-                // The reject says that the exchange is beyond it.
+                // UNSUPPORTED_VERSION means that the exchange already uses a later version.
                 applyAtOnce(
                         client,
                         List.of(Requests.setEncodingVersion(REPEATED_ENCODING_VERSION)),
                         Set.of(RejectReason.UNSUPPORTED_VERSION));
             }
             if (isNew && members.size() == 1) {
-                // The default waits for a second node's disk.
+                // By default order entry is suspended when two nodes are short of disk, but there is only one.
                 apply(
                         client,
                         List.of(Requests.setRetention(ProtocolLimits.DEFAULT_RETENTION_MARGIN_NS, 1, "one node")));
@@ -119,14 +120,14 @@ public final class Bootstrap {
             apply(client, instruments());
             if (testAccounts) {
                 apply(client, accounts());
-                // Done with the first funds alone, also of an interrupted setup: what an operator says later holds.
+                // Run these only if the funds were just credited, so that an operator's later changes are kept.
                 if (apply(client, funds())) {
                     apply(client, withdrawals());
                     apply(client, List.of(Requests.setEncodingVersion(ENCODING_VERSION)));
                 }
             }
             if (people != null) {
-                // No earlier encoding version knows it.
+                // This comes last, because early encoding versions do not support the accounts role.
                 apply(client, List.of(Requests.setPrincipal(people, Role.ACCOUNTS, true)));
             }
         }
@@ -189,7 +190,7 @@ public final class Bootstrap {
         return Requests.deposit(account, asset, amount, depositId("development funds " + account + " " + asset));
     }
 
-    /** A chain's transaction as it is, and any other reference as its hash. */
+    /** Converts a reference to a 32-byte id. A hex transaction hash is decoded; any other text is hashed. */
     static byte[] transactionId(final String text) {
         return text.matches("[0-9a-fA-F]{64}") ? HexFormat.of().parseHex(text) : depositId(text);
     }
@@ -199,7 +200,7 @@ public final class Bootstrap {
         return Sha256.of(("io.unidatum.exchange deposit\n" + text).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Sends all requests, some at a time, and returns whether at least one had not been done before. */
+    /** Sends the requests in batches, and returns whether at least one had not been applied before. */
     private static boolean apply(final OperatorClient client, final List<Request> requests) {
         boolean isNew = false;
         for (int first = 0; first < requests.size(); first += AT_A_TIME) {

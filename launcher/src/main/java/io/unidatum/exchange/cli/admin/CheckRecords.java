@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
 
-/** What was decided of new customers and withdrawals, in PostgreSQL. */
+/** Reads and updates the screening decisions on customers, deposits and withdrawals in PostgreSQL. */
 record CheckRecords(DataSource database) {
     private static final String SERVES_PEOPLE = "SELECT to_regclass('people.customer_check') IS NOT NULL";
     private static final String CUSTOMERS = """
@@ -36,7 +36,7 @@ record CheckRecords(DataSource database) {
             UPDATE people.customer_check SET state = ?, reason = ?, decided_by = ?, decided_at = now()
             WHERE person_id = (SELECT person_id FROM people.person WHERE email_key = ?) AND state = 'waiting'""";
 
-    /** Customers and deposits that wait, and all open withdrawals. */
+    /** Returns the customers and deposits awaiting a decision, and all open withdrawals. */
     List<Check> list() throws SQLException {
         try (Connection connection = database.getConnection()) {
             final List<Check> checks = new ArrayList<>();
@@ -49,7 +49,7 @@ record CheckRecords(DataSource database) {
         }
     }
 
-    /** Decides on something that waits. */
+    /** Records the decision on a pending item. */
     void decide(final String what, final String which, final String state, final String reason, final String by)
             throws SQLException {
         final String update =

@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code exchange admin checks}: who and what waits for the operator. */
+/** {@code exchange admin checks}: lists or decides the items that await screening by an operator. */
 @Command(
         name = "checks",
         description = {
@@ -67,14 +67,14 @@ final class ChecksAction extends AdminAction implements LooksAtRunning {
         return false;
     }
 
-    /** Whoever accepts a withdrawal has it paid. */
+    /** Accepting a withdrawal releases its payment, so it counts as moving funds. */
     @Override
     Movement movement() {
         if (!what.equals("withdrawal") || !verdict.accept) {
             return null;
         }
         final ExchangeView view = view();
-        // Compared as the records do.
+        // Normalise the id in the same way as CheckRecords.decide.
         final String id = SupportRequests.keyOf(which);
         return view.accounts().stream()
                 .flatMap(account -> account.openWithdrawals().stream())
@@ -122,7 +122,7 @@ final class ChecksAction extends AdminAction implements LooksAtRunning {
                 final String done = "The " + what + " " + which + " is " + state;
                 propose(client, (verdict.accept ? "Accept the " : "Refuse the ") + what + " " + which);
                 beforeChange(client, done);
-                // The operators' page begins each reason with a name, which is not for customers.
+                // The operators' page prefixes the reason with the operator's name, which customers must not see.
                 final String told = reason.startsWith(by() + ": ") ? reason.substring(by().length() + 2) : reason;
                 records().decide(what, which, state, reason(told), by());
                 out().println(done);

@@ -4,7 +4,7 @@ import io.unidatum.exchange.cli.base.UserError;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Times as people write them: 500ms, 30s, 5m, 1h, 1d; in nanoseconds. */
+/** Converts between nanoseconds and durations such as 500ms, 30s, 5m, 1h and 1d. */
 final class Durations {
     private static final Pattern FORM = Pattern.compile("([0-9]{1,9})(ms|s|m|h|d)");
     private static final long MILLISECOND = 1_000_000L;

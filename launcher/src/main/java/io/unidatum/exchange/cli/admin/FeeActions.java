@@ -149,7 +149,7 @@ final class FeeActions {
         }
     }
 
-    /** A tier travels in one byte, in which 256 would be tier 0. */
+    /** Checks the range of a tier. It is encoded in one byte, so 256 would wrap to tier 0. */
     static short tier(final int tier) {
         if (tier < 0 || tier >= FeeSchedule.NONE) {
             throw new UserError("a fee tier is a number from 0 to " + (FeeSchedule.NONE - 1));
@@ -183,7 +183,7 @@ final class FeeActions {
         }
     }
 
-    /** Without it, {@code -0.01%} is taken for an unknown option. */
+    /** Prevents picocli from treating a rate such as {@code -0.01%} as an unknown option. */
     static final class NegativeRates implements IParameterPreprocessor {
         @Override
         public boolean preprocess(

@@ -11,7 +11,7 @@ import java.io.PrintWriter;
 import java.util.Collection;
 import java.util.concurrent.TimeUnit;
 
-/** Prints firms and what they pay. */
+/** Prints tables of sub-accounts and fees. */
 final class FirmTables {
     private FirmTables() {}
 
@@ -25,7 +25,7 @@ final class FirmTables {
                         sub.master().account(), sub.account(), sub.isActive() ? "ACTIVE" : "BLOCKED", sub.name()));
     }
 
-    /** The general rates of each tier, then those that markets have of their own. */
+    /** Prints the default rates of each tier, followed by the per-market overrides. */
     static void schedule(final ExchangeView view, final PrintWriter out) {
         final FeeSchedule fees = view.fees();
         final Table table = new Table(out, "SYMBOL -12, TIER 4, MAKER 9, TAKER 9, EARNED WITH");
@@ -48,7 +48,7 @@ final class FirmTables {
         }
     }
 
-    /** What an account's new orders pay in each market, and why. */
+    /** Prints an account's assigned and earned tiers, and the rates for its new orders in each market. */
     static void feesOf(final ExchangeView view, final AccountView account, final PrintWriter out) {
         final long today = TradingVolume.day(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
         out.println("Firm " + account.master().account() + " was given tier " + account.feeTier() + " and has earned "

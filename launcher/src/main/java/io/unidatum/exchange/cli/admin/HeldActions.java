@@ -17,7 +17,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code exchange admin held}: what custody has set aside. */
+/** {@code exchange admin held}: lists, releases or rejects the items that custody has put on hold. */
 @Command(
         name = "held",
         description = {

@@ -52,7 +52,7 @@ final class InitAction extends ClusterCommand {
         return 0;
     }
 
-    /** Parses a public key; null stays null. */
+    /** Parses a hex public key. Returns null if the argument is null. */
     static byte[] publicKey(final String hex) {
         if (hex == null) {
             return null;

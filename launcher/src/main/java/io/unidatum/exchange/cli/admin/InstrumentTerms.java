@@ -3,12 +3,12 @@ package io.unidatum.exchange.cli.admin;
 import io.unidatum.exchange.protocol.Decimal8;
 
 /**
- * What is traded and in which steps.
+ * The definition of an instrument.
  *
- * @param tickSize price step, units of 10<sup>-8</sup>.
- * @param lotSize quantity step, units of 10<sup>-8</sup>; tick times lot is a multiple of 10<sup>8</sup>.
- * @param maxOrderQuantity largest quantity of one order, units of 10<sup>-8</sup>.
- * @param protectionBand how far market orders trade beyond the best price, parts per million.
+ * @param tickSize the price increment, in units of 10<sup>-8</sup>.
+ * @param lotSize the quantity increment, in units of 10<sup>-8</sup>; tick times lot is a multiple of 10<sup>8</sup>.
+ * @param maxOrderQuantity the maximum quantity of one order, in units of 10<sup>-8</sup>.
+ * @param protectionBand the maximum distance of a market order's fills from the best price, in parts per million.
  */
 record InstrumentTerms(
         long instrumentId,

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Holds an operator back from switching on what a node does not know: that node would stop. */
+/** Prevents an operator from enabling an encoding version that a node does not support, which would stop that node. */
 final class KnownVersions {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -15,9 +15,9 @@ final class KnownVersions {
     private KnownVersions() {}
 
     /**
-     * Asks all nodes.
+     * Checks that every node supports the version.
      *
-     * @throws UserError if one does not answer, or does not know it.
+     * @throws UserError if a node does not respond or does not support it.
      */
     static void require(final List<MemberEndpoints> members, final int version) {
         for (final MemberEndpoints member : members) {
@@ -35,7 +35,7 @@ final class KnownVersions {
         }
     }
 
-    /** A busy node may take its time. */
+    /** Fetches a node's health, retrying until the timeout because a busy node may be slow to respond. */
     private static Health.Answer ask(final MemberEndpoints member) {
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         Health.Answer health = Health.of(member.status());

@@ -17,8 +17,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The state of the exchange, kept up to date from the journal by a thread of its own, for a process that looks at it
- * often. One thread at a time holds it. Thread safe.
+ * A view of the exchange's state that a background thread keeps current from the journal.
+ *
+ * <p>One lock guards the view, so the journal is not applied while a caller holds it. Callers wait until the view
+ * includes the last sequence seen by the cluster session, so they read their own writes and never see a partly applied
+ * command. Thread safe.
  */
 final class LiveView implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LiveView.class);
@@ -29,7 +32,7 @@ final class LiveView implements AutoCloseable {
     private final String aeronDirectoryName;
     private final String replayHost;
     private final LongSupplier lastSequence;
-    /** Fair, or the reader would keep it while there is much to read. */
+    /** The lock is fair, so that the journal thread cannot starve callers while it catches up. */
     private final ReentrantLock lock = new ReentrantLock(true);
 
     private final Condition progress = lock.newCondition();
@@ -39,9 +42,9 @@ final class LiveView implements AutoCloseable {
     private volatile boolean isClosed;
 
     /**
-     * Begins to read.
+     * Starts following the journal.
      *
-     * @param lastSequence gives the last event that anybody was told of: whoever looks sees it too.
+     * @param lastSequence supplies the minimum sequence that the view must reach before {@link #hold} returns.
      */
     LiveView(
             final List<MemberEndpoints> members,
@@ -57,10 +60,10 @@ final class LiveView implements AutoCloseable {
     }
 
     /**
-     * Holds the state still for this thread until it calls {@link #release}.
+     * Locks the view for the calling thread until it calls {@link #release}.
      *
-     * @return the state; not to be used after the release.
-     * @throws UserError if it cannot be read at present.
+     * @return the view, which must not be used after the release.
+     * @throws UserError if the view does not catch up in time.
      */
     ExchangeView hold() {
         lock.lock();
@@ -82,7 +85,7 @@ final class LiveView implements AutoCloseable {
         return view;
     }
 
-    /** Lets the state go on, however often this thread held it. */
+    /** Releases all of the calling thread's holds on the view. */
     void release() {
         while (lock.isHeldByCurrentThread()) {
             lock.unlock();

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Actions that make assets and instruments. */
+/** Actions that create assets and instruments. */
 final class MarketActions {
     private static final int BAND = 100_000;
 
@@ -95,7 +95,7 @@ final class MarketActions {
             }
         }
 
-        /** Null if the model has none that a new instrument lacks. */
+        /** Returns a request that copies the model's collar and durations, or null if they all have their defaults. */
         private static Request rulesOf(final InstrumentView model, final InstrumentTerms terms) {
             final int collar = model.collar();
             final long haltNs = model.haltDuration();

@@ -8,7 +8,7 @@ import io.unidatum.exchange.sbe.order.DepositDecoder;
 import io.unidatum.exchange.sbe.order.EndWithdrawalDecoder;
 import org.agrona.DirectBuffer;
 
-/** Money that a command moves, in units of 10<sup>-8</sup>; never below 0. */
+/** The absolute amount of an asset that a command moves, in units of 10<sup>-8</sup>. */
 public record Movement(String asset, long amount) {
     /** Reads the movement from an encoded command; null if it moves no money. */
     static Movement of(final DirectBuffer command, final ExchangeView view) {
@@ -35,7 +35,7 @@ public record Movement(String asset, long amount) {
         }
     }
 
-    /** What a withdrawal takes out. */
+    /** Returns the total that a withdrawal debits, including its fee. */
     static Movement of(final WithdrawalView withdrawal, final ExchangeView view) {
         return of(view, withdrawal.assetId(), withdrawal.amount() + withdrawal.fee());
     }

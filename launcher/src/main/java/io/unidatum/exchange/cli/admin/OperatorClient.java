@@ -21,12 +21,12 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A session with the cluster under an operator's key. Thread safe. */
+/** A cluster session authenticated with an operator's key. Thread safe. */
 class OperatorClient implements AutoCloseable {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
     private static final long POLL_MS = 10;
 
-    /** Longest command. */
+    /** Maximum length of an encoded command in bytes. */
     static final int MAX_LENGTH = 256;
 
     private final SecureRandom random = new SecureRandom();
@@ -40,7 +40,7 @@ class OperatorClient implements AutoCloseable {
     }
 
     /**
-     * Opens a session as the settings say.
+     * Opens a session using the given settings.
      *
      * @throws UserError if there is no key, or the cluster cannot be reached in time.
      */
@@ -70,7 +70,7 @@ class OperatorClient implements AutoCloseable {
         return operator;
     }
 
-    /** Opens a session that connects by itself whenever the cluster can be reached. */
+    /** Opens a session without blocking. It connects and reconnects in the background. */
     static OperatorClient open(final Ed25519Key key, final List<MemberEndpoints> members, final String egressHost) {
         final ClientDriver driver = ClientDriver.launch(new ClientDriverContext());
         final ClusterClient client;
@@ -89,7 +89,7 @@ class OperatorClient implements AutoCloseable {
         return new OperatorClient(driver, client);
     }
 
-    /** Has a task run on the sender's thread whenever a command has been made, before it is sent. */
+    /** Sets a task that runs on the calling thread after each command is encoded and before it is sent. */
     final OperatorClient beforeSending(final Runnable task) {
         beforeSending = task;
         return this;
@@ -104,7 +104,7 @@ class OperatorClient implements AutoCloseable {
         return client.status();
     }
 
-    /** Sends a command, and gives its outcome, accepted or rejected. */
+    /** Sends a command. The future completes with the result, whether the command is accepted or rejected. */
     CompletableFuture<CommandResult> send(final Request request) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MAX_LENGTH]);
         final long validUntil = client.clusterTimeNs() + TIMEOUT_NS;
@@ -114,10 +114,10 @@ class OperatorClient implements AutoCloseable {
     }
 
     /**
-     * Asks for balances and waits.
+     * Requests a page of balances and waits for it.
      *
-     * @param cursor 0 for the first page, then what the page before says.
-     * @throws IllegalStateException if there is no answer.
+     * @param cursor 0 for the first page, otherwise the cursor returned with the previous page.
+     * @throws IllegalStateException if there is no response.
      */
     BalancesPage balances(final long cursor) {
         try {
@@ -127,7 +127,7 @@ class OperatorClient implements AutoCloseable {
         }
     }
 
-    /** Asks all members to take a snapshot; completes when the leader has accepted that. */
+    /** Requests a snapshot on all members. The future completes when the leader has accepted the request. */
     CompletableFuture<Void> requestSnapshot() {
         return client.requestSnapshot(TIMEOUT_NS);
     }

@@ -13,7 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 
-/** Prints open orders with what they wait for. */
+/** Prints open orders, including their triggers and other special terms. */
 final class OrderTable {
     private OrderTable() {}
 

@@ -18,7 +18,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code exchange admin people}: what support does for customers who signed up. */
+/** {@code exchange admin people}: support actions for registered customers. */
 @Command(
         name = "people",
         description = {
@@ -45,7 +45,7 @@ final class PeopleActions implements Runnable, LooksAtRunning {
                 spec.commandLine(), "give an action, such as 'exchange admin people find ann@example.com'");
     }
 
-    /** What they share: the records, and how a refusal is told. */
+    /** Base class that opens the support records and converts refusals into user errors. */
     abstract static class PeopleAction extends AdminAction {
         @Mixin
         private PostgresSettings postgres;
@@ -130,7 +130,7 @@ final class PeopleActions implements Runnable, LooksAtRunning {
         }
     }
 
-    /** Asks for something that a second person approves. */
+    /** Base class of the actions that submit a request for a second operator to approve. */
     abstract static class Wish extends PeopleAction {
         @Parameters(index = "0", paramLabel = "ACCOUNT", description = "Account number: see 'people find'")
         private long account;
@@ -217,7 +217,7 @@ final class PeopleActions implements Runnable, LooksAtRunning {
         }
     }
 
-    /** What is done with a request. */
+    /** Base class of the actions that approve or reject a request. */
     abstract static class Decision extends PeopleAction {
         @Parameters(paramLabel = "REQUEST", description = "Number of the request: see 'people requests'")
         long request;

@@ -36,7 +36,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code exchange promote}: makes a second site the exchange. */
+/**
+ * {@code exchange promote}: fails over to the second site.
+ *
+ * <p>The checks run first, because fencing the first site cannot be undone. The command then starts the nodes, raises
+ * the id counters, promotes PostgreSQL and compares the chains. The gateways get their role last, so no order is
+ * accepted before the ids are safe.
+ */
 @Command(
         name = "promote",
         description = {
@@ -50,10 +56,10 @@ import picocli.CommandLine.Option;
             "'exchange manual second-site' has the whole procedure."
         })
 public final class PromoteCommand extends ClusterCommand implements LooksAtRunning {
-    /** More ids than the first site can have given unseen. */
+    /** Exceeds the number of ids that the first site could have assigned without replicating them. */
     private static final long ID_GAP = 1_000_000_000;
 
-    /** Trading does not wait longer for a chain. Payouts do. */
+    /** Maximum time that the chain comparison delays trading. Payouts wait until it has finished. */
     private static final long COMPARISON_S = 15;
 
     private static final String APPLICATION = "exchange-promote";
@@ -107,7 +113,7 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
         if (onlyChecks && onlyLists) {
             throw new UserError("--check is for before a take-over and --list-lost for afterwards: give only one");
         }
-        // Beside the rest: hosts that are gone take seconds each.
+        // Probe the first site in the background, because each unreachable host takes seconds to time out.
         final CompletableFuture<Optional<DataSource>> first = Optional.ofNullable(standby.get().postgres)
                 .map(servers -> postgres.connectionsAt(data, APPLICATION, servers))
                 .map(database -> CompletableFuture.supplyAsync(() -> ifAnswering(database)))
@@ -128,7 +134,7 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
 
     private boolean promote(final CompletableFuture<Optional<DataSource>> first)
             throws IOException, SQLException, InterruptedException {
-        // What can be wrong with the command is found before anything is stopped.
+        // Validate all arguments before anything is stopped.
         if (gatewayKeys == null) {
             throw new UserError("give the public key of this site's gateways with --gateway-key");
         }
@@ -144,7 +150,7 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
         final SiteSurvey site = new SiteSurvey(cluster.members(), this::say);
         final FirstSite other = new FirstSite(site, firstSite.isSet() ? firstSite.members() : List.of(), witness);
         final Fencing fencing = Fencing.prepare(site, other, witness, isOff, shared, this::say);
-        // Once nodes run here, the first site is gone, and a refusal would only delay the rest.
+        // Once nodes run here, the first site is already fenced, so a failed check would only delay recovery.
         if (!site.isBegun()) {
             checkDatabase(database, site, operatorKey, keys);
             if (!acceptsLag) {
@@ -173,7 +179,7 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
             throw new UserError("POSTGRES_HOST is not a replica, although the first site runs. Name this site's"
                     + " replica, or accept a database that does not follow with --even-if-behind");
         }
-        // The take-over reads these tables later, so the right to do so is tested now.
+        // The take-over reads these tables later, so check the privileges now.
         new PreviousLedger(database).lastIds();
         final Optional<String> rejection = PromotionChecks.rejection(database, operatorKey, keys);
         if (rejection.isPresent()) {
@@ -195,7 +201,7 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
             throws SQLException {
         say("The nodes run, from sequence " + takeOver.sequence() + ". Orders that were acknowledged after "
                 + Instant.EPOCH.plusNanos(takeOver.timeNs()) + " may be missing.");
-        // In this order, so that no order gets a lost one's id, and nobody trades with DEC that was paid out.
+        // The order of these steps prevents reuse of lost ids and trading with DEC that was already paid out.
         try (OperatorClient client = OperatorClient.connect(data, operator, cluster, network)) {
             AdminAction.apply(
                     client,
@@ -234,7 +240,7 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
         }
     }
 
-    /** Returns whether it can tell. */
+    /** Prints the records lost in the take-over. Returns false if the first site's database is unreachable. */
     private boolean tellWhatIsLost(final Optional<DataSource> first, final TakeOver takeOver) throws SQLException {
         if (first.isEmpty()) {
             say("STANDBY_POSTGRES does not answer. If it ever does, --list-lost lists what is lost.");

@@ -23,7 +23,10 @@ final class PromotionChecks {
 
     private PromotionChecks() {}
 
-    /** Returns why the nodes would reject the commands. Standbys execute nothing, so only the ledger can tell. */
+    /**
+     * Returns the reason, if any, why the nodes would reject the commands. Standbys do not run the state machine, so
+     * this queries the ledger.
+     */
     static Optional<String> rejection(
             final DataSource database, final byte[] operatorKey, final List<byte[]> gatewayKeys) throws SQLException {
         try (Connection connection = database.getConnection()) {

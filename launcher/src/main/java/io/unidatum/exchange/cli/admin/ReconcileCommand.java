@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code exchange reconcile}: state machine, books and chain, compared to the last base unit. */
+/** {@code exchange reconcile}: checks that the state machine, the ledger and the chains agree exactly. */
 @Command(
         name = "reconcile",
         description = {

@@ -5,7 +5,10 @@ import java.util.concurrent.CompletableFuture;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Stands in the cluster's place to see what an action would send: the action ends there. Not thread safe. */
+/**
+ * A stand-in for the cluster session that captures an action's first command and then aborts the action. Not thread
+ * safe.
+ */
 final class Rehearsal extends OperatorClient {
     private DirectBuffer command;
     private String proposal;
@@ -14,7 +17,7 @@ final class Rehearsal extends OperatorClient {
         super(null, null);
     }
 
-    /** The action had come to the point of sending. Without a stack: it is no fault. */
+    /** Aborts the action just before its first change. It is used for control flow, so it has no stack trace. */
     static final class Ended extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -23,7 +26,7 @@ final class Rehearsal extends OperatorClient {
         }
     }
 
-    /** The command that would have been sent; null if it was none for the state machine. */
+    /** Returns the captured command, or null if the action did not send a state machine command. */
     DirectBuffer command() {
         return command;
     }
@@ -32,7 +35,7 @@ final class Rehearsal extends OperatorClient {
         proposal = instruction;
     }
 
-    /** The action as an instruction, if it has worded one. */
+    /** Returns the action's imperative description, or the given text if it supplied none. */
     String proposalOr(final String outcome) {
         return proposal == null ? outcome : proposal;
     }

@@ -3,7 +3,7 @@ package io.unidatum.exchange.cli.admin;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** Says why an operator's command was rejected and what can be done. */
+/** Explains why an operator's command was rejected and how to fix it. */
 final class Rejects {
     private Rejects() {}
 

@@ -3,10 +3,10 @@ package io.unidatum.exchange.cli.admin;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import org.agrona.MutableDirectBuffer;
 
-/** One command for the cluster, ready but for its stamp. */
+/** A cluster command that has not yet been given a request id and an expiry time. */
 @FunctionalInterface
 interface Request {
-    /** Encodes the command with an encoder that has been stamped. */
+    /** Encodes the command. The encoder already has the request id and expiry time. */
     void encode(CommandEncoder commands);
 
     /** Encodes the command, valid until a cluster time in ns, at the buffer's start; returns its length. */

@@ -9,7 +9,7 @@ import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.SetApiKeyEncoder;
 import io.unidatum.exchange.sbe.order.SetPrincipalEncoder;
 
-/** Makes the commands that several actions send, or that are more than a chain of calls. */
+/** Builds the commands that several actions share or that are non-trivial to encode. */
 final class Requests {
     private Requests() {}
 

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Actions on what is kept of the journal, and a look at the nodes' disks. */
+/** Actions that manage journal retention and show the nodes' disk usage. */
 final class RetentionActions {
     private static final long MIB = 1024 * 1024;
 

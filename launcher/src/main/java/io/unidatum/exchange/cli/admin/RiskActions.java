@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Actions that bound what accounts can do, and that stop them. */
+/** Actions that set risk limits, cancel orders in bulk and block accounts. */
 final class RiskActions {
     private static final String ALL = "all";
 
@@ -134,7 +134,10 @@ final class RiskActions {
             }
         }
 
-        /** Runs after the cancel, which must neither wait for the state to be read nor fail with it. */
+        /**
+         * Reports orders that are still open in sub-accounts. This runs after the cancel, so that loading the state can
+         * neither delay nor fail it.
+         */
         private void reportSubAccounts(final long number, final int instrumentId, final Side sides) {
             out().flush();
             try {

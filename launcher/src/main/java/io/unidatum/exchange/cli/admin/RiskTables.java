@@ -37,7 +37,7 @@ final class RiskTables {
         }
     }
 
-    /** Accounts without any limits are left out. */
+    /** Prints the risk limits, omitting accounts that have none. */
     static void limits(final ExchangeView view, final Collection<AccountView> accounts, final PrintWriter out) {
         final Table table = new Table(
                 out, "ACCOUNT -10, INSTRUMENT -12, MAX ORDER QUANTITY 20, MAX ORDER NOTIONAL 20, MAX POSITION 20");

@@ -5,7 +5,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code exchange settlement}: what an operator has settlement do. */
+/** {@code exchange settlement}: the parent command of the settlement actions. */
 @Command(name = "settlement", description = "Resumes settlement on the DeCoin chain.", subcommands = AdoptCommand.class)
 public final class SettlementCommand implements Runnable {
     @Spec

@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code exchange admin show}: the state of the exchange, read from snapshot and journal. */
+/** {@code exchange admin show}: prints the state of the exchange, read from a snapshot and the journal. */
 @Command(
         name = "show",
         description = {

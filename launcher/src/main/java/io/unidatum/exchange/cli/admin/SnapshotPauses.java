@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Waits for a snapshot on all nodes and says how long commands stood still on each. */
+/** Waits for a snapshot on all nodes and reports how long command processing paused on each. */
 final class SnapshotPauses {
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(5);
@@ -30,12 +30,12 @@ final class SnapshotPauses {
         }
     }
 
-    /** Asks the nodes how many snapshots they have taken. Call {@link #print} after requesting the next one. */
+    /** Records each node's snapshot count. Call {@link #print} after requesting the next snapshot. */
     static SnapshotPauses before(final List<MemberEndpoints> members) {
         return new SnapshotPauses(members);
     }
 
-    /** Waits for one more snapshot a node and prints a line each. */
+    /** Waits for each node to complete a new snapshot, and prints one line per node. */
     void print(final PrintWriter out) {
         final long deadlineNs = System.nanoTime() + DEADLINE_NS;
         for (int i = 0; i < before.length; i++) {

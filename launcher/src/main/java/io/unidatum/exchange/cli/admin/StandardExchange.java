@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 
-/** What a new exchange begins with: its assets, its instruments and the accounts of development. */
+/** The initial assets, instruments and development accounts of a new exchange. */
 public final class StandardExchange {
     public static final long FIRST_TEST_ACCOUNT = 1001;
 
     public static final long LAST_TEST_ACCOUNT = 1100;
 
-    /** Float of the clearing wallets, in DEC. */
+    /** Initial float of the clearing wallets, in base units of DEC. */
     static final long CLEARING_FLOAT = 1_000_000 * Decimal8.ONE;
 
     static final int DEC = 1;
@@ -43,7 +43,7 @@ public final class StandardExchange {
                 InstrumentTerms.of(4, "DEC/BTC", DEC, BTC, "0.0000001", "0.1", "10000000", TEN_PERCENT));
     }
 
-    /** All accounts of development: those that anybody may use, and some for the first people who sign up. */
+    /** Returns the development accounts: the public test accounts and those reserved for the first sign-ups. */
     static LongStream testAccounts() {
         return LongStream.concat(
                 LongStream.rangeClosed(FIRST_TEST_ACCOUNT, LAST_TEST_ACCOUNT),
@@ -55,7 +55,7 @@ public final class StandardExchange {
         return new WithdrawalRulesView(asset, Decimal8.ONE / 100, Decimal8.ONE / 10, 100_000 * Decimal8.ONE, true);
     }
 
-    /** What each account of development gets, in units of 10<sup>-8</sup>, by asset. */
+    /** Returns the initial balances of each development account by asset id, in units of 10<sup>-8</sup>. */
     static Map<Integer, Long> testFunds() {
         final Map<Integer, Long> funds = new LinkedHashMap<>();
         funds.put(DEC, 1_000_000 * Decimal8.ONE);

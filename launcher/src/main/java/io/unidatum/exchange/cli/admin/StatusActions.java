@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Actions on instruments as markets: their status and their rules. */
+/** Actions that change the trading status and rules of instruments. */
 final class StatusActions {
     private static final String ALL = "all";
 
@@ -158,7 +158,7 @@ final class StatusActions {
         }
     }
 
-    /** A status as people write it. */
+    /** Parses a status name from the command line. */
     static InstrumentStatus parseStatus(final String text) {
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "open" -> InstrumentStatus.OPEN;
@@ -171,7 +171,7 @@ final class StatusActions {
         };
     }
 
-    /** A status as people read it. */
+    /** Formats a status for display. */
     static String describe(final InstrumentStatus status) {
         return status.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

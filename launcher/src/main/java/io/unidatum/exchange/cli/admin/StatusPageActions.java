@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What operators say on the public status page. */
+/** Actions that publish and retract messages on the public status page. */
 final class StatusPageActions {
     private static final int LONGEST = 1_000;
 
@@ -26,7 +26,7 @@ final class StatusPageActions {
             return false;
         }
 
-        /** Runs a statement, and returns the number that it answers with; 0 if there is none. */
+        /** Runs a statement and returns its numeric result, or 0 if it returns no row. */
         final long change(final String sql, final Object... values) {
             try (Connection connection =
                     postgres.connections(data, "exchange-status").getConnection()) {

@@ -9,10 +9,10 @@ final class Table {
     private final String form;
 
     /**
-     * Prints the heading.
+     * Prints the header row.
      *
-     * @param columns such as {@code ACCOUNT -10, PRICE 18, TERMS}: each heading with its width, if it has one, which is
-     *     negative where values begin at the left.
+     * @param columns the headings, each with an optional width, such as {@code ACCOUNT -10, PRICE 18, TERMS}. A
+     *     negative width aligns the column to the left.
      */
     Table(final PrintWriter out, final String columns) {
         this.out = out;

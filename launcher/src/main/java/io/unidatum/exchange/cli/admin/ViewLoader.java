@@ -18,25 +18,25 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.IdleStrategy;
 
-/** Reads the state of the exchange as it is now: the newest snapshot, then the journal up to its end. */
+/** Loads the current state of the exchange from the latest snapshot and the rest of the journal. */
 final class ViewLoader {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
     private ViewLoader() {}
 
     /**
-     * Loads everything.
+     * Loads the complete state.
      *
-     * @throws UserError if the cluster does not answer.
+     * @throws UserError if the cluster does not respond.
      */
     static ExchangeView load(final List<MemberEndpoints> members, final String replayHost) {
         return load(members, replayHost, new ExchangeView());
     }
 
     /**
-     * Fills a view of one's own.
+     * Loads the state into the given view.
      *
-     * @throws UserError if the cluster does not answer.
+     * @throws UserError if the cluster does not respond.
      */
     static <T extends JournalHandler & SnapshotMessageHandler> T load(
             final List<MemberEndpoints> members, final String replayHost, final T view) {
@@ -50,7 +50,7 @@ final class ViewLoader {
         return view;
     }
 
-    /** Fills a view from the newest snapshot, and opens the journal behind that. */
+    /** Loads the latest snapshot into the view and returns a journal reader positioned after it. */
     static <T extends JournalHandler & SnapshotMessageHandler> JournalReader open(
             final List<MemberEndpoints> members,
             final String aeronDirectoryName,
@@ -61,7 +61,7 @@ final class ViewLoader {
         return new JournalReader(journal.readerContext(image, view));
     }
 
-    /** Reads a stretch of the journal that reaches at least to the target. */
+    /** Replays the journal after the given sequence, at least up to the target sequence. */
     static void stretch(
             final List<MemberEndpoints> members,
             final String replayHost,

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 final class WithdrawalActions {
     private WithdrawalActions() {}
 
-    /** Switched on, off, or left as it is. */
+    /** Mutually exclusive options that enable or disable withdrawals. Without either, the state is unchanged. */
     static final class Switch {
         @Option(names = "--enable", required = true, description = "Allow withdrawals of the asset")
         private boolean enable;

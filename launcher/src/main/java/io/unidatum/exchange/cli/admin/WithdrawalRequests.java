@@ -6,7 +6,7 @@ import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
 
-/** Makes the commands that govern withdrawals. Stateless; amounts are in units of 10<sup>-8</sup>. */
+/** Builds the withdrawal commands. Stateless; amounts are in units of 10<sup>-8</sup>. */
 final class WithdrawalRequests {
 
     private WithdrawalRequests() {}

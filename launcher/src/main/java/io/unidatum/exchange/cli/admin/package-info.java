@@ -1,8 +1,8 @@
 /**
- * What operators do to a running cluster: commands under the operator's key, and a look at its state.
+ * Operator commands that change or inspect a running cluster.
  *
- * <p>{@link io.unidatum.exchange.cli.admin.OperatorClient} speaks to the cluster;
- * {@link io.unidatum.exchange.cli.admin.Requests} makes the commands; {@code exchange run} sets a new exchange up
- * with the same two, in {@link io.unidatum.exchange.cli.admin.Bootstrap}.
+ * <p>{@link io.unidatum.exchange.cli.admin.Requests} builds cluster commands, and
+ * {@link io.unidatum.exchange.cli.admin.OperatorClient} sends them with the operator's key.
+ * {@link io.unidatum.exchange.cli.admin.Bootstrap} uses both to initialise a new exchange.
  */
 package io.unidatum.exchange.cli.admin;

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code exchange backup}: the cluster's data into a folder, once or again and again. */
+/** {@code exchange backup}: copies the cluster's data to a folder, once or periodically. */
 @Command(
         name = "backup",
         description = {

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes backups on a schedule, and knows how old the newest good one is. Thread safe. */
+/** Takes backups on a schedule and tracks the age of the latest successful one. Thread safe. */
 final class Backups implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(Backups.class);
     private static final Duration FIRST_RETRY = Duration.ofSeconds(30);
@@ -29,17 +29,17 @@ final class Backups implements AutoCloseable {
     private String problem = "";
     private long failures;
 
-    /** Takes one backup, in whole. */
+    /** Takes one complete backup. */
     @FunctionalInterface
     interface Taking {
         void take() throws IOException, InterruptedException;
     }
 
     /**
-     * Constructs it; nothing happens before {@link #start()}.
+     * Creates the scheduler, which is idle until {@link #start()}.
      *
-     * @param interval between two; after a failure the next try comes sooner.
-     * @param newest backup that there is already, null if none.
+     * @param interval the time between backups; a failed backup is retried sooner.
+     * @param newest the time of the latest existing backup, or null if there is none.
      */
     Backups(final Taking taking, final Duration interval, final Instant newest, final Clock clock) {
         this.taking = taking;
@@ -58,7 +58,10 @@ final class Backups implements AutoCloseable {
         return stop.getCount() == 0;
     }
 
-    /** For {@code /health} and the metrics. Without a backup the age counts from the start, so that the alert fires. */
+    /**
+     * Returns the values for {@code /health} and the metrics. If there is no backup yet, the age is measured from
+     * launch, so that the alert still fires.
+     */
     synchronized Map<String, Object> facts() {
         final Map<String, Object> facts = new LinkedHashMap<>();
         facts.put("status", problem.isEmpty() ? "UP" : "DEGRADED");
@@ -111,7 +114,7 @@ final class Backups implements AutoCloseable {
         }
     }
 
-    /** Of a file's exception the message is only the file's name. */
+    /** Describes a failure. File system exceptions include their type, because their message may be just a path. */
     static String reason(final Exception ex) {
         return ex instanceof FileSystemException || ex.getMessage() == null ? ex.toString() : ex.getMessage();
     }
@@ -120,7 +123,7 @@ final class Backups implements AutoCloseable {
         return one.compareTo(other) < 0 ? one : other;
     }
 
-    /** Ends at the next step of a backup that is being taken; what was begun is deleted. */
+    /** Stops the scheduler. A backup in progress is aborted at its next step and its files are deleted. */
     @Override
     public void close() {
         stop.countDown();

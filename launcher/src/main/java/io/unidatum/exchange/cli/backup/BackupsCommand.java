@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code exchange backups}: cluster and PostgreSQL, again and again, with an encrypted copy elsewhere. */
+/** {@code exchange backups}: periodically backs up the cluster and PostgreSQL, with an encrypted off-site copy. */
 @Command(
         name = "backups",
         description = {
@@ -33,10 +33,10 @@ import picocli.CommandLine.Mixin;
             "Needs pg_dump, and restic for BACKUP_REPOSITORY."
         })
 public final class BackupsCommand extends ClusterCommand implements ProcessCommand {
-    /** PostgreSQL's part stands beside a backup's folder, under its name. */
+    /** Suffix of the PostgreSQL dump, which is stored next to the backup folder of the same name. */
     private static final String POSTGRES = ".postgres";
 
-    /** The dump holds people's names and the hashes of their passwords. */
+    /** The dump contains personal data and password hashes, so only its owner may read it. */
     private static final FileAttribute<?> OWNER_ONLY =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
@@ -84,7 +84,9 @@ public final class BackupsCommand extends ClusterCommand implements ProcessComma
                         .createdAt());
     }
 
-    /** PostgreSQL goes first: a restored exchange refuses a database that is ahead of it. */
+    /**
+     * Takes a backup. PostgreSQL is dumped first, because a restored cluster rejects a database that is ahead of it.
+     */
     private void take(final NodeBackup nodes, final Path folder) throws IOException, InterruptedException {
         Files.createDirectories(folder);
         final Path partial = folder.resolve("postgres.unfinished");
@@ -100,7 +102,7 @@ public final class BackupsCommand extends ClusterCommand implements ProcessComma
             }
         } finally {
             Files.deleteIfExists(partial);
-            // Also when no copy can be made elsewhere: the disk must not fill up meanwhile.
+            // Prune even if the off-site copy failed, so that the disk does not fill up.
             prune(folder);
         }
     }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps an encrypted copy of each backup somewhere else, by restic: a folder, a host with SSH, an S3 store. */
+/** Uses restic to store an encrypted copy of each backup in a folder, on an SSH host or in S3. */
 final class EncryptedCopies {
     private static final Logger LOGGER = LoggerFactory.getLogger(EncryptedCopies.class);
     private static final Duration QUICK = Duration.ofMinutes(2);
@@ -21,24 +21,27 @@ final class EncryptedCopies {
     private final Map<String, String> environment;
     private final Path marker;
 
-    /** Constructs it; nothing happens before the first copy. */
+    /** Creates an instance. The repository is not accessed until the first copy. */
     EncryptedCopies(final String repository, final Path passwordFile, final Path folder) {
         // The name may hold a password, so the marker has only its hash.
         marker = folder.resolve(".repository-" + Integer.toHexString(repository.hashCode()));
         environment = Map.of("RESTIC_REPOSITORY", repository, "RESTIC_PASSWORD_FILE", passwordFile.toString());
     }
 
-    /** Copies a backup, and forgets the oldest copies. */
+    /** Copies a backup to the repository and prunes all but the newest {@code kept} copies. */
     void add(final int kept, final Path... backup) throws IOException, InterruptedException {
         open();
         run(TIMEOUT, with("backup", OURS, Stream.of(backup).map(Path::toString).toArray(String[]::new)));
         run(TIMEOUT, with("forget", OURS, "--group-by", "host", "--keep-last", Integer.toString(kept), "--prune"));
     }
 
-    /** Begins a repository only where none was known: one that has vanished may be on a disk that is not mounted. */
+    /**
+     * Opens the repository, initialising it only if it has never been used. A repository that has disappeared may be on
+     * an unmounted disk.
+     */
     private void open() throws IOException, InterruptedException {
         try {
-            // A killed restic leaves its lock behind, which prevents every other command. Those in use stay.
+            // Remove stale locks left by a killed restic, which would block other commands. Active locks are kept.
             run(QUICK, List.of("unlock"));
         } catch (final IOException closed) {
             if (Files.exists(marker)) {
@@ -51,7 +54,7 @@ final class EncryptedCopies {
                 run(QUICK, List.of("init"));
                 LOGGER.info("event=backup_repository_created");
             } catch (final IOException ex) {
-                // The first knows of a wrong password, the second why no repository can be made.
+                // Report both errors: the first reveals a wrong password, the second why initialisation failed.
                 throw new IOException(closed.getMessage() + "; " + ex.getMessage(), ex);
             }
         }

@@ -11,8 +11,8 @@ import java.util.StringJoiner;
 import javax.sql.DataSource;
 
 /**
- * Names what PostgreSQL has of the time after a sequence: what an exchange that was restored to that sequence has lost,
- * and others may have acted on. Reads only, in one transaction. Not thread safe.
+ * Lists the records in PostgreSQL after a given sequence. An exchange restored to that sequence has lost them, although
+ * third parties may have acted on them. All queries run in one read-only transaction. Not thread safe.
  */
 public final class LostRecords {
     static final String POSITION = "SELECT coalesce(max(sequence), 0) FROM journal_position";
@@ -60,11 +60,11 @@ public final class LostRecords {
     private record Section(String title, String query) {}
 
     /**
-     * Prints the records, one line each.
+     * Prints one line per record.
      *
-     * @param sequence of the restored exchange's last event.
-     * @return how many there are.
-     * @throws SQLException if they cannot be read.
+     * @param sequence the sequence of the restored exchange's last event.
+     * @return the number of records; at least 1 if the database is ahead.
+     * @throws SQLException on a database error.
      */
     public long print(final long sequence) throws SQLException {
         try (Connection connection = database.getConnection()) {

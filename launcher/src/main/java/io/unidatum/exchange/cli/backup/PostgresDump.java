@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.stream.Stream;
 
 /**
- * The whole database, by PostgreSQL's own program. It fails unless the user can read every table, whoever owns it.
- * Messages that wait for the mail server are left out: whoever has their links can choose people's passwords.
+ * Dumps the whole database with {@code pg_dump}, which fails unless the user can read every table. Queued e-mail is
+ * excluded, because it contains password reset links.
  */
 public final class PostgresDump {
     private static final Duration TIMEOUT = Duration.ofHours(6);
@@ -16,10 +16,10 @@ public final class PostgresDump {
     private PostgresDump() {}
 
     /**
-     * Runs {@code pg_dump} to its end.
+     * Runs {@code pg_dump} and waits for it to exit.
      *
-     * @throws IOException with what it said if it fails.
-     * @throws InterruptedException if this thread is interrupted; the program is ended.
+     * @throws IOException if it fails; the message includes its output.
+     * @throws InterruptedException if this thread is interrupted, in which case the program is terminated.
      */
     public static void run(final PostgresSettings postgres, final DataSettings data, final String... options)
             throws IOException, InterruptedException {

@@ -9,18 +9,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Another program, given a time to end in. */
+/** Runs an external program with a timeout. */
 final class Program {
     private static final int TOLD = 500;
 
     private Program() {}
 
     /**
-     * Runs a program to its end.
+     * Runs a program and waits for it to exit.
      *
-     * @param environment added to this process's own.
-     * @param timeout after which it is killed.
-     * @throws IOException if it cannot be started, fails or does not end; with the last that it said.
+     * @param environment variables to add to the inherited environment.
+     * @param timeout the time after which it is terminated.
+     * @throws IOException if it cannot be started, times out or fails; a failure includes the end of its output.
      */
     static void run(final List<String> command, final Map<String, String> environment, final Duration timeout)
             throws IOException, InterruptedException {

@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.util.OptionalLong;
 import javax.sql.DataSource;
 
-/** A second site's PostgreSQL. */
+/** Checks and promotes the second site's PostgreSQL replica. */
 public record Replica(DataSource database) {
     private static final String IS_REPLICA = "SELECT pg_is_in_recovery()";
     private static final String MAY_PROMOTE =
@@ -16,7 +16,10 @@ public record Replica(DataSource database) {
             "SELECT coalesce(has_sequence_privilege(to_regclass('people.account_number'), 'UPDATE'), true)";
     private static final String NOT_PERMITTED = "42501";
 
-    /** More customers than the first site can have signed up unseen: their deposit addresses go by their numbers. */
+    /**
+     * Skips more account numbers than the first site could have assigned without replicating them. Deposit addresses
+     * are derived from account numbers, so the numbers must not be reused.
+     */
     private static final String SKIP_ACCOUNTS =
             "SELECT setval(numbers, nextval(numbers) + 10000) FROM to_regclass('people.account_number') numbers";
 
@@ -42,7 +45,7 @@ public record Replica(DataSource database) {
         }
     }
 
-    /** Makes it the primary, unless it is, beside nodes that took over at a sequence. */
+    /** Promotes the replica unless it is already a primary. It must not be ahead of the nodes' take-over sequence. */
     public void promote(final long sequence) throws SQLException {
         try (Connection connection = database.getConnection()) {
             if (Sql.is(connection, IS_REPLICA) && Sql.number(connection, LostRecords.POSITION) > sequence) {

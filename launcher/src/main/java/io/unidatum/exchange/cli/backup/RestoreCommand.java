@@ -15,7 +15,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code exchange restore}: nodes made of a backup, and what PostgreSQL knows beyond it. */
+/**
+ * {@code exchange restore}: restores nodes from a backup, or lists the records in PostgreSQL that are newer than it.
+ */
 @Command(
         name = "restore",
         description = {

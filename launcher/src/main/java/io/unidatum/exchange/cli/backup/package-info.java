@@ -1,5 +1,5 @@
 /**
- * Backups of the cluster, nodes made of them, and what PostgreSQL has beyond one. Start reading at
+ * Backs up and restores the cluster, and lists the records that a restore loses. Start with
  * {@link io.unidatum.exchange.cli.backup.BackupCommand}.
  */
 package io.unidatum.exchange.cli.backup;

@@ -14,9 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Writes each log event as a line of JSON: {@code time}, {@code level}, {@code thread}, {@code logger}, {@code
- * message}, and what the message says as {@code name=value}, such as {@code event} and {@code request_id}, as fields of
- * their own.
+ * Writes each log event as a line of JSON with the fields {@code time}, {@code level}, {@code thread}, {@code logger}
+ * and {@code message}. Each {@code name=value} pair in the message, such as {@code event} or {@code request_id}, also
+ * becomes a field.
  */
 final class JsonLogEncoder extends EncoderBase<ILoggingEvent> {
     private static final Pattern FIELD = Pattern.compile("(?<![\\w.=])([A-Za-z_]\\w*)=(?:\"([^\"]*)\"|([^\\s,]+))");

@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Configures logging in code, which starts quicker than a file: a process of the exchange logs to standard output, a
- * command for people only what goes wrong, to standard error. Found by logback as a service; steps back where a test
- * brings a configuration of its own.
+ * Configures Logback in code, which starts faster than parsing a file. Logs go to standard error, at level WARN until a
+ * command sets another. Logback loads this class as a service; it defers to {@code logback-test.xml} if that is
+ * present.
  */
 public final class LogConfigurator extends ContextAwareBase implements Configurator {
     private static final String PATTERN = "%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z',UTC} %-5level [%thread] %logger{0} - %msg%n";
@@ -34,7 +34,7 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 
-    /** Makes the log of this process lines of JSON from now on. */
+    /** Switches the process log to JSON lines. */
     public static void json() {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             final ch.qos.logback.classic.Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
@@ -56,12 +56,12 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
         return appender;
     }
 
-    /** Turns the log of this process up or down. */
+    /** Sets the log level of this process. */
     public static void level(final String level) {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.toLevel(level));
             if (!Level.toLevel(level).isGreaterOrEqual(Level.INFO)) {
-                // What libraries say below INFO drowns what the exchange says.
+                // Keep libraries at INFO, because their debug output would drown out the exchange's.
                 context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.INFO);
                 context.getLogger("io.unidatum").setLevel(Level.toLevel(level));
             }

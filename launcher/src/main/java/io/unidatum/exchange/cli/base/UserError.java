@@ -1,10 +1,10 @@
 package io.unidatum.exchange.cli.base;
 
-/** Something that the user can put right, in one line that says how. Printed without a stack trace; exit code 1. */
+/** An error that the user can correct. It is printed without a stack trace, and the command exits with 1. */
 public final class UserError extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** The message is one line that says what is wrong and what to set or do. */
+    /** Creates an error with a one-line message that states the problem and how to fix it. */
     public UserError(final String message) {
         super(message, null, false, false);
     }

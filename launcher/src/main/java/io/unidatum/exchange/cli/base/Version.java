@@ -7,7 +7,7 @@ public final class Version implements IVersionProvider {
     /** Version and commit, such as {@code 0.2.0+1a2b3c4d}, from the distribution's manifest; else "development". */
     public static String text() {
         final String version = Version.class.getPackage().getImplementationVersion();
-        // Built from an archive of the sources, whose commit nobody knows, it ends in a variable's name.
+        // A build from a source archive has no commit id, so strip the unresolved placeholder.
         return version == null ? "development" : version.replaceFirst("\\+\\$.*", "");
     }
 

@@ -1,4 +1,5 @@
 /**
- * What every command uses: errors that users can mend, the version, and how it logs. Knows no command and no setting.
+ * Infrastructure shared by all commands: user errors, the version and logging. It depends on no specific command or
+ * setting.
  */
 package io.unidatum.exchange.cli.base;

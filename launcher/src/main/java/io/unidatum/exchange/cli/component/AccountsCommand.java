@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code exchange accounts}: people who sign up and log in. */
+/** {@code exchange accounts}: runs the sign-up and login service. */
 @Command(name = "accounts", description = "Lets people open accounts, log in and create API keys on the trading page.")
 public final class AccountsCommand extends CopyCommand implements ProcessCommand {
     @Mixin

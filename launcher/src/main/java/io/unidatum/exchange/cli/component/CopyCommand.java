@@ -6,7 +6,7 @@ import io.unidatum.exchange.cli.settings.InstanceSettings;
 import io.unidatum.exchange.cli.settings.NetworkSettings;
 import picocli.CommandLine.Mixin;
 
-/** Runs a client of the cluster of which there may be several copies. */
+/** Base class of the commands that run a cluster client with multiple instances. */
 abstract class CopyCommand extends DataCommand {
     @Mixin
     NetworkSettings network;

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code exchange decoin-gate}: the gate before the DeCoin node. */
+/** {@code exchange decoin-gate}: runs the gate between the ledger adapters and the DeCoin node. */
 @Command(
         name = "decoin-gate",
         description = "Runs the gate between several ledger adapters and the DeCoin node. It passes transfers "

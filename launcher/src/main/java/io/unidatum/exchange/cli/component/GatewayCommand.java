@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code exchange gateway}: everything that clients connect to. */
+/** {@code exchange gateway}: runs a gateway, which serves all client APIs. */
 @Command(name = "gateway", description = "Runs a gateway: the REST, WebSocket, binary and FIX APIs.")
 public final class GatewayCommand extends CopyCommand implements ProcessCommand {
     @Mixin

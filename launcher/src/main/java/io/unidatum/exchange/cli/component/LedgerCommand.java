@@ -103,7 +103,7 @@ public final class LedgerCommand extends CopyCommand implements ProcessCommand {
         return ctx;
     }
 
-    /** Settlement is null without DeCoin. */
+    /** Creates the reconciliation task. {@code settlement} is null if DeCoin is disabled. */
     private Reconciliation reconciliation(final Custody custody, final Settlement settlement) {
         final Supplier<Set<String>> recovered = () -> {
             final Set<String> names = new HashSet<>(custody.recoveredNetworks());

@@ -97,7 +97,7 @@ public class NodeCommand extends ClusterCommand implements ProcessCommand {
         return ctx;
     }
 
-    /** A node of an older exchange may have none yet: it runs, and does not report its disk. */
+    /** Loads the node key, or returns null if an older deployment has none. The node then cannot report disk usage. */
     private Ed25519Key key() {
         final Path file = data.resolve(nodeKey.keyFile);
         if (!Files.exists(file)) {

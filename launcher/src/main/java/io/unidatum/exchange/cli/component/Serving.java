@@ -14,7 +14,10 @@ import org.agrona.concurrent.ShutdownSignalBarrier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The life of a component's process: launch, wait for the signal or for a failure, close. */
+/**
+ * Manages the life cycle of a component's process: launches it, waits for a shutdown signal or a failure, and closes
+ * it.
+ */
 public final class Serving {
     private static final Logger LOG = LoggerFactory.getLogger(Serving.class);
     private static final long LAST_WORDS_MS = 100;
@@ -26,25 +29,28 @@ public final class Serving {
         this.barrier = barrier;
     }
 
-    /** What launches a component. */
+    /** A factory that launches a component. */
     @FunctionalInterface
     public interface Launch {
         /**
          * Launches the component.
          *
-         * @param serving to be told when the component fails.
-         * @return what to close at the end.
+         * @param serving the object to notify if the component fails.
+         * @return the resource to close at shutdown.
          * @throws Exception if it cannot start.
          */
         AutoCloseable launch(Serving serving) throws Exception;
     }
 
-    /** Launches a component, serves until the process is told to stop or that fails, and returns the exit code. */
+    /** Runs a component until it fails or the process receives a shutdown signal, and returns the exit code. */
     public static int until(final String component, final DataSettings data, final Launch launch) {
         return until(component, data, Optional::empty, launch);
     }
 
-    /** The same for a component that acknowledges orders or moves money, and must not once another site may. */
+    /**
+     * Runs a component under a site lease, if one is configured. A component that acknowledges orders or moves funds
+     * must halt before another site can take over.
+     */
     public static int until(
             final String component,
             final DataSettings data,
@@ -55,7 +61,7 @@ public final class Serving {
         }
         LogConfigurator.level(data.logLevel);
         lease.get().ifPresent(Serving::runBy);
-        // The barrier is opened first and so closed last: the process ends when everything is closed.
+        // The barrier is closed last, so the process exits only after the component has closed.
         try (ShutdownSignalBarrier barrier = new ShutdownSignalBarrier()) {
             final Serving serving = new Serving(barrier);
             final AutoCloseable running = start(component, serving, launch);
@@ -76,7 +82,7 @@ public final class Serving {
         }
     }
 
-    /** Ends the process with an error, from any thread. */
+    /** Shuts the process down with an error. May be called from any thread. */
     public void failed(final String reason) {
         if (failure.compareAndSet(null, reason)) {
             LOG.error("state=failed reason={}", reason);
@@ -94,7 +100,7 @@ public final class Serving {
             throw new UserError("interrupted");
         }
         lease.onEnd(() -> {
-            // Neither an orderly end nor a log that blocks may keep it going.
+            // Halt immediately: neither a graceful shutdown nor a blocked logger may keep the process alive.
             final Thread log = Daemons.start(
                     "last-words",
                     () -> LOG.error("state=failed reason=\"neither WITNESS nor STANDBYS renew the lease\""));

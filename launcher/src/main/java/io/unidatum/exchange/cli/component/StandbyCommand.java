@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code exchange standby}: a node of a second site. */
+/** {@code exchange standby}: runs a standby node at the second site. */
 @Command(
         name = "standby",
         description = "Runs in place of a node on a second site: follows the first site into the node's folder, and "

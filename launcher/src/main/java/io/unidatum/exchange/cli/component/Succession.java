@@ -4,11 +4,11 @@ import io.unidatum.exchange.runtime.Daemons;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.CloseHelper;
 
-/** A component that stands by, and the one that takes its place in the same process. Thread safe. */
+/** Replaces a standby component with the active component within the same process. Thread safe. */
 final class Succession implements AutoCloseable {
     private AutoCloseable running;
 
-    /** Closes the first and launches the second once it is due; if it never will be, the process fails. */
+    /** Closes {@code first} and launches {@code second} when {@code due} completes. Any error fails the process. */
     Succession(
             final Serving serving,
             final AutoCloseable first,

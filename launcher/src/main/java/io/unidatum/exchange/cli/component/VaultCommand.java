@@ -27,7 +27,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code exchange vault}: the keys of the networks' wallets. */
+/** {@code exchange vault}: runs the vault, which holds the wallet keys for the blockchain networks. */
 @Command(
         name = "vault",
         description = "Holds the keys of the wallets on the networks of NETWORKS_FILE, and signs the payments of "

@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code exchange witness}: the third place, which decides between two sites that cannot reach each other. */
+/** {@code exchange witness}: runs the arbiter that decides between two partitioned sites, at a third location. */
 @Command(
         name = "witness",
         description = "Renews the leases by which a first site runs, until 'exchange promote' on the second site "

@@ -1,6 +1,5 @@
 /**
- * The commands that are a production process each: {@code node}, {@code gateway}, {@code market-data}, {@code ledger}
- * and {@code decoin-gate}. Each turns settings into the component's context, launches it and waits for the signal to
- * stop.
+ * The commands that each run one production process, such as {@code node}, {@code gateway} and {@code ledger}. Each
+ * builds the component's context from the settings, launches it and waits for a shutdown signal.
  */
 package io.unidatum.exchange.cli.component;

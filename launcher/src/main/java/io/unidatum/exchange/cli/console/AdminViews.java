@@ -21,7 +21,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
-/** Markets, accounts and withdrawals as the page shows them. Stateless. */
+/** Builds the JSON views of markets, accounts and withdrawals for the operators' page. Stateless. */
 final class AdminViews {
     private static final int MOST = 200;
     private static final int MOST_FOUND = 51;
@@ -38,7 +38,7 @@ final class AdminViews {
                 "assets",
                 view.assets().stream().map(asset -> asset(view, asset)).toList());
         FirmViews.putFees(answer, view);
-        // People who sign up get their numbers from a range of their own.
+        // Self-registered users get account numbers from a separate range.
         final LongStream accounts =
                 view.accounts().stream().mapToLong(AccountView::account).filter(number -> number < FIRST_OF_PEOPLE);
         answer.put("next_account", Math.max(FIRST_ACCOUNT, accounts.max().orElse(0) + 1));
@@ -74,7 +74,7 @@ final class AdminViews {
         return row;
     }
 
-    /** An id as it is typed; -1 if the text is none. */
+    /** Parses an id with an optional leading {@code #}. Returns -1 if the text is not a valid id. */
     static long number(final String text) {
         final String digits = text.replaceFirst("^#", "");
         return digits.matches("\\d{1,19}") && new BigInteger(digits).bitLength() < Long.SIZE
@@ -82,7 +82,7 @@ final class AdminViews {
                 : -1;
     }
 
-    /** The account and the open order with this number, then accounts whose numbers begin so. */
+    /** Finds the account and the open order with this id, followed by accounts whose numbers have it as a prefix. */
     static List<Map<String, Object>> search(final ExchangeView view, final String text) {
         final List<Map<String, Object>> hits = new ArrayList<>();
         final long number = number(text);
@@ -102,7 +102,7 @@ final class AdminViews {
         return hits;
     }
 
-    /** The accounts of what was found. */
+    /** Returns the distinct accounts that the search hits refer to. */
     static List<Map<String, Object>> accounts(final ExchangeView view, final List<Map<String, Object>> hits) {
         return hits.stream()
                 .map(hit -> view.account(number(String.valueOf(hit.get("account")))))

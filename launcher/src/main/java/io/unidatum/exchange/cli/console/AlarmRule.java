@@ -13,11 +13,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An alert of Prometheus' rules, with its line of the runbook.
+ * A Prometheus alerting rule together with its runbook entry.
  *
- * @param holdsFor how long it must hold before it fires.
+ * @param holdsFor the time for which the condition must hold before the alert fires.
  * @param severity {@code page} or {@code ticket}.
- * @param command that mends it; empty if there is none.
+ * @param command the command that fixes the problem; empty if there is none.
  */
 record AlarmRule(
         String name,
@@ -27,14 +27,14 @@ record AlarmRule(
         String summary,
         String advice,
         String command) {
-    /** The rules are written in one way only, which a test compares with what a YAML library reads. */
+    /** Relies on the fixed layout of the rules file. A test compares the result with that of a YAML parser. */
     private static final Pattern RULE = Pattern.compile("- alert: (\\w+)\n(.*?)(?=\n +- |\\z)", Pattern.DOTALL);
 
     private static final Pattern TIME = Pattern.compile("(\\d+)([sm])");
     private static final Pattern RUNBOOK = Pattern.compile("(?m)^\\| `(\\w+)`(?: \\*)? \\|.*\\| (.*) \\|([^|]*)\\|$");
     private static final Pattern LINK = Pattern.compile("\\[([^]]*)]\\([^)]*\\)");
 
-    /** All of them, as this build was made with. */
+    /** Loads the rules that are bundled with this build. */
     static List<AlarmRule> load() {
         final Map<String, String> advice = new HashMap<>();
         final Map<String, String> commands = new HashMap<>();

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Which alerts fire: those that Prometheus says, if it can be asked, else those that the processes' metrics of now are
- * enough for. Not thread safe.
+ * Determines which alerts are firing. It queries Prometheus if that is available, and otherwise evaluates the rules
+ * that need only current metrics. Not thread safe.
  */
 final class Alarms {
     private final Map<String, AlarmRule> rules = new HashMap<>();
@@ -20,7 +20,7 @@ final class Alarms {
     private final Map<String, Long> since = new HashMap<>();
     private final String prometheus;
 
-    /** With Prometheus' address; null if there is none. */
+    /** Creates an instance. {@code prometheus} is the URL of Prometheus, or null if there is none. */
     Alarms(final String prometheus) {
         this.prometheus = prometheus;
         for (final AlarmRule rule : AlarmRule.load()) {
@@ -35,7 +35,7 @@ final class Alarms {
     /** An alert that fires. */
     record Alarm(String name, String severity, String summary, String advice, String command) {}
 
-    /** What fires, and who says so. */
+    /** The firing alerts and a description of their source. */
     record Report(List<Alarm> alarms, String source) {}
 
     Report look(final StatusSample look) {

@@ -10,7 +10,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Where actions are asked for, shown, approved and carried out, each with an entry in the audit log. Thread safe. */
+/**
+ * Previews, approves and executes operator actions, and records them in the audit log.
+ *
+ * <p>A dry run first determines an action's effect and whether {@link FourEyesRule} requires a second operator. The dry
+ * run is repeated on approval, and the request is rejected if its effect has changed in the meantime. Thread safe.
+ */
 final class ApprovalService {
     private static final int REASON_LENGTH = 300;
     private static final int JOURNAL_LENGTH = 64;
@@ -32,16 +37,16 @@ final class ApprovalService {
         this.waiting = waiting;
     }
 
-    /** What somebody wants done. */
+    /** An operator's request to execute an action. */
     record Wish(String action, Map<String, String> values, String reason) {}
 
-    /** What it would do, and why a second person is needed; null if none is. */
+    /** The preview of an action. {@code second} is the reason why it needs approval, or null if it needs none. */
     record Shown(String command, String effect, String second) {}
 
-    /** What came of a wish: a result, or the number under which it waits. */
+    /** Either the output of an executed action or the id of the request that awaits approval. */
     record Outcome(String result, Long waiting) {}
 
-    /** An action that a person may carry out; one that only shows something needs no reason. */
+    /** An action that the operator may execute. {@code reason} is false for read-only actions, which need none. */
     record Offered(String name, List<String> description, List<ActionForm.Field> fields, boolean reason) {}
 
     List<Offered> offered(final Person person) {
@@ -64,7 +69,7 @@ final class ApprovalService {
         if (plan.movement() == null) {
             return decide(person.name(), wish, plan);
         }
-        // One after the other, so that what a person may move in a day is counted right.
+        // Serialise fund movements, so that concurrent requests cannot exceed the daily limit.
         synchronized (money) {
             return decide(person.name(), wish, plan);
         }
@@ -94,14 +99,14 @@ final class ApprovalService {
         }
         final AdminConsole.Plan plan = plan(request.person(), request.wish());
         waiting.take(id);
-        // A request that an earlier version stored has the wording of the outcome.
+        // Requests stored by earlier versions hold the outcome text instead of the effect text.
         if (!List.of(plan.effect(), plan.outcome()).contains(request.shown().effect())) {
             throw new UserError("its effect has changed: " + plan.effect() + ". Request it again");
         }
         return new Outcome(carryOut(request.person(), person.name(), request.wish(), plan), null);
     }
 
-    /** Whoever may approve it may refuse it, and whoever asked may take it back. */
+    /** Rejects a pending request. Its author and any operator who could approve it may do so. */
     void refuse(final Person person, final long id) {
         final WaitingRequests.Request request = waiting.find(id);
         if (!request.person().equals(person.name())) {
@@ -120,7 +125,7 @@ final class ApprovalService {
                 : plan;
     }
 
-    /** Whether this completes a withdrawal that an operator has accepted, which has counted already. */
+    /** Returns whether this completes a withdrawal that already counted towards a daily limit when it was accepted. */
     private boolean hasCounted(final Wish wish, final Movement money) {
         return wish.action().equals("end-withdrawal")
                 && !wish.values().getOrDefault("--completed", "").isBlank()
@@ -148,7 +153,7 @@ final class ApprovalService {
                 money == null ? 0 : money.amount());
         try {
             final String result = actions.perform(wish.action(), values(person, wish), person, second);
-            // Secrets come behind the first line.
+            // Record only the first line, because later lines may contain secrets.
             audit.end(entry, result.lines().findFirst().orElse(""), true);
             return result;
         } catch (final RuntimeException ex) {
@@ -157,7 +162,7 @@ final class ApprovalService {
         }
     }
 
-    /** The journal has the person's name and as much of the reason as it can carry; the audit log has it all. */
+    /** Adds the operator's name and reason, truncated to fit the journal. The audit log keeps the full reason. */
     private static Map<String, String> values(final String person, final Wish wish) {
         final Map<String, String> values = new HashMap<>(wish.values());
         final String plain = Normalizer.normalize(person + ": " + wish.reason(), Normalizer.Form.NFKD)

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who did what and why, a line of JSON each, in a file that only grows. What is about to be done is on the disk before
- * it is done; its result is another line with the same id. Thread safe.
+ * An append-only log of operator actions, stored as JSON lines. Each action is synced to disk before it is executed,
+ * and its result is appended as a second line with the same id. Thread safe.
  */
 final class AuditLog implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
@@ -30,7 +30,7 @@ final class AuditLog implements AutoCloseable {
     private static final int SHOWN = 1_000;
     private static final Duration ONE_LOOK = Duration.ofHours(1);
 
-    /** Followed by what somebody looked for: an address, or a part of one. */
+    /** Prefix of search entries. The search text that follows may be all or part of an e-mail address. */
     static final String SEARCH = "looked for customers: ";
 
     private final Map<Long, Entry> newest = new LinkedHashMap<>();
@@ -55,14 +55,14 @@ final class AuditLog implements AutoCloseable {
     }
 
     /**
-     * Something that was done, or tried.
+     * An executed or attempted action.
      *
-     * @param time when it began, ms.
-     * @param second who approved it; null if nobody had to.
-     * @param did the command, or what else it was.
-     * @param asset of the money that it moved; null if none.
-     * @param amount of it, units of 10<sup>-8</sup>.
-     * @param result what came of it; null while it is not known.
+     * @param time the start time in epoch milliseconds.
+     * @param second the approver, or null if none was needed.
+     * @param did the command line, or a description of the activity.
+     * @param asset the asset that it moved, or null.
+     * @param amount the amount that it moved, in units of 10<sup>-8</sup>.
+     * @param result the outcome, or null while it is unknown.
      */
     record Entry(
             long id,
@@ -79,7 +79,7 @@ final class AuditLog implements AutoCloseable {
             return new Entry(id, time, person, second, did, reason, asset, amount, outcome, tookEffect);
         }
 
-        /** For those who may not see who the customers are. */
+        /** Returns a redacted copy for operators who may not see customer identities. */
         Entry withoutCustomers() {
             return new Entry(id, time, person, second, hide(did), hide(reason), asset, amount, hide(result), done);
         }
@@ -91,7 +91,7 @@ final class AuditLog implements AutoCloseable {
         }
     }
 
-    /** Records what somebody is about to do, and returns the entry that {@link #end} needs. */
+    /** Records an action before it is executed, and returns the entry to pass to {@link #end}. */
     synchronized Entry begin(
             final String person,
             final String second,
@@ -105,7 +105,7 @@ final class AuditLog implements AutoCloseable {
         return entry;
     }
 
-    /** Records what came of it. By then it is done, so a full disk is no reason to say that it is not. */
+    /** Records the outcome. The action has already run, so a write failure is logged rather than thrown. */
     synchronized void end(final Entry entry, final String result, final boolean done) {
         final Entry ended = entry.ended(result, done);
         try {
@@ -116,12 +116,12 @@ final class AuditLog implements AutoCloseable {
         }
     }
 
-    /** Records what is neither money nor a command, such as a log-in. */
+    /** Records an activity that is not a command, such as a login. */
     synchronized void note(final String person, final String did) {
         write(new Entry(lastId + 1, clock.millis(), person, null, did, "", null, 0, "", true));
     }
 
-    /** Records a look at customers. An open page asks again and again, so the same look is noted once an hour. */
+    /** Records access to customer data. An open page polls, so identical accesses are recorded once per hour. */
     synchronized void noteLook(final String person, final String did) {
         final long since = clock.millis() - ONE_LOOK.toMillis();
         if (newest.values().stream()
@@ -163,7 +163,7 @@ final class AuditLog implements AutoCloseable {
         lastId = Math.max(lastId, entry.id());
         newest.put(entry.id(), entry);
         if (newest.size() > SHOWN) {
-            // What somebody has moved today counts, however much else happens.
+            // Never evict fund movements of the last day: the daily limit is computed from them.
             newest.values().stream()
                     .filter(old -> old.asset() == null || clock.millis() - old.time() > FourEyesRule.SPAN.toMillis())
                     .findFirst()

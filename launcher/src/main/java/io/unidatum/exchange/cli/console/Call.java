@@ -6,11 +6,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A request of the page.
+ * A request from the operators' page.
  *
- * @param person who asks; null before he is logged in.
- * @param session that he asks in; null likewise.
- * @param body JSON, or the query's parameters if there is none.
+ * @param person the caller, or null before login.
+ * @param session the caller's session, or null before login.
+ * @param body the JSON body, or the query parameters if there is no body.
  */
 record Call(Person person, Sessions.Session session, JsonNode body, String from) {
     private static final int LONGEST = 1_000;

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The part of Prometheus' language that needs no history: comparisons of metrics with numbers, joined by {@code and},
- * {@code or} and {@code unless}.
+ * An expression in the subset of PromQL that needs no history: comparisons of metrics with constants, joined by
+ * {@code and}, {@code or} and {@code unless}.
  */
 record Condition(List<List<Term>> alternatives) {
     private static final String EVERYWHERE = "";
@@ -22,7 +22,7 @@ record Condition(List<List<Term>> alternatives) {
     private static final Pattern TERM = Pattern.compile(
             "(?:(max|min)\\()?(\\w+)(?:\\{(\\w+)=~?\"([^\"]+)\"})?\\)?" + " (==|!=|>|<) (-?[0-9.]+(?: \\* [0-9.]+)*)");
 
-    /** A comparison; an aggregate is about all processes together. */
+    /** One comparison. If it has an aggregate, it is evaluated across all processes. */
     private record Term(String aggregate, String metric, String label, Pattern value, String sign, double bound) {
         boolean holds(final double number) {
             return switch (sign) {
@@ -37,7 +37,7 @@ record Condition(List<List<Term>> alternatives) {
             return samples(process).mapToDouble(Sample::value).max().orElse(Double.NaN);
         }
 
-        /** What is nowhere counts as 0 in a largest value, and is not known in a smallest. */
+        /** Aggregates the metric across processes. Without samples, the maximum is 0 and the minimum is NaN. */
         double of(final StatusSample look) {
             final double[] values = look.facts().stream()
                     .flatMap(this::samples)
@@ -95,8 +95,8 @@ record Condition(List<List<Term>> alternatives) {
     }
 
     /**
-     * The values of the processes for which the condition holds, by name; the name is empty if it is about all
-     * together.
+     * Returns the metric's value for each process that meets the condition, by process name. A purely aggregate
+     * condition uses the empty name.
      */
     Map<String, Double> holds(final StatusSample look) {
         final Map<String, Double> found = new TreeMap<>();

@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What can be done on the page: the actions of {@code exchange admin}, and invitations to the page. Thread safe. */
+/**
+ * The actions available on the operators' page: those of {@code exchange admin}, and inviting operators. Thread safe.
+ */
 final class ConsoleActions {
     static final String INVITE = "invite";
 
@@ -57,7 +59,7 @@ final class ConsoleActions {
                 null);
     }
 
-    /** Does it; secrets come behind the first line of the result. */
+    /** Executes an action and returns its output. Secrets never appear in the first line. */
     String perform(final String action, final Map<String, String> values, final String by, final String second) {
         if (!action.equals(INVITE)) {
             return console.perform(action, values, by, second);

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** What the page can ask, by method and path. Thread safe. */
+/** Maps the methods and paths of the operators' API to their handlers. Thread safe. */
 final class ConsoleRoutes {
     private final AdminConsole console;
     private final PeopleService people;
@@ -43,7 +43,7 @@ final class ConsoleRoutes {
                 "cluster", isConnected ? "connected" : console.status().problem());
     }
 
-    /** Those that ask for nobody. */
+    /** Returns the routes that need no authentication. */
     Map<String, Function<Call, Object>> open() {
         return Map.of(
                 "POST /api/invitation", people::look,
@@ -51,7 +51,7 @@ final class ConsoleRoutes {
                 "POST /api/session", people::logIn);
     }
 
-    /** Those of whoever is logged in. */
+    /** Returns the routes that require a logged-in operator. */
     Map<String, Function<Call, Object>> inside() {
         final Map<String, Function<Call, Object>> routes = new LinkedHashMap<>();
         routes.put("GET /api/session", people::who);
@@ -103,7 +103,7 @@ final class ConsoleRoutes {
                 .toList();
     }
 
-    /** What to answer when a call has failed; null if the fault is ours. */
+    /** Maps a failure to an error response. Returns null for an internal error. */
     static Refusal explain(final Throwable failure) {
         if (failure instanceof Refusal refusal) {
             return refusal;

@@ -27,12 +27,12 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves the operators' page, the manual, and what the page asks. */
+/** Serves the operators' page, its API and the manual. */
 final class ConsoleServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleServer.class);
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final String COOKIE = "exchange-desk";
-    /** Pages of others cannot send it. */
+    /** A custom header that cross-origin pages cannot send. */
     private static final String OWN_HEADER = "X-Desk";
 
     private static final OwnOrigin OWN_ORIGIN = new OwnOrigin(false);
@@ -73,7 +73,7 @@ final class ConsoleServer implements AutoCloseable {
         return server.actualPort();
     }
 
-    /** A cookie alone says nothing: the browser sends it whoever makes it ask. */
+    /** Guards against cross-site request forgery. The cookie is not enough, because browsers send it automatically. */
     private static void requireOwnPage(final RoutingContext ctx) {
         final HttpServerRequest request = ctx.request();
         final String origin = request.getHeader("Origin");
@@ -128,7 +128,7 @@ final class ConsoleServer implements AutoCloseable {
 
     private static void answer(final RoutingContext ctx, final Object result) {
         if (result instanceof PeopleService.Begun begun) {
-            // By what the browser speaks, which may be TLS with a proxy.
+            // Use the scheme of the browser's origin, because a proxy may terminate TLS.
             final boolean isEncrypted =
                     String.valueOf(ctx.request().getHeader("Origin")).startsWith("https:");
             ctx.response()

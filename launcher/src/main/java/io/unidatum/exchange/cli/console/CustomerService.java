@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds customers, shows their records, and keeps what operators note about them. Thread safe. */
+/** Searches for customers, returns their records and stores operators' notes about them. Thread safe. */
 final class CustomerService {
     private static final Set<String> LISTS = Set.of(
             "orders",
@@ -46,7 +46,7 @@ final class CustomerService {
         this.audit = audit;
     }
 
-    /** Whatever the text can be. Without PostgreSQL that is an account's number or an open order's. */
+    /** Searches by every kind of identifier. Without PostgreSQL, only account numbers and open order ids are found. */
     Map<String, Object> search(final Call call) {
         final String text = plain(call.text("find", ""));
         final List<Map<String, Object>> hits = new ArrayList<>(console.read(view -> AdminViews.search(view, text)));
@@ -91,12 +91,12 @@ final class CustomerService {
                         "email", SupportRequests.keyOf(text)));
     }
 
-    /** The account as the cluster has it now. */
+    /** Returns the account's current state in the cluster. */
     Map<String, Object> account(final Call call) {
         return console.read(view -> AdminViews.details(view, numberOf(call)));
     }
 
-    /** Lists of an account's past, and of its owner. */
+    /** Returns the requested lists of account history and owner details. */
     Map<String, List<Map<String, Object>>> lists(final Call call) {
         final List<String> names = List.of(call.text("lists", "").split(","));
         if (!LISTS.containsAll(names)) {
@@ -110,7 +110,7 @@ final class CustomerService {
                 Map.of("account", numberOf(call), "before", before < 0 ? Long.MAX_VALUE : before));
     }
 
-    /** New customers, deposits and withdrawals with their decisions, and what support and customers have asked for. */
+    /** Returns the screening decisions, the held items and the open support requests. */
     Map<String, Object> checks(final Call call) {
         require(call.person());
         final Map<String, Object> answer =
@@ -136,7 +136,7 @@ final class CustomerService {
         return write(call, "set-name", "set the name of", name);
     }
 
-    /** The text stays out of the audit log, from which it could not be erased with its customer. */
+    /** Stores a note or name. The text is kept out of the audit log, where it could not be erased with the customer. */
     private Object write(final Call call, final String statement, final String did, final String text) {
         final Person person = call.person();
         require(person);
@@ -165,14 +165,14 @@ final class CustomerService {
         return AdminViews.number(call.text("account", ""));
     }
 
-    /** Without what cannot be seen, and comes along when text is pasted. */
+    /** Removes the invisible characters that pasted text often contains. */
     private static String plain(final String text) {
         return text.replaceAll("[\\p{Cc}\\u200B\\u200E\\u200F\\u202A-\\u202E\\uFEFF&&[^\\n\\t]]", "")
                 .replace('\u00A0', ' ')
                 .strip();
     }
 
-    /** In lower case and without accents, so that "Müller" is found as it is typed anywhere. */
+    /** Splits text into lower-case words without accents, so that "muller" matches "Müller". */
     private static Stream<String> words(final String text) {
         final String folded = Normalizer.normalize(text, Normalizer.Form.NFKD)
                 .replaceAll("\\p{M}", "")

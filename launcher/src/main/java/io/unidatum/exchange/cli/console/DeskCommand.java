@@ -99,7 +99,7 @@ public final class DeskCommand extends ClusterCommand implements LooksAtRunning,
         }
         final TlsFiles files = tls.files(data);
         if (gateway.ctx.testAccounts && desk.port == new DeskSettings().port) {
-            // The vault of 'run' has the same default. The link below says which port it is.
+            // The vault started by 'run' has the same default port. The link printed below shows the actual port.
             desk.port = PortCheck.orAnother(desk.host, desk.port);
         }
         final Brand face = brand.get();
@@ -112,7 +112,7 @@ public final class DeskCommand extends ClusterCommand implements LooksAtRunning,
                             source, key, cluster.members(), network.ownHost(), processes(), desk.prometheus()),
                     new OperatorConsole.Rules(desk.limits(), gateway.ctx.testAccounts));
             if (gateway.ctx.testAccounts) {
-                // Where anybody can trade with play money, a link on the terminal gives no more away.
+                // Test accounts are open to everyone, so printing an invitation exposes nothing further.
                 tell("The operators' page, link valid for an hour: " + link(key, "developer", Role.parse(ALL_ROLES)));
             }
             return running;

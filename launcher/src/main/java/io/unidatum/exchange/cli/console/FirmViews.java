@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Firms and the fee schedule as the page shows them. Stateless. */
+/** Builds the JSON views of firms and the fee schedule for the operators' page. Stateless. */
 final class FirmViews {
     private FirmViews() {}
 
@@ -45,7 +45,7 @@ final class FirmViews {
         return row;
     }
 
-    /** Adds the account's firm, the master first. */
+    /** Adds the accounts of the firm, starting with the master, and the firm's trading volume. */
     static void putFirm(final Map<String, Object> details, final ExchangeView view, final AccountView account) {
         final AccountView master = account.master();
         details.put("firm", master.firm().map(each -> member(view, each)).toList());

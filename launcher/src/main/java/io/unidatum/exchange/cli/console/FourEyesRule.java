@@ -7,11 +7,11 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Set;
 
-/** Actions that need a second person's approval. Thread safe. */
+/** Decides whether an action needs a second operator's approval. Thread safe. */
 final class FourEyesRule {
     static final Duration SPAN = Duration.ofDays(1);
 
-    /** Whoever has such a key could do the rest without anybody. */
+    /** Actions that grant access. They always need approval, because the access could be used to bypass this rule. */
     private static final Set<String> ACCESS =
             Set.of("principal", "api-key", "people reset-second-factor", "people change-email", ConsoleActions.INVITE);
 
@@ -19,7 +19,7 @@ final class FourEyesRule {
     private final AuditLog audit;
     private final InstantSource clock;
 
-    /** With the largest amounts that one person may move in a day; of other assets it is nothing. */
+    /** Creates the rule with each operator's daily limit per asset. The limit for unlisted assets is zero. */
     FourEyesRule(final Map<String, Long> limits, final AuditLog audit, final InstantSource clock) {
         this.limits = limits;
         this.audit = audit;
@@ -54,7 +54,7 @@ final class FourEyesRule {
         final long since = clock.millis() - SPAN.toMillis();
         long sum = 0;
         for (final AuditLog.Entry entry : audit.newest()) {
-            // What was not rejected for certain may have taken effect.
+            // Count every action that was not definitely rejected, because it may have taken effect.
             final boolean counts =
                     entry.done() || entry.result() == null || !entry.result().startsWith("rejected");
             if (counts

@@ -13,10 +13,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Lets somebody in who has no password yet, or has lost it. Whoever has the operator's key can make one, without asking
- * the process: the signature says that it is good.
+ * An invitation that lets an operator set a first password or replace a lost one. It is signed with the operator key,
+ * so it can be created without contacting the running process.
  *
- * @param made when, ms.
+ * @param made the creation time in epoch milliseconds.
  */
 record Invitation(String name, Set<Role> roles, long made) {
     static final Duration LIFE = Duration.ofHours(1);
@@ -46,17 +46,17 @@ record Invitation(String name, Set<Role> roles, long made) {
                 }
             }
         } catch (final IllegalArgumentException ex) {
-            // No Base64: refused below.
+            // The token is malformed and is rejected below.
         }
         throw over();
     }
 
-    /** What is said of an invitation that is not good, or no longer. */
+    /** Returns the error for an invalid, used or expired invitation. */
     static Refusal over() {
         return new Refusal(401, "INVITATION_OVER", "this invitation has been used or has expired: ask for another one");
     }
 
-    /** The authenticator app's secret that comes with a token: always the same, so that nobody keeps it meanwhile. */
+    /** Derives the TOTP secret from the token. It is deterministic, so it need not be stored before acceptance. */
     static byte[] secretOf(final String token, final Ed25519Key key) {
         return Arrays.copyOf(Sha256.of(key.sign(bytes(SECRET_DOMAIN + token))), OneTimeCodes.SECRET_BYTES);
     }

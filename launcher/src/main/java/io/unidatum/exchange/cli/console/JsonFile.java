@@ -7,12 +7,12 @@ import io.unidatum.exchange.cli.settings.SecretFile;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Something that the page keeps over a restart, in a file that only its owner can read. */
+/** Persists a value as JSON in a file that only its owner can read. */
 record JsonFile<T>(Path file, Class<T> type) {
     private static final String NAME = "the operators' page";
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
-    /** Empty if nothing was kept yet. */
+    /** Returns the stored value, or empty if the file does not exist. */
     Optional<T> read() {
         return SecretFile.read(file, NAME).map(text -> {
             try {

@@ -5,7 +5,10 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** Turns a lag in events into time, by remembering when the journal was seen how far. Not thread safe. */
+/**
+ * Converts a lag in events into a duration, by recording when each journal sequence was first observed. Not thread
+ * safe.
+ */
 final class LagClock {
     private static final int MOST = 20_000;
 
@@ -18,7 +21,7 @@ final class LagClock {
         }
     }
 
-    /** For how long at least the first event behind a sequence has been waiting, in ms. */
+    /** Returns a lower bound on the age of the first event after the given sequence, in milliseconds. */
     long lagMs(final long sequence, final long nowNs) {
         final Map.Entry<Long, Long> next = seenNs.higherEntry(sequence);
         return next == null ? 0 : TimeUnit.NANOSECONDS.toMillis(nowNs - next.getValue());

@@ -10,11 +10,11 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 
-/** Lets people in: by password and a code of their authenticator app, or once by an invitation. Thread safe. */
+/** Authenticates operators by password and TOTP code, or by a single-use invitation. Thread safe. */
 final class LoginService {
     private static final int TRIES = 5;
     private static final Duration SPAN = Duration.ofMinutes(15);
-    /** Names share a few thousand places, so that nobody can fill them, nor learn by them who exists. */
+    /** Attempts are counted in hash buckets, which bounds memory use and does not reveal which names exist. */
     private static final int PLACES = 4_096;
 
     private final Passwords passwords = new Passwords();
@@ -49,7 +49,7 @@ final class LoginService {
         return person;
     }
 
-    /** What the invited person sees before he accepts. */
+    /** Returns the details that the invitee sees before accepting. */
     Map<String, Object> look(final String token) {
         final Invitation invitation = open(token);
         final String secret = OneTimeCodes.base32(Invitation.secretOf(token, key));
@@ -61,7 +61,7 @@ final class LoginService {
                 "development", isDevelopment);
     }
 
-    /** In development, whoever can make invitations may go without a password. */
+    /** Accepts an invitation and stores the operator's credentials. The password is optional in development mode. */
     Person accept(final String token, final String password, final String code) {
         final Invitation invitation = open(token);
         final Person person;
@@ -103,7 +103,7 @@ final class LoginService {
         return true;
     }
 
-    /** Counts before it compares, so that many attempts at once count, too. */
+    /** Counts an attempt before the password is checked, so that concurrent attempts cannot exceed the limit. */
     private synchronized void take(final String name) {
         final long now = clock.millis();
         attempts.values().removeIf(old -> old.until < now);

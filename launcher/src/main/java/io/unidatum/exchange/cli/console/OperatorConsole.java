@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Map;
 import org.agrona.CloseHelper;
 
-/** The running process behind the operators' page. Thread safe. */
+/** Assembles and runs the services of the operators' page. Thread safe. */
 final class OperatorConsole implements AutoCloseable {
     private final AdminConsole console;
     private final AuditLog audit;
     private final Overview overview;
     private final ConsoleServer server;
 
-    /** Starts it. It need not find the cluster yet. */
+    /** Starts the console. The cluster need not be reachable yet. */
     OperatorConsole(final Path folder, final Address address, final Exchange exchange, final Rules rules) {
         final InstantSource clock = InstantSource.system();
         audit = new AuditLog(folder.resolve("audit.jsonl"), clock);
@@ -52,10 +52,10 @@ final class OperatorConsole implements AutoCloseable {
         }
     }
 
-    /** Where it listens, and under which name and logo; port 0 is any free one. */
+    /** The listen address, TLS files and branding. Port 0 selects an ephemeral port. */
     record Address(String host, int port, TlsFiles tls, Brand brand) {}
 
-    /** Whose commands it signs, and whom it asks how they are; without Prometheus its address is null. */
+    /** The exchange to administer and the processes to monitor. {@code prometheus} is null if it is not configured. */
     record Exchange(
             SettingSource settings,
             Ed25519Key key,
@@ -64,7 +64,7 @@ final class OperatorConsole implements AutoCloseable {
             List<MonitoredProcess> processes,
             String prometheus) {}
 
-    /** What one person may move in a day, by asset; and whether invitations are enough to log in. */
+    /** The daily limit per operator and asset, and whether an invitation alone is enough to log in. */
     record Rules(Map<String, Long> limits, boolean isDevelopment) {}
 
     int port() {

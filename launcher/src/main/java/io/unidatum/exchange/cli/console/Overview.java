@@ -16,8 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How the exchange is. Asks all processes at most once in a while however many look, and now and then if nobody does:
- * alerts and lags need to know since when. Thread safe.
+ * Summarises the health of the exchange. The report is cached briefly, so the load does not grow with the number of
+ * viewers. It is also refreshed on a timer, because alert durations and lags need regular samples. Thread safe.
  */
 final class Overview implements AutoCloseable {
     private static final long UNWATCHED_S = 10;
@@ -38,7 +38,7 @@ final class Overview implements AutoCloseable {
         timer.scheduleWithFixedDelay(this::report, UNWATCHED_S, UNWATCHED_S, TimeUnit.SECONDS);
     }
 
-    /** A stage of an order's way, or of the money's; its lag is null unless it reads the journal. */
+    /** A stage of the order and settlement pipeline. The lag is null unless the stage reads the journal. */
     private record Stage(String name, boolean well, String detail, Long lag) {
         Stage(final String name, final boolean well, final String detail) {
             this(name, well, detail, null);
@@ -65,7 +65,7 @@ final class Overview implements AutoCloseable {
         return answer;
     }
 
-    /** Null for a process that does not say where it is, or waits for its turn. */
+    /** Returns the lag of a process, or null if it is a standby or reports no sequence. */
     private Long lagMs(final StatusSample.Facts facts, final StatusSample now) {
         if (Double.isNaN(facts.sequence()) || facts.health().text("role").equalsIgnoreCase("standby")) {
             return null;
@@ -88,7 +88,7 @@ final class Overview implements AutoCloseable {
         timer.shutdownNow();
     }
 
-    /** In the order in which an order, and then its money, passes them. */
+    /** Returns the stages in pipeline order, from order entry to reconciliation. */
     private List<Stage> stages(final StatusSample now) {
         final List<Stage> stages = new ArrayList<>();
         final long open = count(now, facts -> facts.metrics().sum("exchange_gateway_accepting_orders") == 1);
@@ -150,7 +150,7 @@ final class Overview implements AutoCloseable {
         return now.facts().stream().filter(which).count();
     }
 
-    /** The state that a process is in; one that waits for its turn does not count. */
+    /** Returns the metric's current {@code state} label, preferring a running instance to a standby. */
     private static String state(final StatusSample now, final String metric) {
         String found = "not running";
         for (final StatusSample.Facts facts : now.facts()) {

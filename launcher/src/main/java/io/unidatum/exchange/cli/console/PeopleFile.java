@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Who may use the operators' page, in a file that only its owner can read. Thread safe. */
+/** Stores the users of the operators' page in a file that only its owner can read. Thread safe. */
 final class PeopleFile {
     private final JsonFile<Person[]> file;
     private final Map<String, Person> people = new TreeMap<>();

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Logging in and out, and the owners' part: who may use the page. Thread safe. */
+/** Handles operator login and logout, and lets owners manage access to the page. Thread safe. */
 final class PeopleService {
     private final PeopleFile people;
     private final LoginService logins;
@@ -28,10 +28,10 @@ final class PeopleService {
         this.clock = clock;
     }
 
-    /** A session that begins: the browser gets the token as a cookie. */
+    /** A new session. The token is sent to the browser as a cookie. */
     record Begun(String token, Person person) {}
 
-    /** Finds the session of a token; null if nobody is logged in by it. */
+    /** Returns the session for a token, or null if there is none. */
     Sessions.Session session(final String token) {
         return token == null ? null : sessions.use(token);
     }
@@ -47,7 +47,7 @@ final class PeopleService {
 
     Object accept(final Call call) {
         final Person person = logins.accept(call.text("token", ""), call.text("password"), call.text("code"));
-        // Whoever had this name before is out.
+        // Revoke any existing sessions under this name.
         sessions.end(session -> session.name().equals(person.name()));
         return begin(person, call, "accepted an invitation as " + Role.words(person.roles()));
     }
@@ -61,7 +61,7 @@ final class PeopleService {
         try {
             audit.note(person.name(), did + " from " + call.from());
         } catch (final UserError ex) {
-            // On a full disk operators must get in, too; what they change is refused until it can be recorded.
+            // Operators must be able to log in when the disk is full. Changes are rejected until they can be audited.
             org.slf4j.LoggerFactory.getLogger(PeopleService.class)
                     .error("event=log_in_not_recorded person={}", person.name());
         }
@@ -72,7 +72,7 @@ final class PeopleService {
         return Map.of("name", call.person().name(), "roles", call.person().roles());
     }
 
-    /** Ends the caller's session, or another one of his; owners end anybody's. */
+    /** Ends the current session or the one with the given id. Only owners may end other operators' sessions. */
     Object end(final Call call) {
         final long id =
                 call.body().has("id") ? call.number("id") : call.session().id();

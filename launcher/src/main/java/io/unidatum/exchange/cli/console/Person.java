@@ -4,14 +4,15 @@ import io.unidatum.exchange.cli.base.UserError;
 import java.util.Set;
 
 /**
- * Somebody who may use the operators' page.
+ * A user of the operators' page.
  *
- * @param password its hash; null if he comes by links alone, which only development allows.
- * @param secret of the authenticator app, hex; null likewise.
- * @param invited when his last invitation was made, ms: neither it nor an older one is good again.
+ * @param password the password hash, or null for login by invitation only, which is limited to development.
+ * @param secret the TOTP secret in hex, or null if there is no password.
+ * @param invited the creation time of the last accepted invitation in epoch milliseconds; that invitation and all older
+ *     ones are invalid.
  */
 record Person(String name, Set<Role> roles, String password, String secret, long invited) {
-    /** Its beginning stands before each reason in the journal, which has room for 64 characters. */
+    /** Names are short because they prefix each reason in the journal, which is limited to 64 characters. */
     private static final String FORM = "[a-z][a-z0-9.-]{1,15}";
 
     /** Returns the name if it is valid, and refuses it otherwise. */
@@ -27,12 +28,12 @@ record Person(String name, Set<Role> roles, String password, String secret, long
         return roles.contains(role);
     }
 
-    /** Whether this person may know who the customers are. */
+    /** Returns whether this operator may see customer identities. */
     boolean seesCustomers() {
         return may(Role.SUPPORT) || may(Role.TREASURY);
     }
 
-    /** The same name without any right: it is kept, so that an invitation from before is not good again. */
+    /** Returns a record with no roles. It is kept so that earlier invitations for this name stay invalid. */
     static Person dismissed(final String name, final long now) {
         return new Person(name, Set.of(), null, null, now);
     }

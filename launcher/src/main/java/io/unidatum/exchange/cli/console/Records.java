@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 
-/** Runs the statements of {@code records.sql} for those who may. Thread safe. */
+/** Runs the named statements of {@code records.sql}, subject to the operator's roles. Thread safe. */
 final class Records {
     private static final Pattern STATEMENT = Pattern.compile("(?ms)^-- ([a-z-]+)( personal)?( people)?\n(.*?);$");
     private static final Pattern VALUE = Pattern.compile("(?<!:):([a-z]+)");
@@ -41,7 +41,7 @@ final class Records {
     /**
      * Runs statements over one connection.
      *
-     * @return the rows of each, by its name; none of those that are not for this person.
+     * @return the rows by statement name; the list is empty for a statement that the operator may not run.
      */
     Map<String, List<Map<String, Object>>> ask(
             final Person person, final List<String> names, final Map<String, Object> values) {
@@ -62,7 +62,7 @@ final class Records {
         }
     }
 
-    /** What the status page shows. */
+    /** Returns the history that the public status page shows. */
     JsonNode status() {
         try {
             return new StatusRecords(database.get()).history();
@@ -84,7 +84,7 @@ final class Records {
         return Sql.list(connection, VALUE.matcher(sql).replaceAll("?"), Records::read, inOrder);
     }
 
-    /** Ids and amounts are text, since a browser's numbers cannot hold them; times are ms. */
+    /** Converts a row for JSON. Numbers become strings to keep their precision in JavaScript; times become epoch ms. */
     private static Map<String, Object> read(final ResultSet row) throws SQLException {
         final Map<String, Object> columns = new LinkedHashMap<>();
         for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {

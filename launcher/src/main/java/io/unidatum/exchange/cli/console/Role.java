@@ -9,17 +9,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What an operator may do on the page. Everybody who is let in may see everything but who the customers are. */
+/** An operator's role. Every role can view everything except customer identities, which need support or treasury. */
 enum Role {
-    /** Sees. */
+    /** Has read-only access. */
     VIEWER,
     /** Opens, blocks and limits accounts, and cancels orders. */
     SUPPORT,
-    /** Runs markets and fees. */
+    /** Manages markets and fees. */
     MARKETS,
-    /** Moves money. */
+    /** Manages deposits, withdrawals and balance adjustments. */
     TREASURY,
-    /** Decides who may do what, and looks after the cluster. */
+    /** Manages access and administers the cluster. */
     OWNER;
 
     private static final Map<String, Role> OF_ACTIONS = Map.ofEntries(
@@ -56,12 +56,12 @@ enum Role {
             Map.entry("withdrawal-rules", TREASURY),
             Map.entry("end-withdrawal", TREASURY));
 
-    /** Who may carry an action of {@code exchange admin} out; a new one is the owners' until it stands above. */
+    /** Returns the role that an {@code exchange admin} action requires. Unlisted actions require {@link #OWNER}. */
     static Role of(final String action) {
         return OF_ACTIONS.getOrDefault(action, OWNER);
     }
 
-    /** Reads roles as people write them: words, separated by commas. */
+    /** Parses a comma-separated list of roles. The result always includes {@link #VIEWER}. */
     static Set<Role> parse(final String text) {
         final Set<Role> roles = EnumSet.of(VIEWER);
         for (final String word : text.split("[,\\s]+")) {
@@ -74,7 +74,7 @@ enum Role {
         return roles;
     }
 
-    /** Roles as people write them; everybody is a viewer, so that one goes without saying. */
+    /** Formats roles as a comma-separated list, omitting {@link #VIEWER} unless it is the only one. */
     static String words(final Set<Role> roles) {
         final Set<Role> own = EnumSet.copyOf(roles);
         if (own.size() > 1) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Who is logged in. A restart of the process ends all sessions. Thread safe. */
+/** Holds the operators' login sessions in memory, so a restart ends all of them. Thread safe. */
 final class Sessions {
     static final Duration IDLE = Duration.ofMinutes(30);
     static final Duration LONGEST = Duration.ofHours(12);
@@ -28,11 +28,11 @@ final class Sessions {
     }
 
     /**
-     * A browser that somebody is logged in with.
+     * An operator's login session.
      *
-     * @param id that others may see.
-     * @param since when, ms.
-     * @param used when it asked last, ms.
+     * @param id a non-secret identifier.
+     * @param since the login time in epoch milliseconds.
+     * @param used the time of the last request in epoch milliseconds.
      */
     record Session(long id, String name, long since, long used, String from) {}
 
@@ -49,7 +49,7 @@ final class Sessions {
         return token;
     }
 
-    /** Finds a session and prolongs it; null if it has ended. */
+    /** Returns a session and resets its idle timeout, or returns null if it has ended. */
     synchronized Session use(final String token) {
         removeOld();
         return sessions.computeIfPresent(

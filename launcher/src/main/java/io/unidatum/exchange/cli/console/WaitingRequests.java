@@ -8,7 +8,10 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Requests that wait for a second person, for a day at most and over a restart. Thread safe. */
+/**
+ * Stores the requests that await a second operator's approval. They survive restarts and expire after a day. Thread
+ * safe.
+ */
 final class WaitingRequests {
     private static final int MOST = 200;
     private static final Duration LIFE = Duration.ofDays(1);
@@ -26,10 +29,10 @@ final class WaitingRequests {
     record Request(
             long id, String person, long time, Role role, ApprovalService.Wish wish, ApprovalService.Shown shown) {}
 
-    /** The last number is never given again: somebody may still have its request on his screen. */
+    /** The persisted state. Ids are never reused, because an operator's page may still show an old request. */
     record Kept(long lastId, List<Request> requests) {}
 
-    /** Lets a request wait, and returns its number. */
+    /** Stores a request and returns its id. */
     synchronized long add(
             final String person, final Role role, final ApprovalService.Wish wish, final ApprovalService.Shown shown) {
         final List<Request> requests = all();
@@ -55,7 +58,7 @@ final class WaitingRequests {
                 .orElseThrow(() -> new Refusal(404, "NOT_FOUND", "this request is no longer waiting"));
     }
 
-    /** Only one gets it, however many approve or refuse it at once. */
+    /** Removes a request. If several operators approve or reject it concurrently, only one call succeeds. */
     synchronized void take(final long id) {
         final Request taken = find(id);
         final List<Request> requests = all();

@@ -1,9 +1,9 @@
 /**
- * The operators' page: a process of its own that holds an operator's key, knows its people by a file, and sends the
- * commands of {@code exchange admin} for them. Start with {@link io.unidatum.exchange.cli.console.DeskCommand}; {@link
- * io.unidatum.exchange.cli.console.ConsoleRoutes} has what the page can ask.
+ * The operators' page: a separate process that holds an operator key and runs {@code exchange admin} actions for
+ * authenticated users. Start with {@link io.unidatum.exchange.cli.console.DeskCommand};
+ * {@link io.unidatum.exchange.cli.console.ConsoleRoutes} defines the API.
  *
- * <p>Operators need it most when PostgreSQL or Redis are away, so it runs without them: only what {@code records.sql}
- * asks for is missing then.
+ * <p>Operators need the page most during outages, so it keeps its users in a file and runs without PostgreSQL or Redis.
+ * Only database-backed features, such as the queries in {@code records.sql}, are then unavailable.
  */
 package io.unidatum.exchange.cli.console;

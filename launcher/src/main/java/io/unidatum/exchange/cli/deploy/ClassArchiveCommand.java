@@ -35,8 +35,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code exchange train}: runs every component in one JVM until something was traded, so that the classes of all of
- * them are loaded when the JVM ends and can be put into the shared archive. Nothing that it does outlasts it.
+ * {@code exchange train}: runs the components in one JVM and executes a trade, so that their classes are loaded and can
+ * be written to the shared class archive at exit. It leaves no data behind.
  */
 @Command(name = "train", hidden = true, description = "Part of the build: loads the classes that the processes need.")
 public final class ClassArchiveCommand implements Callable<Integer>, NeedsAllCommands {
@@ -47,7 +47,7 @@ public final class ClassArchiveCommand implements Callable<Integer>, NeedsAllCom
     private static final Duration LOAD = Duration.ofSeconds(15);
     private static final long POLL_MS = 50;
     private static final String HOST = "127.0.0.1";
-    /** Below the range from which systems hand out ports to clients. */
+    /** The range lies below the operating system's ephemeral ports. */
     private static final int FIRST_PORT = 12_000;
 
     private static final int LAST_PORT = 32_000;
@@ -59,7 +59,7 @@ public final class ClassArchiveCommand implements Callable<Integer>, NeedsAllCom
 
     private final Deque<AutoCloseable> running = new ArrayDeque<>();
 
-    /** Constructs the command, to be filled by picocli. */
+    /** Creates the command; picocli injects its options. */
     public ClassArchiveCommand() {}
 
     public ClassArchiveCommand(final CommandSpec spec) {
@@ -81,7 +81,7 @@ public final class ClassArchiveCommand implements Callable<Integer>, NeedsAllCom
     }
 
     private void train(final Path folder) throws Exception {
-        // Every command's classes, as parsing needs them.
+        // Load the classes of every command, which parsing needs.
         spec.root().commandLine().getUsageMessage();
         final int port = freePorts(MemberEndpoints.PORTS_PER_MEMBER + OTHER_PORTS);
         final List<MemberEndpoints> members = MemberEndpoints.parse(HOST, port);
@@ -145,7 +145,7 @@ public final class ClassArchiveCommand implements Callable<Integer>, NeedsAllCom
                 trade.repeat(LOAD);
             }
         } catch (final IOException | CompletionException | UserError ex) {
-            // On a machine that is too busy for it: what is loaded by now is most of it.
+            // The machine may be too busy to trade in time. Most classes have been loaded anyway.
             spec.commandLine().getErr().println("exchange: nothing was traded: " + ex.getMessage());
         }
     }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
-/** The files beside a distribution's jars from which the launcher's JVMs take their classes, ready to use. */
+/** Builds the CDS archive or AOT cache that speeds up JVM start. It is stored next to the distribution's jars. */
 public final class ClassCache {
     private static final long TIMEOUT_S = 150;
     private static final long ABANDONED_MS = TimeUnit.HOURS.toMillis(1);
@@ -30,9 +30,9 @@ public final class ClassCache {
     }
 
     /**
-     * Makes the files for this JVM, unless they are up to date.
+     * Builds the cache for this JVM, unless it is up to date.
      *
-     * @throws UserError if the training fails.
+     * @throws UserError if the training run fails.
      */
     public void prepare() throws IOException, InterruptedException {
         final boolean isAot = ClassArchiveCommand.KEEPS_PROFILES;
@@ -49,7 +49,7 @@ public final class ClassCache {
         Files.deleteIfExists(archive);
         Files.deleteIfExists(lean);
         removeAbandonedWork();
-        // Not beside the jars: the launcher must find no file that is still being written.
+        // Build in a temporary folder, so that the launcher never picks up a partly written file.
         final Path folder = Files.createTempDirectory(lib.getParent(), WORK);
         final Path made = folder.resolve("classes");
         final Path madeLean = folder.resolve("lean");
@@ -76,7 +76,7 @@ public final class ClassCache {
         }
     }
 
-    /** A run that was killed leaves its folder. A recent one may belong to a run beside this one. */
+    /** Deletes the work folders of killed runs. Recent ones are kept, because they may belong to a concurrent run. */
     private void removeAbandonedWork() throws IOException {
         try (DirectoryStream<Path> folders = Files.newDirectoryStream(lib.getParent(), WORK + "[0-9]*")) {
             for (final Path folder : folders) {
@@ -87,7 +87,7 @@ public final class ClassCache {
         }
     }
 
-    /** Runs a JVM with each of the options, side by side, and returns whether all have succeeded. */
+    /** Runs one JVM per option string in parallel, and returns whether all succeeded. */
     private boolean train(final Path log, final String... options) throws IOException, InterruptedException {
         final List<Process> processes = new ArrayList<>();
         for (final String each : options) {
@@ -107,7 +107,7 @@ public final class ClassCache {
         return processes.stream().allMatch(process -> process.exitValue() == 0);
     }
 
-    /** With the folder: the JVM does not use classes that were prepared in another one. */
+    /** Fingerprints the JVM, the jars and their folder. The JVM ignores a cache that was built in another folder. */
     private String stamp() throws IOException {
         try (Stream<Path> files = Files.list(lib)) {
             return files.filter(file -> file.toString().endsWith(".jar"))

@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The secrets of a deployment in files, a folder for each process. Not thread safe. */
+/** Creates and checks the secret files of a deployment, with one folder per process. Not thread safe. */
 final class DeploymentSecrets {
-    /** What people write into a settings file and forget, and fill up to the length that is asked for. */
+    /** Common placeholder passwords. They do not count towards a password's length, even when padded. */
     private static final Pattern KNOWN = Pattern.compile(
             "admin|change.?me|default|exchange|pass.?w(or)?d|postgres|redis|secret|test|qwerty|abcdef|123456",
             Pattern.CASE_INSENSITIVE);
@@ -27,7 +27,7 @@ final class DeploymentSecrets {
 
     private static final Path OPERATOR_KEY = Path.of("operator", "operator.key");
 
-    /** Each in the folder of the process that signs with it. */
+    /** The signing keys, each in the folder of the process that uses it. */
     private static final List<Path> KEYS = List.of(
             OPERATOR_KEY,
             Path.of("gateway", "gateway.key"),
@@ -39,7 +39,7 @@ final class DeploymentSecrets {
     private static final Password SUPERUSER =
             new Password("POSTGRES_PASSWORD", "postgres.password", List.of("postgres"));
 
-    /** As which all processes log in to databases that were made without these roles. */
+    /** The superuser password as all processes share it in databases that were created without separate roles. */
     private static final Password SHARED_SUPERUSER = new Password(
             "POSTGRES_PASSWORD",
             "postgres.password",
@@ -57,35 +57,37 @@ final class DeploymentSecrets {
             new Password("DECOIN_GATE_SECRET", "decoin-gate.secret", List.of("gate", "ledger")),
             new Password("API_MASTER_SECRET", "api-master.secret", List.of("gateway", "operator")));
 
-    /** Made, but not demanded: backups are optional. */
+    /** This password is generated but not required, because backups are optional. */
     private static final Password BACKUPS = new Password("", "backup.password", List.of("backups"));
 
-    /** Made only on demand: a gateway that has it offers webhooks. */
+    /** This secret is generated only if webhooks are configured, because its presence enables them in the gateway. */
     private static final Password WEBHOOKS =
             new Password("WEBHOOKS_SECRET", "webhooks.secret", List.of("webhooks", "gateway"));
 
     private static final Path SEED = Path.of("ledger", "custody.seed");
 
-    /** The operator's key is kept elsewhere once it has done its work here; this says that there was one. */
+    /** Shows that an operator key was generated. The private key is moved off the host after setup. */
     private static final Path OPERATOR_PUBLIC = Path.of("operator", "operator.public");
 
     private static final String MISSING = " is missing";
     private static final String LOST_SEED =
             " is missing, and with it access to the exchange's DEC: restore it from its backup";
 
-    /** Stands for good where test accounts, which anybody may use, were ever made. */
+    /** A permanent marker that this deployment has had test accounts, which need no authentication. */
     private static final Path DEVELOPMENT = Path.of("operator", "development");
 
     private final Path root;
     private final SettingSource source;
 
-    /** The secrets of a folder, with the passwords that the settings give; touches nothing yet. */
+    /** Creates an instance without accessing any file. The settings may supply passwords. */
     DeploymentSecrets(final Path root, final SettingSource source) {
         this.root = root;
         this.source = source;
     }
 
-    /** A password that several processes share: the first folder's copy counts, the others are made from it. */
+    /**
+     * A password that several processes share. The first folder's file is authoritative and is copied to the others.
+     */
     private record Password(String setting, String file, List<String> folders) {
         boolean isIn(final Path root) {
             return folders.stream()
@@ -94,19 +96,19 @@ final class DeploymentSecrets {
     }
 
     /**
-     * Makes what is missing, but never a second operator's key or custody seed: the exchange would not know the one,
-     * and its DEC would not be with the other.
+     * Creates the missing secrets. The operator key and the custody seed are never regenerated: the cluster would not
+     * accept a new key, and a new seed would not control the existing DEC.
      *
-     * @return names of what was made, relative to the folder.
-     * @throws UserError if a file cannot be written, one holds another password than the settings give, the custody
-     *     seed is gone, or a production exchange was to get test accounts.
+     * @return the names of the files created, relative to the folder.
+     * @throws UserError if a file cannot be written, a stored password differs from the settings, the custody seed is
+     *     lost, or test accounts are enabled on a production exchange.
      */
     List<String> make() {
         if (source.find("ENABLE_TEST_ACCOUNTS").filter("true"::equalsIgnoreCase).isPresent()) {
             markAsDevelopment();
         }
         final List<String> made = new ArrayList<>();
-        // Before the keys, whose presence says that there was a seed.
+        // Create the seed first, because existing keys are taken as proof that a seed existed.
         makeSeed(made);
         expectedKeys().forEach(key -> makeKey(key, made));
         passwords().forEach(password -> makePassword(password, made));
@@ -125,12 +127,12 @@ final class DeploymentSecrets {
         return passwords;
     }
 
-    /** Whether the deployment has had its keys, wherever the operator's is now. */
+    /** Returns whether the keys have been generated, even if the operator key has since been moved. */
     private boolean isMade() {
         return Files.exists(root.resolve(OPERATOR_PUBLIC));
     }
 
-    /** Keys that have to be here: the operator's no longer once it was made. */
+    /** Returns the keys that must be present. The operator key is excluded once it has been generated. */
     private List<Path> expectedKeys() {
         return KEYS.stream()
                 .filter(key -> !key.equals(OPERATOR_KEY) || !isMade())
@@ -153,9 +155,9 @@ final class DeploymentSecrets {
     }
 
     /**
-     * Looks for what a production deployment must not start with.
+     * Checks that the secrets are fit for production.
      *
-     * @return a line for each missing file and each password that is short or known to everybody; none are shown.
+     * @return one line per problem, such as a missing file or a weak password; no secret is included.
      */
     List<String> problems() {
         final List<String> problems = new ArrayList<>();
@@ -181,7 +183,7 @@ final class DeploymentSecrets {
         return problems;
     }
 
-    /** Before any key is made: keys without the mark are a production exchange's. */
+    /** Writes the development marker. This must precede key generation, because keys without it imply production. */
     private void markAsDevelopment() {
         if (Files.exists(root.resolve(DEVELOPMENT))) {
             return;
@@ -207,7 +209,7 @@ final class DeploymentSecrets {
         return isThere;
     }
 
-    /** The operator's folder gets the public halves: the operator gives them their roles. */
+    /** Creates a key if it is missing, and writes its public key to the operator's folder for granting its role. */
     private void makeKey(final Path file, final List<String> made) {
         try {
             final boolean isNew = !Files.exists(root.resolve(file));
@@ -251,7 +253,7 @@ final class DeploymentSecrets {
         }
     }
 
-    /** PostgreSQL and Redis run as users of their own, which share the group of their folder. */
+    /** Makes a secret group-readable for PostgreSQL and Redis, which run as separate users in the folder's group. */
     private void letGroupRead(final String folder, final Path file) {
         if (folder.equals("postgres") || folder.equals("redis")) {
             try {

@@ -16,7 +16,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
-/** Two test accounts trade with each other over REST while somebody follows the trades over WebSocket. */
+/** A training workload in which two test accounts trade over REST while a WebSocket client receives the trades. */
 final class FirstTrade implements WebSocket.Listener {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final long RETRY_MS = 100;
@@ -37,9 +37,9 @@ final class FirstTrade implements WebSocket.Listener {
     }
 
     /**
-     * Trades.
+     * Executes one trade.
      *
-     * @throws IOException if the gateway does not answer.
+     * @throws IOException if the gateway does not respond.
      */
     void make(final long deadlineNs) throws IOException, InterruptedException {
         while (order(1001, "sell") != CREATED) {
@@ -55,14 +55,14 @@ final class FirstTrade implements WebSocket.Listener {
         for (final String path : new String[] {"orders", "account/balance", "market/DEC-USD/orderbook"}) {
             send(HttpRequest.newBuilder().GET(), path, 1002);
         }
-        // Welcome, what was subscribed to, and the trade: whether it comes in time changes nothing here.
+        // Wait for the welcome, the subscription messages and the trade. A timeout is harmless.
         messages.await(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         socket.abort();
     }
 
     /**
-     * Keeps trading for a time, so that the JVM learns which code is hot. Plain sockets: an HTTP client would take half
-     * of the processor.
+     * Keeps trading for the given time, so that the JVM can profile the hot code. It uses plain sockets, because an
+     * HTTP client would consume half of the CPU.
      */
     void repeat(final Duration time) throws IOException {
         final URI address = URI.create("http://" + rest);
@@ -75,7 +75,7 @@ final class FirstTrade implements WebSocket.Listener {
             final byte[] answer = new byte[MAX_ANSWER];
             final long endNs = System.nanoTime() + time.toNanos();
             for (int round = 0; System.nanoTime() - endNs < 0; round++) {
-                // Each pair of accounts sells, buys, buys and sells in turn: nobody runs out of funds.
+                // The two accounts of each pair alternate as buyer and seller, so neither runs out of funds.
                 final String order = ORDER.formatted(round % 2 == 0 ? "sell" : "buy");
                 for (int i = 0; i < CONNECTIONS; i++) {
                     final String request = "POST /api/v1/orders HTTP/1.1\r\nHost: " + rest + "\r\nX-Test-Account: "

@@ -6,7 +6,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code exchange prepare-classes}: makes the {@link ClassCache} of an image. */
+/** {@code exchange prepare-classes}: builds the {@link ClassCache} of a container image. */
 @Command(name = "prepare-classes", hidden = true, description = "Part of an image's build: makes starts quicker.")
 public final class PrepareClassesCommand implements Callable<Integer> {
     @Parameters(index = "0", description = "The distribution's folder.")

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code exchange secrets}: the keys and passwords of a deployment. */
+/** {@code exchange secrets}: creates or checks the keys and passwords of a deployment. */
 @Command(
         name = "secrets",
         description = {

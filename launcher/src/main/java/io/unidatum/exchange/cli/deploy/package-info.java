@@ -1,5 +1,5 @@
 /**
- * What a deployment needs once, before its first start: keys and passwords, each where its process finds it, and the
- * classes that processes load in a file that their JVMs share.
+ * One-time preparation of a deployment: the keys and passwords for each process, and the class cache that the JVMs
+ * share.
  */
 package io.unidatum.exchange.cli.deploy;

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.envfile;
 
-/** What can be wrong with a statement. The messages are constants, so they cannot reveal a secret. */
+/** A syntax problem in a statement. The messages are constants, so they cannot reveal a secret. */
 public enum Defect {
     NOT_AN_ASSIGNMENT(true, "expected NAME=value, or a comment that begins with #"),
     NOT_UTF_8(true, "the text is not UTF-8: save the file in that encoding"),
@@ -20,7 +20,7 @@ public enum Defect {
         this.message = message;
     }
 
-    /** Whether the statement has no value because of it. */
+    /** Returns whether this defect leaves the statement without a value. */
     public boolean isFatal() {
         return isFatal;
     }

@@ -18,7 +18,7 @@ public final class EnvFile {
     private static final Pattern TRAILING_SPACE = Pattern.compile("(?<!\\h)\\h++$");
     private static final Pattern ESCAPE = Pattern.compile("\\\\(0[0-3][0-7]{2}|.)", Pattern.DOTALL);
 
-    /** A setting within quotes means that they were left open by mistake. */
+    /** Detects an assignment inside a quoted value, which indicates a missing closing quote. */
     private static final Pattern SWALLOWED_SETTING = Pattern.compile("\\n[A-Z]+_[A-Z_]+=");
 
     private static final String ESCAPE_LETTERS = "abfnrtv\"\\";
@@ -150,7 +150,7 @@ public final class EnvFile {
         return text.substring(from, text.indexOf('\n', from));
     }
 
-    /** Latin-1 decodes to replacement characters, and UTF-16 to zeros. */
+    /** Detects a wrong encoding. Read as UTF-8, Latin-1 yields replacement characters and UTF-16 yields NULs. */
     private static boolean isGarbled(final String text) {
         return text.indexOf('\uFFFD') >= 0 || text.indexOf(0) >= 0;
     }

@@ -4,9 +4,12 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** How files were read before all of them had Compose's syntax. Existing secrets and paths can depend on it. */
+/** The syntaxes that earlier versions used instead of Compose's. Existing secrets and paths may depend on them. */
 public enum LegacySyntax {
-    /** The settings file: any unquoted # began a comment, single quotes stayed, and nothing was replaced. */
+    /**
+     * The old settings file syntax: any unquoted # starts a comment, single quotes are literal, and variables are not
+     * expanded.
+     */
     DOTENV {
         @Override
         String unquote(final String text) {
@@ -19,7 +22,7 @@ public enum LegacySyntax {
         }
     },
 
-    /** A host's own files, as systemd reads them: with a shell's quotes, but without variables or trailing comments. */
+    /** The systemd syntax of per-host files: shell-style quotes, but no variables or trailing comments. */
     SYSTEMD {
         @Override
         String unquote(final String text) {
@@ -42,7 +45,7 @@ public enum LegacySyntax {
     private static final Pattern SYSTEMD_QUOTES =
             Pattern.compile("(?s)\\G(?:'([^']*+)'|\"((?:[^\"\\\\]|\\\\.)*+)\")\\s*");
 
-    /** The value that a statement had; empty if it was refused or ignored. */
+    /** Returns the statement's value in this syntax, or empty if the syntax rejects or ignores it. */
     public Optional<String> value(final Assignment assignment) {
         final Matcher name = NAME.matcher(assignment.text());
         if (!name.lookingAt() || assignment.defect() == Defect.NOT_UTF_8) {
@@ -51,7 +54,7 @@ public enum LegacySyntax {
         return Optional.ofNullable(unquote(assignment.text().substring(name.end())));
     }
 
-    /** Whether a line that is no assignment was skipped without an error. */
+    /** Returns whether this syntax silently skips the malformed line. */
     public boolean ignores(final Assignment assignment) {
         return this == SYSTEMD || assignment.text().startsWith("////");
     }

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code exchange journal dump}: every event as a line of JSON. */
+/** {@code exchange journal dump}: prints every event as a line of JSON. */
 @Command(
         name = "dump",
         description = {

@@ -20,8 +20,8 @@ import org.agrona.sbe.Flyweight;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
 /**
- * Writes any event's fields under the names that the schema gives them, found in the generated decoders. What is null,
- * or newer than the event, is left out. One thread.
+ * Writes an event's fields as JSON under their schema names, using reflection on the generated decoders. Null fields
+ * and fields newer than the event's version are omitted. Not thread safe.
  */
 final class EventFields {
     private final EventReader reader = new EventReader();
@@ -94,7 +94,7 @@ final class EventFields {
         return VerifyCommand.hex(Long.reverseBytes(littleEndianWord));
     }
 
-    /** A field has a method that gives its id, and one of its own name that gives its value. */
+    /** Finds a decoder's fields. SBE generates a static {@code xxxId()} method and an accessor for each. */
     private static List<Field> fields(final Class<?> decoder) {
         final List<Field> fields = new ArrayList<>();
         for (final Method id : decoder.getMethods()) {
@@ -125,7 +125,7 @@ final class EventFields {
 
     private record Field(String name, int id, Method value, Object nullValue) {}
 
-    /** Takes any event as it is. */
+    /** Captures the decoder of any event type. */
     private static final class Found implements EventListener {
         private MessageDecoderFlyweight event;
 

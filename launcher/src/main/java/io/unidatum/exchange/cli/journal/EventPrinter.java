@@ -8,7 +8,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import org.agrona.DirectBuffer;
 
-/** Prints events as lines of JSON. One thread. */
+/** Prints events as lines of JSON. Not thread safe. */
 final class EventPrinter implements JournalHandler, AutoCloseable {
     private final EventFields fields = new EventFields();
     private final JsonGenerator json;
@@ -65,7 +65,6 @@ final class EventPrinter implements JournalHandler, AutoCloseable {
         }
     }
 
-    /** Hands on what is printed so far. */
     void flush() throws IOException {
         json.flush();
     }

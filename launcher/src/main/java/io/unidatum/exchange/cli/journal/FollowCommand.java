@@ -26,7 +26,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code exchange journal follow}: what the exchange does, as it happens. */
+/** {@code exchange journal follow}: prints new events as they occur. */
 @Command(
         name = "follow",
         description = {
@@ -44,7 +44,7 @@ final class FollowCommand implements Callable<Integer>, LooksAtRunning {
     private Integer statusPort;
 
     @Override
-    @SuppressWarnings("try") // The status server is only closed.
+    @SuppressWarnings("try") // The status server is never referenced in the try block.
     public Integer call() throws IOException {
         final AtomicBoolean stopped = new AtomicBoolean();
         final Thread main = Thread.currentThread();
@@ -99,7 +99,7 @@ final class FollowCommand implements Callable<Integer>, LooksAtRunning {
                 .orElse(0);
     }
 
-    /** Frames are for who checks the journal. */
+    /** Forwards events and drops frame boundaries, which matter only for verifying the journal. */
     private record EventsOnly(JournalHandler printer) implements JournalHandler {
         @Override
         public void onEvent(

@@ -5,7 +5,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code exchange journal}: looks into one member's event journal. */
+/** {@code exchange journal}: the parent command of the actions that read the event journal. */
 @Command(
         name = "journal",
         description = "Reads the event journal while the exchange runs.",

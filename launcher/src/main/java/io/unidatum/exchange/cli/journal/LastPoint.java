@@ -4,7 +4,7 @@ import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import org.agrona.DirectBuffer;
 
-/** Passes a journal on up to the frame of some event, and remembers how far it has come. */
+/** Forwards the journal up to the end of the frame that contains a given sequence, and tracks the point reached. */
 final class LastPoint implements JournalHandler {
     private final JournalHandler next;
     private final long until;

@@ -19,7 +19,10 @@ import org.agrona.concurrent.IdleStrategy;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Which stretch of which member's journal. Read by picocli; each frame's sequence and chained hash are checked. */
+/**
+ * A picocli mixin that selects and reads a range of one member's journal, verifying each frame's sequence and chained
+ * hash.
+ */
 final class MemberJournal {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
 
@@ -66,7 +69,7 @@ final class MemberJournal {
         }
     }
 
-    /** A journal that was trimmed is kept from the retention floor on at least. */
+    /** Returns the default start sequence. A trimmed journal is only guaranteed to exist from the retention floor. */
     private static long first(final JsonNode health) {
         return health.path("journalStart").asLong() > 0
                 ? health.path("floorSequence").asLong()

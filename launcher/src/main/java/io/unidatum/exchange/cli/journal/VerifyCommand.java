@@ -10,7 +10,7 @@ import org.agrona.DirectBuffer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code exchange journal verify}: reads it all, checks it, and prints where it ends. */
+/** {@code exchange journal verify}: verifies a member's journal and prints its final sequence, position and hash. */
 @Command(
         name = "verify",
         description = {

@@ -1,6 +1,5 @@
 /**
- * {@code exchange journal}: a member's event journal, read through its archive, for operators and for those who check
- * the exchange from outside.
+ * {@code exchange journal}: reads a member's event journal from its archive, for operators and external auditors.
  *
  * <p>Start with {@link io.unidatum.exchange.cli.journal.JournalCommand}.
  */

@@ -7,14 +7,14 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a process answered to {@code GET /metrics}, in Prometheus' text format. Immutable. */
+/** A parsed response to {@code GET /metrics} in the Prometheus text format. Immutable. */
 public final class MetricsPage {
     private static final Pattern LINE = Pattern.compile("([a-zA-Z_:][a-zA-Z0-9_:]*)(\\{.*\\})? (\\S+)( \\d+)?");
     private static final Pattern BOUND = Pattern.compile("le=\"([^\"]+)\"");
 
     private final List<Sample> samples = new ArrayList<>();
 
-    /** Reads a page; lines that are no samples are passed over. */
+    /** Parses the text, skipping lines that are not samples. */
     public MetricsPage(final String text) {
         text.lines().map(LINE::matcher).filter(Matcher::matches).forEach(line -> {
             final String labels = line.group(2) == null ? "" : line.group(2);
@@ -22,7 +22,7 @@ public final class MetricsPage {
         });
     }
 
-    /** A line of the page, with its labels in their braces; empty if there are none. */
+    /** One sample. {@code labels} includes the braces, and is empty if there are no labels. */
     public record Sample(String name, String labels, double value) {}
 
     /** A metric's samples, one for each combination of labels. */
@@ -41,7 +41,9 @@ public final class MetricsPage {
         return sum;
     }
 
-    /** Cumulated counts, by upper bound, of requests that change something; the name is without its ending. */
+    /**
+     * Returns a histogram's cumulative counts of non-GET requests by upper bound. The name excludes {@code _bucket}.
+     */
     Map<Double, Double> writes(final String name) {
         final Map<Double, Double> buckets = new TreeMap<>();
         for (final Sample sample : samples) {

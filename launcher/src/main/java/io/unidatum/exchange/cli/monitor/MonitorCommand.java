@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code exchange monitor}: the running exchange at a glance, refreshed. */
+/** {@code exchange monitor}: shows a periodically refreshed summary of the running exchange. */
 @Command(
         name = "monitor",
         description = {

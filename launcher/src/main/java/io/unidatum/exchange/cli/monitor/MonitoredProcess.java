@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** A process to look at, with the host:port of its health and metrics. */
+/** A process to monitor, with the host:port that serves its health and metrics. */
 public record MonitoredProcess(String name, Kind kind, String endpoint) {
-    /** The copies of a part, named after the first. */
+    /** Returns the instances of a component. All but the first have their index appended to the name. */
     public static List<MonitoredProcess> copies(final String name, final Kind kind, final List<String> endpoints) {
         return IntStream.range(0, endpoints.size())
                 .mapToObj(i -> new MonitoredProcess(i == 0 ? name : name + "-" + i, kind, endpoints.get(i)))
@@ -31,7 +31,7 @@ public record MonitoredProcess(String name, Kind kind, String endpoint) {
         return processes;
     }
 
-    /** Kinds of processes, with the word that their metrics have. */
+    /** The type of a process, with the prefix used in its metric names. */
     public enum Kind {
         NODE("node"),
         GATEWAY("gateway"),

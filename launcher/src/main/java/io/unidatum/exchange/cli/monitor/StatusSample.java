@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * All processes at one moment.
+ * The health and metrics of all processes at one point in time.
  *
- * @param timeNs when they were asked, of {@link System#nanoTime()}.
- * @param facts what each said, in the order in which they are shown.
+ * @param timeNs the sampling time, from {@link System#nanoTime()}.
+ * @param facts the response of each process, in display order.
  */
 public record StatusSample(long timeNs, List<Facts> facts) {
     private static final String LATENCY = "exchange_gateway_request_seconds";
@@ -21,24 +21,24 @@ public record StatusSample(long timeNs, List<Facts> facts) {
     private static final String UNKNOWN = "–";
 
     /**
-     * What a process said.
+     * The health and metrics of one process.
      *
-     * @param health its health; without a code if it did not answer.
-     * @param metrics its metrics, without samples if it did not answer.
+     * @param health its health, with status code 0 if it did not respond.
+     * @param metrics its metrics, which are empty if it did not respond.
      */
     public record Facts(MonitoredProcess watched, Health.Answer health, MetricsPage metrics) {
-        /** The sequence of the last event that the process knows of; NaN if it names none. */
+        /** Returns the last journal sequence that the process has seen, or NaN if it reports none. */
         public double sequence() {
             return metrics.sum("exchange_" + watched.kind().prefix() + "_sequence");
         }
     }
 
-    /** The highest sequence of any node; NaN if no node answers. */
+    /** Returns the highest sequence of any node, or NaN if no node responds. */
     public double sequence() {
         return greatest("exchange_node_sequence");
     }
 
-    /** Asks every process now. */
+    /** Samples all processes in parallel. */
     public static StatusSample at(final List<MonitoredProcess> processes) {
         final List<Facts> facts = processes.parallelStream()
                 .map(process -> new Facts(
@@ -47,7 +47,7 @@ public record StatusSample(long timeNs, List<Facts> facts) {
         return new StatusSample(System.nanoTime(), facts);
     }
 
-    /** Rates since an earlier look, and a row for each process, as people are shown them. */
+    /** Returns the rates since an earlier sample and one row per process, formatted for display. */
     public Map<String, Object> report(final StatusSample earlier) {
         final Map<String, Object> report = new LinkedHashMap<>();
         report.put("orders", number(rate(earlier, "exchange_node_orders_total"), 1));
@@ -61,7 +61,7 @@ public record StatusSample(long timeNs, List<Facts> facts) {
     private Map<String, Object> row(final Facts process) {
         final Map<String, Object> row = new LinkedHashMap<>();
         final String role = process.health().text("role").toLowerCase(Locale.ROOT);
-        // A standby follows the journal in the active one's steps only when it takes over.
+        // A standby does not follow the journal until it takes over.
         final boolean follows = !role.equals("standby");
         row.put("name", process.watched().name());
         row.put(
@@ -85,18 +85,18 @@ public record StatusSample(long timeNs, List<Facts> facts) {
         return row;
     }
 
-    /** A number for people; a dash if it is not known. */
+    /** Formats a number for display, using a dash for NaN. */
     public static String number(final double value, final int decimals) {
         return Double.isNaN(value) ? UNKNOWN : String.format(Locale.ROOT, "%,." + decimals + "f", value);
     }
 
-    /** How much a counter rises per second on the node where it rose most; NaN if none has it. */
+    /** Returns the highest per-second rate of a counter among the processes, or NaN if none reports it. */
     public double rate(final StatusSample earlier, final String name) {
         double most = Double.NaN;
         for (int i = 0; i < facts.size(); i++) {
             final double rise = facts.get(i).metrics().sum(name)
                     - earlier.facts().get(i).metrics().sum(name);
-            // A node that was started again counts from 0.
+            // Ignore a negative difference: a restarted node counts from 0.
             if (rise >= 0 && !(rise <= most)) {
                 most = rise;
             }
@@ -105,10 +105,10 @@ public record StatusSample(long timeNs, List<Facts> facts) {
     }
 
     /**
-     * Latency of orders, cancels and the like, at the gateways.
+     * Returns a quantile of the gateways' latency for write requests, such as orders and cancels.
      *
-     * @param share of requests that were quicker, from 0 to 1.
-     * @return upper bound in seconds; NaN if there were no requests.
+     * @param share the quantile, from 0 to 1.
+     * @return the upper bound of its bucket in seconds, or NaN if there were no requests.
      */
     public double latency(final StatusSample earlier, final double share) {
         final Map<Double, Double> buckets = new TreeMap<>(writes());
@@ -129,7 +129,7 @@ public record StatusSample(long timeNs, List<Facts> facts) {
         return buckets;
     }
 
-    /** The greatest value of a metric at any process; NaN if none has it. */
+    /** Returns the maximum of a metric across processes, or NaN if none reports it. */
     public double greatest(final String name) {
         return facts.stream()
                 .mapToDouble(fact -> fact.metrics().sum(name))

@@ -1,2 +1,2 @@
-/** What an operator asks first, of every process of a running exchange at once, from its metrics. */
+/** Collects and summarises the health and metrics of all processes of a running exchange. */
 package io.unidatum.exchange.cli.monitor;

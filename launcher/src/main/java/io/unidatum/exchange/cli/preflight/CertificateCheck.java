@@ -16,7 +16,9 @@ import java.util.stream.Collectors;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.X509KeyManager;
 
-/** Whether a certificate is good, fits its key and stays good for a while. Reads the files as the gateway does. */
+/**
+ * Checks that a certificate is valid, matches its key and does not expire soon. It loads the files as the gateway does.
+ */
 record CertificateCheck(Findings findings, Instant now) {
     private static final Duration SOON = Duration.ofDays(21);
     private static final int CHALLENGE = 32;

@@ -6,7 +6,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
 
-/** Whether the DeCoin node does what settlement relies on. */
+/** Checks that the DeCoin node behaves as settlement requires. */
 record DecoinCheck(Findings findings) {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 

@@ -9,7 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
-/** Whether the data folder can be written, how much room it has, and what syncing costs. */
+/** Checks that the data folder is writable, and measures its free space and fsync latency. */
 record DiskCheck(Path folder, Findings findings) {
     private static final String DISK = "disk";
     private static final String SYNC = "sync";

@@ -4,7 +4,7 @@ import io.unidatum.exchange.runtime.Finding;
 import io.unidatum.exchange.runtime.Finding.Verdict;
 import java.io.PrintWriter;
 
-/** Prints what the checks find as they find it, and counts what is not well. */
+/** Prints check results as they arrive, and counts the failures and warnings. */
 final class Findings {
     private final PrintWriter out;
     private int wrong;
@@ -18,12 +18,12 @@ final class Findings {
         tell(new Finding(Verdict.OK, what, detail));
     }
 
-    /** Tells of something that works, but should be better before real money. */
+    /** Reports a problem that does not prevent a start, but should be fixed before handling real funds. */
     void advise(final String what, final String detail) {
         tell(new Finding(Verdict.BEWARE, what, detail));
     }
 
-    /** Tells of something that the exchange cannot start or be safe with; the detail says what to do. */
+    /** Reports a problem that prevents a start or makes operation unsafe. The detail explains the fix. */
     void wrong(final String what, final String detail) {
         tell(new Finding(Verdict.FAILED, what, detail));
     }

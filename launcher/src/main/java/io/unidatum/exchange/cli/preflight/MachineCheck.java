@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Address, memory, open files, shared memory and clock of the machine. */
+/** Checks the machine's address, memory, open file limit, shared memory and clock. */
 record MachineCheck(Set<Part> parts, Findings findings) {
     private static final String ADDRESS = "address";
     private static final String MEMORY = "memory";
@@ -76,7 +76,7 @@ record MachineCheck(Set<Part> parts, Findings findings) {
         }
     }
 
-    /** The exchange's time is its leader's clock, so each host needs a time service. */
+    /** Checks clock synchronisation. Every host needs it, because cluster time comes from the leader's clock. */
     void clock() {
         final String synced = ask("timedatectl", "show", "--property=NTPSynchronized", "--value");
         switch (synced) {

@@ -3,7 +3,9 @@ package io.unidatum.exchange.cli.preflight;
 import io.unidatum.exchange.cli.running.Health;
 import java.util.List;
 
-/** What the exchange's other processes say of themselves. They may start later, so silence is no fault. */
+/**
+ * Checks the health of the exchange's other processes. They may start later, so a missing response is only a warning.
+ */
 record NeighboursCheck(Findings findings) {
     void run(final String what, final List<String> endpoints) {
         for (final String endpoint : endpoints) {

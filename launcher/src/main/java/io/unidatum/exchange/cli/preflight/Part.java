@@ -38,9 +38,9 @@ enum Part {
     }
 
     /**
-     * Parses what people type: {@code node}, {@code exchange@market-data}, {@code Market_Data}.
+     * Parses process names in forms such as {@code node}, {@code exchange@market-data} or {@code Market_Data}.
      *
-     * @throws UserError that lists the processes if a name is none of them.
+     * @throws UserError if a name is unknown; the message lists the valid names.
      */
     static Set<Part> of(final List<String> names) {
         final Set<Part> parts = EnumSet.noneOf(Part.class);

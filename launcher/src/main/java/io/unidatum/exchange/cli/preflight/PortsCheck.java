@@ -4,9 +4,9 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.cli.running.PortCheck;
 
-/** Whether a process's ports are free, or its own already. */
+/** Checks that a process's ports are free, unless the process is already running. */
 record PortsCheck(Findings findings) {
-    /** Checks the ports of one process, which answers {@code /health} at the status host:port once it runs. */
+    /** Checks the ports of one process. {@code status} is the host:port at which it serves {@code /health}. */
     void run(final Part part, final String status, final PortCheck ports) {
         final String what = part.command() + "'s ports";
         if (Health.of(status).code() != 0) {

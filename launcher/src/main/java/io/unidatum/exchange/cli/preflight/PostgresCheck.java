@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.Set;
 import javax.sql.DataSource;
 
-/** Whether PostgreSQL is there, new enough, safe against power failure, and agrees about the time. */
+/** Checks PostgreSQL's reachability, version, durability settings, encryption and clock skew. */
 final class PostgresCheck {
     private static final String POSTGRES = "PostgreSQL";
     private static final String CLOCK = "clock";
@@ -22,9 +22,9 @@ final class PostgresCheck {
     private final boolean createsTables;
 
     /**
-     * Constructs the check.
+     * Creates the check.
      *
-     * @param createsTables whether a process of this host does; the others need only read and write some.
+     * @param createsTables whether a process on this host needs the privilege to create tables.
      */
     PostgresCheck(final Findings findings, final boolean createsTables) {
         this.findings = findings;
@@ -88,7 +88,7 @@ final class PostgresCheck {
         }
     }
 
-    /** Another machine's clock shows whether this one's is right. */
+    /** Compares the local clock with the database server's. */
     private void clock(final Statement statement) throws SQLException {
         final Instant before = Instant.now();
         final Instant theirs;

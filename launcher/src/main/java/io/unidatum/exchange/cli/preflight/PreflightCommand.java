@@ -47,7 +47,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code exchange preflight}: whether a host is ready. */
+/** {@code exchange preflight}: checks that a host is ready for production. */
 @Command(
         name = "preflight",
         description = "Checks whether this host is ready to run processes of the exchange with real money, and says "
@@ -335,7 +335,7 @@ public final class PreflightCommand extends ClusterCommand
         }
     }
 
-    /** Without data: that takes a moment, and needs the same rights. */
+    /** Tests pg_dump with a schema-only dump, which is quick and needs the same privileges as a full one. */
     private void dump(final Findings findings) {
         try {
             PostgresDump.run(postgres, data, "--schema-only", "--file=/dev/null");
@@ -350,7 +350,7 @@ public final class PreflightCommand extends ClusterCommand
         }
     }
 
-    /** Settings that suit development, and nobody's money. */
+    /** Reports development settings that are unsafe with real funds. */
     private void rules(final Set<Part> parts, final Findings findings) {
         if (parts.contains(Part.GATEWAY)) {
             if (gateway.ctx.testAccounts) {

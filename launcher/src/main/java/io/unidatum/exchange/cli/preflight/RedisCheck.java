@@ -8,7 +8,7 @@ import io.lettuce.core.api.sync.RedisCommands;
 import io.unidatum.exchange.runtime.RedisAddress;
 import java.time.Duration;
 
-/** Whether Redis is there, takes writes, and refuses them rather than dropping market data. */
+/** Checks that Redis is reachable, is a master, and does not evict market data when its memory is full. */
 record RedisCheck(Findings findings) {
     private static final String REDIS = "Redis";
     private static final String POLICY = "maxmemory-policy";

@@ -12,7 +12,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Whether the secrets of this host are there, readable by their owner alone, and the only ones. */
+/** Checks that the required secrets exist and are readable only by their owner, and that no others are present. */
 final class SecretsCheck {
     private static final Set<PosixFilePermission> OWNER =
             EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
@@ -47,12 +47,12 @@ final class SecretsCheck {
         }
     }
 
-    /** Says that a file of the secrets' folder is in its place: a certificate, for example. */
+    /** Marks a file in the secrets folder, such as a certificate, as expected. */
     void expect(final Path file) {
         needed.add(file);
     }
 
-    /** Names every file of the folder that no process here needs. Call it last. */
+    /** Reports every file in the folder that no local process needs. Call this after the other checks. */
     void others(final Path folder) {
         if (!Files.isDirectory(folder)) {
             return;

@@ -1,7 +1,7 @@
 /**
- * {@code exchange preflight}: whether a host is ready for the processes that are to run on it, and what to do if not.
+ * {@code exchange preflight}: checks that a host is ready to run the given processes, and explains how to fix problems.
  *
- * <p>{@link io.unidatum.exchange.cli.preflight.PreflightCommand} runs one check after the other. A check knows one
- * subject, changes nothing, and tells {@link io.unidatum.exchange.cli.preflight.Findings} what it found.
+ * <p>{@link io.unidatum.exchange.cli.preflight.PreflightCommand} runs the checks in sequence. Each check covers one
+ * subject, changes nothing, and reports to {@link io.unidatum.exchange.cli.preflight.Findings}.
  */
 package io.unidatum.exchange.cli.preflight;

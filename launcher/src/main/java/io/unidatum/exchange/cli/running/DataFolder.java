@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The one folder that holds everything of a local exchange, and where in it things are.
+ * The layout of the folder that holds all data of a local exchange.
  *
- * @param root the absolute path of the folder itself.
+ * @param root the absolute path of the folder.
  */
 public record DataFolder(Path root) {
     private static final String MARKER = ".exchange-data";
@@ -30,7 +30,7 @@ public record DataFolder(Path root) {
         return logs().resolve(process + ".log");
     }
 
-    /** The folder of the pid file, the lock and the like. */
+    /** The folder for runtime files, such as the pid file and the lock. */
     public Path runtime() {
         return root.resolve("run");
     }
@@ -45,17 +45,17 @@ public record DataFolder(Path root) {
         return runtime().resolve("settings");
     }
 
-    /** The file that says what has been set up in the cluster already. */
+    /** The file that records how the cluster was bootstrapped. */
     public Path bootstrapMark() {
         return runtime().resolve("bootstrapped");
     }
 
-    /** What the file of {@link #bootstrapMark} says. */
+    /** Returns the content of the {@link #bootstrapMark} file. */
     public static String bootstrapLine(final List<String> publicKeys, final boolean testAccounts) {
         return "1 " + String.join(" ", publicKeys) + " " + testAccounts;
     }
 
-    /** Whether an exchange was set up here without test accounts, whose orders and DEC are somebody's. */
+    /** Returns whether the exchange was set up without test accounts, and may therefore hold real orders and funds. */
     public boolean isProduction() {
         try {
             return Files.exists(bootstrapMark())
@@ -71,9 +71,9 @@ public record DataFolder(Path root) {
     }
 
     /**
-     * Makes the folder and what is always in it.
+     * Creates the folder, its marker file and its standard subfolders.
      *
-     * @throws UserError if it cannot be written, or holds something that is not an exchange's.
+     * @throws UserError if it is not writable or contains unrelated files.
      */
     public void create() {
         try {
@@ -99,12 +99,12 @@ public record DataFolder(Path root) {
         }
     }
 
-    /** Whether the folder carries the mark of an exchange's data. */
+    /** Returns whether the folder contains the marker file of an exchange. */
     public boolean isOurs() {
         return Files.exists(root.resolve(MARKER));
     }
 
-    /** Locks the folder for this process, until it ends; empty if another process has it. */
+    /** Locks the folder until this process exits. Returns empty if it is already locked. */
     public Optional<FileLock> lock() {
         try {
             final FileChannel channel =
@@ -134,7 +134,7 @@ public record DataFolder(Path root) {
         try (Stream<Path> paths = Files.walk(root)) {
             final List<Path> all = paths.sorted(Comparator.reverseOrder()).toList();
             for (final Path path : all) {
-                // The marker goes last but for its folder, so that an interrupted erasure can be repeated.
+                // Delete the marker last, so that an interrupted erase can be repeated.
                 if (!path.equals(root) && !path.equals(root.resolve(MARKER))) {
                     Files.delete(path);
                 }
@@ -148,7 +148,7 @@ public record DataFolder(Path root) {
 
     private void requireEmpty() {
         try (Stream<Path> entries = Files.list(root)) {
-            // Keys may have been made there beforehand.
+            // Allow a secrets folder, because keys may have been generated in advance.
             if (entries.anyMatch(entry -> !entry.getFileName().toString().equals("secrets"))) {
                 throw new UserError("DATA_DIR=" + root + " holds other files: set DATA_DIR to a folder of its own");
             }

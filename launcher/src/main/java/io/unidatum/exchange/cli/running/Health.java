@@ -10,7 +10,7 @@ import java.net.HttpURLConnection;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 
-/** Asks processes for their {@code /health}. Stateless and safe from any thread. */
+/** Fetches the health and metrics of processes over HTTP. Stateless and thread safe. */
 public final class Health {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
@@ -21,29 +21,29 @@ public final class Health {
     private Health() {}
 
     /**
-     * An answer.
+     * A JSON response.
      *
-     * @param code HTTP status; 0 if there was no answer.
-     * @param body JSON; missing if there was none.
+     * @param code the HTTP status, or 0 if there was no valid response.
+     * @param body the JSON body, or a missing node if there was none.
      */
     public record Answer(int code, JsonNode body) {
-        /** Whether the process says that all is well. */
+        /** Returns whether the status is 200 OK. */
         public boolean ok() {
             return code == HttpURLConnection.HTTP_OK;
         }
 
-        /** A fact of the answer as text; "" if it is not there. */
+        /** Returns a field of the body as text, or an empty string if it is missing. */
         public String text(final String name) {
             return body.path(name).asText("");
         }
     }
 
-    /** Asks a host:port once. */
+    /** Fetches {@code /health} from a host:port, without retrying. */
     public static Answer of(final String endpoint) {
         return get("http://" + endpoint + "/health");
     }
 
-    /** Asks once. */
+    /** Fetches JSON from a URL, without retrying. */
     public static Answer get(final String url) {
         try {
             final HttpResponse<String> response = HTTP.send(Requests.to(url).build());
@@ -53,7 +53,7 @@ public final class Health {
         }
     }
 
-    /** Asks a host:port once for its metrics, in Prometheus' text format; empty if there was no answer. */
+    /** Fetches {@code /metrics} from a host:port in the Prometheus text format. Returns an empty string on failure. */
     public static String metrics(final String endpoint) {
         try {
             final HttpResponse<String> response =

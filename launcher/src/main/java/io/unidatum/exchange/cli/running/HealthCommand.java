@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code exchange health}: one process's health, for people and for probes. */
+/** {@code exchange health}: prints the health of one process, for operators and health probes. */
 @Command(
         name = "health",
         description = "Prints the /health of a process on this machine.",
@@ -59,7 +59,7 @@ public final class HealthCommand extends DataCommand implements LooksAtRunning {
                             + "gateway-1 and so on")
     private String process;
 
-    /** Constructs the command, to be filled by picocli. */
+    /** Creates the command; picocli injects its options. */
     public HealthCommand() {}
 
     @Override

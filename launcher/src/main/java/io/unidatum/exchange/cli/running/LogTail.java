@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The end of a growing file. Not thread safe. */
+/** Follows a growing file, like {@code tail -f}. Not thread safe. */
 final class LogTail {
     private static final int MAX_BYTES = 1 << 20;
 
@@ -17,19 +17,19 @@ final class LogTail {
     private long position;
     private String partial = "";
 
-    /** A tail that begins at the file's present end, and puts a prefix before each line. */
+    /** Starts at the current end of the file. Each returned line gets the prefix. */
     LogTail(final Path file, final String prefix) throws IOException {
         this.file = file;
         this.prefix = prefix;
         this.position = Files.size(file);
     }
 
-    /** The last lines before the tail, with their prefix. */
+    /** Returns up to {@code count} prefixed lines that precede the current position. */
     List<String> last(final int count) throws IOException {
         final long begin = Math.max(0, position - MAX_BYTES);
         final String[] all = read(begin, position).split("\n", -1);
         final List<String> lines = new ArrayList<>();
-        // What follows the last line's end is the beginning of one that is being written.
+        // Any text after the last newline is a line that is still being written.
         partial = all[all.length - 1];
         for (int i = Math.max(begin == 0 ? 0 : 1, all.length - 1 - count); i < all.length - 1; i++) {
             lines.add(prefix + all[i]);
@@ -41,7 +41,7 @@ final class LogTail {
     List<String> added() throws IOException {
         final long size = Files.size(file);
         if (size < position) {
-            // Rotated.
+            // The file was rotated.
             position = 0;
             partial = "";
         }

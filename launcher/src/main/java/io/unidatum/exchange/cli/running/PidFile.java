@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Which processes belong to the exchange of a data folder, kept in a file so that a later command finds them: one
- * line a process, its name, pid and start mark. Each write replaces the file whole. Thread safe.
+ * Records the processes of a data folder's exchange, so that later commands can find them. Each line holds a process's
+ * name, pid and start time. Every write replaces the file atomically. Thread safe.
  */
 public final class PidFile {
     /** Name under which the launcher itself is listed. */
@@ -24,12 +24,12 @@ public final class PidFile {
         this.file = file;
     }
 
-    /** Begins a new, empty file; nothing is written yet. */
+    /** Creates an empty list. The file is not written until the first change. */
     public static PidFile begin(final Path file) {
         return new PidFile(file);
     }
 
-    /** Reads a file; nothing if it is not there. Lines that make no sense are passed over. */
+    /** Reads the file, skipping malformed lines. A missing file yields an empty list. */
     public static PidFile read(final Path file) {
         final PidFile pids = new PidFile(file);
         if (!Files.exists(file)) {
@@ -48,13 +48,13 @@ public final class PidFile {
         return pids;
     }
 
-    /** Lists a process, in place of an earlier one of that name, which has no spaces. */
+    /** Adds a process, replacing any entry of the same name. The name must not contain spaces. */
     public synchronized void put(final String name, final ProcessIdentity identity) {
         entries.put(name, identity);
         write();
     }
 
-    /** Takes a process off the list. */
+    /** Removes a process from the list. */
     public synchronized void remove(final String name) {
         if (entries.remove(name) != null) {
             write();

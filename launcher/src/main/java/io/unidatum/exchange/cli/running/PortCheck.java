@@ -38,9 +38,9 @@ public final class PortCheck {
     }
 
     /**
-     * Binds each port for a moment.
+     * Binds and releases each port.
      *
-     * @throws UserError that names the first port that is asked for twice, or else taken, and its setting.
+     * @throws UserError if a port is configured twice or is in use; the message names the port and its setting.
      */
     public void run() {
         final Map<String, String> settings = new HashMap<>();
@@ -56,8 +56,8 @@ public final class PortCheck {
     }
 
     /**
-     * Whether ports of a host can be bound here. A node that PROCESS_WRAPPER puts into a network of its own has an
-     * address that this machine does not.
+     * Returns whether the host is a local address. A node that PROCESS_WRAPPER runs in a separate network has an
+     * address that cannot be bound here.
      */
     public static boolean isOfThisMachine(final String host) {
         try {
@@ -66,7 +66,7 @@ public final class PortCheck {
                     || address.isLoopbackAddress()
                     || NetworkInterface.getByInetAddress(address) != null;
         } catch (final IOException ex) {
-            // Said by the check.
+            // The port check reports an unresolvable host.
             return true;
         }
     }
@@ -96,7 +96,7 @@ public final class PortCheck {
             try {
                 return bindTcp(new InetSocketAddress(host, 0));
             } catch (final IOException ex) {
-                // Said by the check.
+                // The error is reported when the port is checked or bound.
                 return port;
             }
         }
@@ -104,7 +104,7 @@ public final class PortCheck {
 
     private static int bindTcp(final InetSocketAddress address) throws IOException {
         try (ServerSocket socket = new ServerSocket()) {
-            // As servers do it, so that connections of a server that was stopped a moment ago do not count.
+            // Set SO_REUSEADDR as the servers do, so that connections in TIME_WAIT do not block the port.
             socket.setReuseAddress(true);
             socket.bind(address, 1);
             return socket.getLocalPort();

@@ -7,9 +7,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A process, told apart from a later one that got the same pid.
+ * Identifies a process even if its pid is later reused.
  *
- * @param start mark of when it was started; on Linux the boot's id and the clock ticks since then.
+ * @param start the start time; on Linux, the boot id and the clock ticks since boot.
  */
 public record ProcessIdentity(long pid, String start) {
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
@@ -22,17 +22,17 @@ public record ProcessIdentity(long pid, String start) {
                 .orElseThrow(() -> new IllegalStateException("this process cannot be identified"));
     }
 
-    /** Identifies a living process; empty if there is none. */
+    /** Returns the identity of the running process with this pid, or empty if there is none. */
     public static Optional<ProcessIdentity> of(final long pid) {
         return start(pid).map(start -> new ProcessIdentity(pid, start));
     }
 
-    /** Whether this very process is alive, and not just another one with its pid. */
+    /** Returns whether the process is still running. Another process that reuses its pid does not count. */
     public boolean isAlive() {
         return handle().isPresent();
     }
 
-    /** The handle of this very process; empty if it is gone, or another one has its pid. */
+    /** Returns the process handle, or empty if the process has exited or its pid has been reused. */
     public Optional<ProcessHandle> handle() {
         return ProcessHandle.of(pid)
                 .filter(ProcessHandle::isAlive)

@@ -3,9 +3,9 @@ package io.unidatum.exchange.cli.running;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the processes of an exchange on one machine are called: in its pid file, its logs and on the command line. */
+/** The process names of a single-machine exchange, as used in the pid file, in log names and on the command line. */
 public final class ProcessNames {
-    /** The first gateway; further copies have their number behind a dash. */
+    /** The first gateway. Further instances append their number, as in {@code gateway-1}. */
     public static final String GATEWAY = "gateway";
 
     /** The first market data publisher. */
@@ -14,13 +14,13 @@ public final class ProcessNames {
     /** The first ledger adapter. */
     public static final String LEDGER = "ledger";
 
-    /** Serves people. */
+    /** The accounts service. */
     public static final String ACCOUNTS = "accounts";
 
-    /** Holds the keys of the networks. */
+    /** The vault, which holds the wallet keys. */
     public static final String VAULT = "vault";
 
-    /** The gate before the DeCoin node. */
+    /** The gate in front of the DeCoin node. */
     public static final String GATE = "decoin-gate";
 
     /** The development DeCoin node. */
@@ -35,12 +35,12 @@ public final class ProcessNames {
     /** The Redis server. */
     public static final String REDIS = "redis";
 
-    /** Cluster nodes on one machine. */
+    /** The number of cluster nodes in a single-machine exchange. */
     public static final int MEMBERS = 3;
 
     private ProcessNames() {}
 
-    /** The names without those of further copies, in the order in which people look at them. */
+    /** Returns the names in display order, excluding additional instances. */
     static List<String> all() {
         final List<String> names = new ArrayList<>();
         for (int i = 0; i < MEMBERS; i++) {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The settings of the exchange that runs in a data folder, kept in a file there for the commands that look at it. */
+/** Stores the settings of a running exchange in its data folder, so that other commands can connect to it. */
 public final class RunningSettings {
     private RunningSettings() {}
 
@@ -34,7 +34,7 @@ public final class RunningSettings {
         return source.withRunning(values);
     }
 
-    /** Writes the settings of an exchange that starts, which must have no secrets among them. */
+    /** Writes the settings at start-up. They must not include secrets. */
     public static void write(final DataFolder folder, final Map<String, String> settings) {
         try {
             Files.writeString(
@@ -48,7 +48,7 @@ public final class RunningSettings {
         }
     }
 
-    /** Removes them when it has stopped. */
+    /** Deletes the settings file after the exchange has stopped. */
     public static void delete(final DataFolder folder) {
         try {
             Files.deleteIfExists(folder.settings());

@@ -20,7 +20,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code exchange status}: what runs, and how it is. */
+/** {@code exchange status}: lists the processes and their health. */
 @Command(
         name = "status",
         description = {
@@ -56,7 +56,7 @@ public final class StatusCommand extends ClusterCommand implements LooksAtRunnin
     @Mixin
     private final ComponentSettings<VaultContext> vault = new ComponentSettings<>(new VaultContext());
 
-    /** Constructs the command, to be filled by picocli. */
+    /** Creates the command; picocli injects its options. */
     public StatusCommand() {}
 
     @Override
@@ -121,7 +121,7 @@ public final class StatusCommand extends ClusterCommand implements LooksAtRunnin
         out.printf(LINE, name, pid, component.path("status").asText("running"), StatusLines.of(component));
     }
 
-    /** Copies answer for themselves; of everything else the first gateway knows. */
+    /** Returns a component's health. Exchange processes are queried directly; the first gateway reports the others. */
     private JsonNode component(final String name, final JsonNode health) {
         final int dash = name.lastIndexOf('-');
         final boolean isCopy = dash > 0 && name.substring(dash + 1).matches("[0-9]+");

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** The processes of an exchange on any hosts, asked by their addresses: a line for each. */
+/** Queries processes on any host by address, and prints one status line for each. */
 final class StatusLines {
     private static final String LINE = "%-14s %-22s %-9s %s%n";
 
@@ -23,7 +23,7 @@ final class StatusLines {
         lines.add(new Line(name, endpoint, Health.of(endpoint)));
     }
 
-    /** Adds the copies of a process: the first has the plain name, the others a number. */
+    /** Adds the instances of a process. All but the first have their index appended to the name. */
     void addAll(final String name, final List<String> endpoints) {
         for (int i = 0; i < endpoints.size(); i++) {
             add(i == 0 ? name : name + "-" + i, endpoints.get(i));
@@ -34,7 +34,7 @@ final class StatusLines {
         return lines.stream().anyMatch(line -> line.answer().code() != 0);
     }
 
-    /** Prints them all, and returns whether each is well and there is a leader. */
+    /** Prints the table, and returns whether all processes are healthy and the cluster has a leader. */
     boolean print(final PrintWriter out) {
         out.printf(LINE, "PROCESS", "ADDRESS", "STATUS", "");
         for (final Line line : lines) {
@@ -54,7 +54,7 @@ final class StatusLines {
         return isWell;
     }
 
-    /** What a node says of itself; the build and encoding are what a rolling upgrade waits for. */
+    /** Summarises a node's health, including the build and encoding version that a rolling upgrade depends on. */
     static String ofNode(final Health.Answer node) {
         if (node.body().has("lagMs")) {
             return of(node.body()) + ", " + node.text("lagMs") + " ms behind, build " + node.text("version");
@@ -66,7 +66,7 @@ final class StatusLines {
                         + node.text("encodingVersion") + " of " + node.text("knownEncodingVersion");
     }
 
-    /** What any other process says of itself. */
+    /** Summarises the health of a process other than a node. */
     static String of(final JsonNode component) {
         final String facts = Stream.of("message", "problem", "reason")
                 .map(name -> component.path(name).asText(""))

@@ -1,8 +1,7 @@
 /**
- * The exchange that runs on this machine, as others see it: where its files are, which processes it has, what they say
- * of their health, and the commands that show it.
+ * Inspects a running exchange: its files, processes, health and logs.
  *
- * <p>{@link io.unidatum.exchange.cli.running.DataFolder} says where things are; {@link
- * io.unidatum.exchange.cli.running.Health} asks a process.
+ * <p>{@link io.unidatum.exchange.cli.running.DataFolder} defines the file layout, and
+ * {@link io.unidatum.exchange.cli.running.Health} queries a process.
  */
 package io.unidatum.exchange.cli.running;

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /** Amounts of several assets, in units of 10<sup>-8</sup> by the asset's name. */
 public record Amounts(Map<String, Long> units) {
-    /** No amount of anything. */
+    /** The empty set of amounts. */
     public static final Amounts NONE = new Amounts(Map.of());
 
     private static final Pattern AMOUNT = Pattern.compile("([A-Z0-9]{1,8})=([0-9.]{1,20})");
@@ -19,10 +19,10 @@ public record Amounts(Map<String, Long> units) {
     }
 
     /**
-     * Reads them.
+     * Parses a list of amounts.
      *
-     * @param text such as {@code USD=1000,BTC=0.05}, or {@code none}.
-     * @throws IllegalArgumentException if it is something else.
+     * @param text a list such as {@code USD=1000,BTC=0.05}, or {@code none}.
+     * @throws IllegalArgumentException if it is malformed.
      */
     public static Amounts of(final String text) {
         if (text.equals("none")) {

@@ -7,7 +7,7 @@ import io.unidatum.exchange.runtime.settings.Setting;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** The secret that all API keys' secrets are derived from. Not to be changed afterwards. */
+/** Settings for the master secret from which the secrets of all API keys are derived. Read-only after parsing. */
 public final class ApiKeySettings extends SettingGroup {
     public static final int MIN_LENGTH = 16;
 
@@ -39,7 +39,7 @@ public final class ApiKeySettings extends SettingGroup {
     }
 
     /**
-     * Sets a gateway up.
+     * Sets the current and previous master secrets in a gateway's context.
      *
      * @throws UserError if there is no master secret, or one is too short.
      */

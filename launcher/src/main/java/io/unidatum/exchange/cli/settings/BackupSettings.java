@@ -5,7 +5,7 @@ import io.unidatum.exchange.runtime.settings.Setting;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** When backups are taken, and where they are kept. Not to be changed afterwards. */
+/** Settings for the schedule and location of backups. Read-only after parsing. */
 public final class BackupSettings extends SettingGroup {
     @Setting(name = "BACKUP_FOLDER", text = "Folder for backups; each takes as much disk space as a node")
     private Path folder = Path.of("DATA_DIR/backups");

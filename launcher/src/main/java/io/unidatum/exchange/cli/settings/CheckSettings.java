@@ -6,7 +6,7 @@ import io.unidatum.exchange.runtime.settings.Setting;
 import java.net.URI;
 import java.nio.file.Path;
 
-/** Where the operator's own checks are. Not to be changed afterwards. */
+/** Settings for the operator's external screening service. Read-only after parsing. */
 public final class CheckSettings extends SettingGroup {
     @Setting(
             name = "CHECK_URL",
@@ -18,10 +18,10 @@ public final class CheckSettings extends SettingGroup {
     private Path secretFile = Path.of("DATA_DIR/secrets/check.secret");
 
     /**
-     * The way to the operator's program.
+     * Creates the client of the screening service.
      *
-     * @return checks that accept everything if there is no program.
-     * @throws UserError if there is a program but no secret.
+     * @return the client, which accepts everything if no service is configured.
+     * @throws UserError if a service is configured without a secret.
      */
     public OperatorChecks checks(final DataSettings data) {
         if (url == null) {

@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.settings;
 
 import picocli.CommandLine.Mixin;
 
-/** A command that talks to the cluster, or is a part of it. */
+/** Base class of the commands that connect to the cluster or run one of its members. */
 public abstract class ClusterCommand extends DataCommand {
     @Mixin
     protected NetworkSettings network;

@@ -5,7 +5,7 @@ import io.unidatum.exchange.runtime.settings.Setting;
 import io.unidatum.exchange.runtime.settings.TextForm;
 import java.util.List;
 
-/** Where the cluster's members are. Not to be changed afterwards. */
+/** Settings for the addresses of the cluster members. Read-only after parsing. */
 public final class ClusterSettings extends SettingGroup {
     @Setting(
             name = "CLUSTER_HOSTS",

@@ -2,11 +2,11 @@ package io.unidatum.exchange.cli.settings;
 
 import java.util.List;
 
-/** The settings that a component declares itself in its context, as a mixin. */
+/** A picocli mixin that exposes the settings declared in a component's context. */
 public final class ComponentSettings<T> extends SettingGroup {
     private final T values;
 
-    /** Makes options that set the fields of this object. */
+    /** Creates a mixin whose options set the fields of the given object. */
     public ComponentSettings(final T values) {
         this.values = values;
     }
@@ -16,7 +16,7 @@ public final class ComponentSettings<T> extends SettingGroup {
         return List.of(values);
     }
 
-    /** The object, whose fields have their values once the command line is parsed. */
+    /** Returns the object, whose fields are populated once the command line has been parsed. */
     public T get() {
         return values;
     }

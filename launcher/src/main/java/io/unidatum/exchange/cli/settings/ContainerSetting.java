@@ -2,9 +2,9 @@ package io.unidatum.exchange.cli.settings;
 
 import java.util.List;
 
-/** A variable that the compose file and the scripts beside it read from the settings, and no process does. */
+/** A setting that only the Compose file and its scripts read. */
 public record ContainerSetting(String name, String defaultText, String description) {
-    /** All of them, in the order in which they are documented. */
+    /** All container settings, in documentation order. */
     public static final List<ContainerSetting> ALL = List.of(
             of(
                     "COMPOSE_PROJECT_NAME",

@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.settings;
 
 import io.unidatum.exchange.runtime.settings.Setting;
 
-/** How many copies of each part `run` starts. Not to be changed afterwards. */
+/** Settings for the number of instances of each component that {@code run} starts. Read-only after parsing. */
 public final class CopySettings extends SettingGroup {
     @Setting(
             name = "GATEWAYS",

@@ -7,10 +7,7 @@ import io.unidatum.exchange.runtime.settings.Setting;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/**
- * Where state lives and how much is logged: settings that every command has. Read by picocli; not to be changed
- * afterwards.
- */
+/** Settings for the data folder and logging, which the commands share. Read-only after parsing. */
 public final class DataSettings extends SettingGroup {
     @Setting(name = "DATA_DIR", text = "Folder for state, logs and keys")
     private Path dataDir = Path.of("./data");
@@ -38,7 +35,7 @@ public final class DataSettings extends SettingGroup {
         return logFormat.equals("json");
     }
 
-    /** The absolute path of a setting, at whose beginning {@code DATA_DIR} stands for the data folder. */
+    /** Returns the absolute form of a path, replacing a leading {@code DATA_DIR} with the data folder. */
     public Path resolve(final Path path) {
         return resolve(dataDir(), path);
     }
@@ -53,7 +50,7 @@ public final class DataSettings extends SettingGroup {
     }
 
     /**
-     * A secret as it is set, or else from its file; empty if there is neither.
+     * Returns the given secret if it is set, otherwise the content of its file, or empty if neither exists.
      *
      * @throws UserError if the file cannot be read or is empty.
      */
@@ -61,12 +58,12 @@ public final class DataSettings extends SettingGroup {
         return given != null ? Optional.of(given.value()) : SecretFile.read(resolve(file), fileSetting);
     }
 
-    /** A port's certificate; without files there is no TLS. */
+    /** Resolves the certificate and key files of a port. TLS is disabled if they are null. */
     public TlsFiles tls(final Path certFile, final Path keyFile) {
         return new TlsFiles(resolveOrEmpty(certFile), resolveOrEmpty(keyFile));
     }
 
-    /** The absolute path of a setting that may be null; empty if it is. */
+    /** Resolves an optional path. Returns an empty string for null. */
     String resolveOrEmpty(final Path path) {
         return path == null ? "" : resolve(path).toString();
     }

@@ -3,7 +3,7 @@ package io.unidatum.exchange.cli.settings;
 import io.unidatum.exchange.runtime.settings.Setting;
 import java.net.URI;
 
-/** Where the DeCoin node is. Not to be changed afterwards. */
+/** Settings for the address of the DeCoin node. Read-only after parsing. */
 public final class DecoinSettings extends SettingGroup {
     private static final String NONE = "none";
 

@@ -5,7 +5,7 @@ import io.unidatum.exchange.runtime.settings.TextForm;
 import java.net.URI;
 import java.util.Map;
 
-/** What the operators' page needs to know. Not to be changed afterwards. */
+/** Settings of the operators' page. Read-only after parsing. */
 public final class DeskSettings extends SettingGroup {
     @Setting(
             name = "DESK_HOST",
@@ -32,7 +32,7 @@ public final class DeskSettings extends SettingGroup {
                     + "the rules on current metrics, which is enough for most of them")
     private URI prometheus;
 
-    /** What one person may move in a day, in units of 10<sup>-8</sup> by asset. */
+    /** Returns the daily amount per asset that an operator may move without approval, in units of 10<sup>-8</sup>. */
     public Map<String, Long> limits() {
         return limits.units();
     }

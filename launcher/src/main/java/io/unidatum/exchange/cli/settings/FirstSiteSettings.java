@@ -6,7 +6,7 @@ import io.unidatum.exchange.runtime.settings.Setting;
 import io.unidatum.exchange.runtime.settings.TextForm;
 import java.util.List;
 
-/** Which site this one stands by for. Not to be changed afterwards. */
+/** Settings that identify the first site, which this standby site follows. Read-only after parsing. */
 public final class FirstSiteSettings extends SettingGroup {
     @Setting(
             name = "STANDBY_OF",

@@ -5,7 +5,7 @@ import io.unidatum.exchange.runtime.settings.Secret;
 import io.unidatum.exchange.runtime.settings.Setting;
 import java.nio.file.Path;
 
-/** What ledger adapters show to the gate before the DeCoin node. Not to be changed afterwards. */
+/** Settings for the secret with which ledger adapters authenticate to the DeCoin gate. Read-only after parsing. */
 public final class GateSecretSettings extends SettingGroup {
     @Setting(
             name = "DECOIN_GATE_SECRET",
@@ -17,7 +17,7 @@ public final class GateSecretSettings extends SettingGroup {
     public Path secretFile = Path.of("DATA_DIR/secrets/decoin-gate.secret");
 
     /**
-     * The secret, from wherever it is set.
+     * Returns the secret from the setting or its file.
      *
      * @throws UserError if there is none.
      */

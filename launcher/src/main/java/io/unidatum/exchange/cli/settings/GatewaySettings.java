@@ -6,7 +6,7 @@ import io.unidatum.exchange.runtime.settings.Endpoints;
 import io.unidatum.exchange.runtime.settings.Setting;
 import java.util.List;
 
-/** What the edge gateway needs to know, and where its neighbours are. */
+/** Settings of the gateway, including the addresses of the services that it uses. */
 public final class GatewaySettings extends SettingGroup {
     private static final String HEALTH = "/health";
 
@@ -38,12 +38,12 @@ public final class GatewaySettings extends SettingGroup {
         return List.of(ctx, this);
     }
 
-    /** HOST:PORT of each accounts service; empty if nobody can log in. */
+    /** Returns the host:port of each accounts service. The list is empty if login is disabled. */
     public List<String> accounts() {
         return accountsStatus == null ? List.of() : accountsStatus.all();
     }
 
-    /** The neighbours of which these settings say where they are. */
+    /** Copies the service addresses into the gateway's context and returns them. */
     public Neighbours neighbours() {
         final Neighbours neighbours = ctx.neighbours;
         neighbours.feeds = feeds.all();

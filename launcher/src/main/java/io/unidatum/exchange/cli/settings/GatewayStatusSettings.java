@@ -4,7 +4,7 @@ import io.unidatum.exchange.runtime.settings.Endpoints;
 import io.unidatum.exchange.runtime.settings.Setting;
 import java.util.List;
 
-/** Where commands that look at the whole exchange find its gateways. Not to be changed afterwards. */
+/** Settings for the gateway addresses that monitoring commands query. Read-only after parsing. */
 public final class GatewayStatusSettings extends SettingGroup {
     @Setting(
             name = "GATEWAY_STATUS",

@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.settings;
 
 import io.unidatum.exchange.runtime.settings.Setting;
 
-/** Which of several copies of its kind a process is. Not to be changed afterwards. */
+/** The setting that distinguishes instances of the same component. Read-only after parsing. */
 public final class InstanceSettings extends SettingGroup {
     @Setting(
             name = "INSTANCE",
@@ -13,12 +13,12 @@ public final class InstanceSettings extends SettingGroup {
                     + "sets it")
     private int instance;
 
-    /** The name of this process: that of its part, from the second copy on with its number. */
+    /** Returns the process name: the component name, followed by the instance number unless that is 0. */
     public String name(final String part) {
         return name(part, instance);
     }
 
-    /** The same for a copy, counted from 0. */
+    /** Returns the process name of the given zero-based instance. */
     public static String name(final String part, final int copy) {
         return copy == 0 ? part : part + "-" + copy;
     }

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Loads the keys that settings name. */
+/** Loads Ed25519 keys from the files named in settings. */
 public final class KeyFile {
     private KeyFile() {}
 

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Who grants a first site its leases. Not to be changed afterwards. */
+/** Settings for the witness and the standbys that grant the first site's leases. Read-only after parsing. */
 public final class LeaseSettings extends SettingGroup {
     private static final String REVOKED = "revoked";
 
@@ -41,14 +41,16 @@ public final class LeaseSettings extends SettingGroup {
                 "WITNESS is one host and port, and needs STANDBYS: or its loss would stop the exchange");
     }
 
-    /** Begins to ask for the lease of a process other than a node; empty if none is needed. */
+    /** Starts acquiring the lease for a process other than a node. Returns empty if no witness is configured. */
     public Optional<SiteLease> lease(final ClusterSettings cluster, final DataSettings data, final String process) {
         final Path file = data.dataDir().resolve(process + "." + REVOKED);
         return lease(() ->
                 new LeaseHolder(statusOf(cluster.members()), LeaseHolder.FIRST_EPOCH, LeaseHolder.NOT_EMPTY, file));
     }
 
-    /** The same for a node, which keeps a revocation with the data that it has made obsolete. */
+    /**
+     * Starts acquiring a node's lease. A revocation is stored in the node's folder, with the data that it invalidates.
+     */
     public Optional<SiteLease> lease(final ExchangeNodeContext node) {
         final boolean isEmpty = Files.notExists(node.clusterDir()) && Files.notExists(node.archiveDir());
         return lease(() -> new LeaseHolder(

@@ -9,7 +9,7 @@ import io.unidatum.exchange.settlement.proof.ProofContext;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What the ledger adapter's parts need to know, and the seeds that they have in common. */
+/** Settings of the ledger adapter's components, and the custody seeds that they share. */
 public final class LedgerSettings extends SettingGroup {
     public final LedgerContext adapter = new LedgerContext();
     public final SettlementContext settlement = new SettlementContext();

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.settings;
 
 /**
- * Marks a command that looks at, or acts on, the exchange that runs on this machine: settings that are given nowhere it
- * takes from that exchange before their defaults, so that it finds it whatever ports it was started with.
+ * Marks a command that inspects or controls the exchange running on this machine. Unspecified settings default to that
+ * exchange's values, so the command finds it on any ports.
  */
 public interface LooksAtRunning {}

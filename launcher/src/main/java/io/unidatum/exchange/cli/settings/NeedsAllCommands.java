@@ -1,4 +1,4 @@
 package io.unidatum.exchange.cli.settings;
 
-/** Marks a command that reads the descriptions of the others: they are made only for those that carry this. */
+/** Marks a command that inspects other commands. The full command model is built only when it is needed. */
 public interface NeedsAllCommands {}

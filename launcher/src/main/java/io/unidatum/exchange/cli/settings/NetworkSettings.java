@@ -7,7 +7,7 @@ import io.unidatum.exchange.runtime.settings.TextForm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Where a process listens, where others reach it, and how it idles. Not to be changed afterwards. */
+/** Settings for a process's bind address, advertised address and idle strategy. Read-only after parsing. */
 public final class NetworkSettings extends SettingGroup {
     private static final Path SHARED_MEMORY = Path.of("/dev/shm");
 
@@ -36,28 +36,28 @@ public final class NetworkSettings extends SettingGroup {
                     + "spin poll, with a thread for each part; yield and spin use a whole core each")
     private String idleStrategy = "adaptive";
 
-    /** Where this machine itself reaches what listens on BIND_HOST. */
+    /** Returns the address at which local clients reach a server bound to BIND_HOST. */
     public String connectHost() {
         return connectHost(bindHost);
     }
 
-    /** Where to reach what listens on an address: the same, or the loopback address if it means every address. */
+    /** Returns the address to connect to for a bind address, mapping the wildcard address to loopback. */
     public static String connectHost(final String bindHost) {
         return "0.0.0.0".equals(bindHost) || "::".equals(bindHost) ? "127.0.0.1" : bindHost;
     }
 
-    /** Where other processes reach this one. */
+    /** Returns the address at which other processes reach this one. */
     public String ownHost() {
         return ownHost == null ? bindHost : ownHost;
     }
 
-    /** The absolute folder of shared memory for one process's media driver; the same each time that process starts. */
+    /** Returns the absolute path of a process's Aeron directory, which is stable across restarts. */
     public String aeronDirectory(final DataSettings data, final String process) {
         final String exchange = Integer.toHexString(data.dataDir().toString().hashCode());
         return aeronFolder(data).resolve("exchange-" + exchange + "-" + process).toString();
     }
 
-    /** Tells a component where it and the cluster are. */
+    /** Copies the network and cluster settings into a component's context. */
     public void fill(
             final ComponentContext ctx, final ClusterSettings cluster, final DataSettings data, final String process) {
         ctx.members = cluster.members();

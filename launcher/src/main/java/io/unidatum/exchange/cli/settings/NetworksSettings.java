@@ -5,7 +5,7 @@ import io.unidatum.exchange.runtime.settings.Setting;
 import java.nio.file.Path;
 import java.util.List;
 
-/** On which networks assets come and go. Not to be changed afterwards. */
+/** Settings for the blockchain networks used for deposits and withdrawals. Read-only after parsing. */
 public final class NetworksSettings extends SettingGroup {
     @Setting(
             name = "NETWORKS_FILE",
@@ -13,15 +13,15 @@ public final class NetworksSettings extends SettingGroup {
                     + "Ethereum; see 'exchange manual networks'")
     public Path file;
 
-    /** The networks as the operator describes them; none without a file. */
+    /** Loads the networks from NETWORKS_FILE. Returns an empty list if it is not set. */
     public List<io.unidatum.exchange.network.NetworkSettings> load(final DataSettings data) {
         return file == null ? List.of() : io.unidatum.exchange.network.file.NetworkFile.load(data.resolve(file));
     }
 
     /**
-     * One of them.
+     * Returns the network with the given name.
      *
-     * @throws UserError if there is none of that name.
+     * @throws UserError if there is none.
      */
     public io.unidatum.exchange.network.NetworkSettings named(final DataSettings data, final String name) {
         return load(data).stream()

@@ -4,7 +4,7 @@ import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.settings.Setting;
 import java.nio.file.Path;
 
-/** How an operator identifies to the cluster. Not to be changed afterwards. */
+/** Settings for the operator's key and for the name and fees of a new exchange. Read-only after parsing. */
 public final class OperatorSettings extends SettingGroup {
     @Setting(name = "OPERATOR_KEY_FILE", text = "Ed25519 key of the operator, who may administer the exchange")
     public Path keyFile = Path.of("DATA_DIR/secrets/operator.key");

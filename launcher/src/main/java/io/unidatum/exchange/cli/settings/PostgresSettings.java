@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Properties;
 import javax.sql.DataSource;
 
-/** Where PostgreSQL is. Not to be changed afterwards. */
+/** PostgreSQL connection settings. Read-only after parsing. */
 public final class PostgresSettings extends SettingGroup {
     private static final String CONNECT_TIMEOUT_S = "5";
 
@@ -25,14 +25,14 @@ public final class PostgresSettings extends SettingGroup {
         return List.of(server);
     }
 
-    /** The server for a component, with its password read and its certificates found. */
+    /** Returns the connection options with the password loaded and the certificate path resolved. */
     public PostgresOptions resolved(final DataSettings data) {
         server.password = new Secret(password(data));
         server.rootCertFile = server.rootCertFile == null ? null : data.resolve(server.rootCertFile);
         return server;
     }
 
-    /** Address of the database for JDBC, without a password. */
+    /** Returns the JDBC URL, which contains no password. */
     public String jdbcUrl(final DataSettings data) {
         return jdbcUrl(data, server.database);
     }
@@ -45,12 +45,12 @@ public final class PostgresSettings extends SettingGroup {
                 + (server.host.contains(",") ? "&targetServerType=preferPrimary" : "");
     }
 
-    /** Connections for a command that asks a few questions. */
+    /** Returns an unpooled data source for commands that run only a few queries. */
     public DataSource connections(final DataSettings data, final String name) {
         return connections(data, name, server.database);
     }
 
-    /** Connections to another database of the same server. */
+    /** Returns a data source for another database on the same server. */
     public DataSource connections(final DataSettings data, final String name, final String other) {
         final Properties properties = new Properties();
         properties.setProperty("user", server.user);
@@ -61,7 +61,7 @@ public final class PostgresSettings extends SettingGroup {
         return new PostgresServers(jdbcUrl(data, other), properties);
     }
 
-    /** Connections to the same database on other servers. */
+    /** Returns a data source for the same database on other servers. */
     public DataSource connectionsAt(final DataSettings data, final String name, final Endpoints servers) {
         final String own = server.host;
         server.host = servers.toString();
@@ -72,12 +72,12 @@ public final class PostgresSettings extends SettingGroup {
         }
     }
 
-    /** What to tell the user when one of these connections fails. */
+    /** Converts a database failure into an error for the user. */
     public UserError unusable(final SQLException failure) {
         return new UserError("PostgreSQL at " + server.host + " cannot be used: " + failure.getMessage());
     }
 
-    /** The whole command by which one of PostgreSQL's own programs reaches the database. */
+    /** Appends the connection options to the command line of a PostgreSQL client program. */
     public List<String> command(final String... program) {
         final List<String> command = new ArrayList<>(List.of(program));
         command.add("--host=" + server.hosts((name, ownPort) -> name));
@@ -87,13 +87,13 @@ public final class PostgresSettings extends SettingGroup {
         return command;
     }
 
-    /** The libpq variables that {@link #command} needs besides: the password never stands on a command line. */
+    /** Returns the libpq environment variables for {@link #command}. They keep the password off the command line. */
     public Map<String, String> environment(final DataSettings data) {
         return Map.of(
                 "PGPASSWORD", password(data),
                 "PGSSLMODE", server.sslMode(),
                 "PGSSLROOTCERT", rootCertFile(data),
-                // Of several servers the first that answers may be a standby, which cancels long queries.
+                // With several servers, require the primary: a standby may cancel long queries.
                 "PGTARGETSESSIONATTRS", server.host.contains(",") ? "primary" : "any");
     }
 
@@ -102,7 +102,7 @@ public final class PostgresSettings extends SettingGroup {
         return data.resolveOrEmpty(server.rootCertFile);
     }
 
-    /** The password from wherever it is set; empty if it is not. */
+    /** Returns the password from the setting or its file, or an empty string if there is none. */
     public String password(final DataSettings data) {
         return data.secret(server.password, server.passwordFile, "POSTGRES_PASSWORD_FILE")
                 .orElse("");

@@ -5,10 +5,10 @@ import java.util.function.Predicate;
 /** A command that runs a process of the exchange. Its settings can be checked without starting it. */
 public interface ProcessCommand {
     /**
-     * Lets defaults follow the settings that they depend on, and checks the rules between settings. Starts nothing.
+     * Computes the defaults that depend on other settings, and checks for conflicts. It starts nothing.
      *
-     * @param isGiven whether a setting was given, rather than left at its default.
-     * @throws IllegalArgumentException with the documented names of the settings that conflict.
+     * @param isGiven tests whether a setting was set explicitly.
+     * @throws IllegalArgumentException if settings conflict; the message uses their documented names.
      */
     default void checkSettings(final Predicate<String> isGiven) {}
 }

@@ -4,7 +4,9 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.runtime.settings.Setting;
 import java.nio.file.Path;
 
-/** What standbys and witness demand of whoever promotes a site. Not to be changed afterwards. */
+/**
+ * The setting for the secret that authorises a site promotion at the standbys and the witness. Read-only after parsing.
+ */
 public final class PromotionSecretSettings extends SettingGroup {
     private static final int MIN_LENGTH = 16;
 

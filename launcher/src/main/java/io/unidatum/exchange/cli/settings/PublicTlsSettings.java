@@ -4,7 +4,7 @@ import io.unidatum.exchange.gateway.settings.TlsFiles;
 import io.unidatum.exchange.runtime.settings.Setting;
 import java.nio.file.Path;
 
-/** How a gateway's REST and WebSocket interfaces are encrypted. Not to be changed afterwards. */
+/** TLS settings for a gateway's REST and WebSocket interfaces. Read-only after parsing. */
 public final class PublicTlsSettings extends SettingGroup {
     @Setting(
             name = "TLS_CERT_FILE",
@@ -25,7 +25,7 @@ public final class PublicTlsSettings extends SettingGroup {
             text = "Internal port for /health and /metrics, in plaintext, when REST uses TLS")
     public int statusPort = 9_041;
 
-    /** The certificate's files; none if there is no TLS. */
+    /** Returns the certificate and key paths, which are empty if TLS is disabled. */
     public TlsFiles files(final DataSettings data) {
         return data.tls(certFile, keyFile);
     }

@@ -8,7 +8,7 @@ import io.unidatum.exchange.runtime.settings.TextForm;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Where Redis is. Not to be changed afterwards. */
+/** Redis connection settings. Read-only after parsing. */
 public final class RedisSettings extends SettingGroup {
     @Setting(
             name = "REDIS_HOST",
@@ -50,7 +50,7 @@ public final class RedisSettings extends SettingGroup {
                     + "trusts")
     private Path caFile;
 
-    /** Where the Redis server or its sentinels are, with all that is needed to connect. */
+    /** Returns the address of the Redis server or its Sentinels, with the password and TLS options. */
     public RedisAddress address(final DataSettings data) {
         return new RedisAddress(
                 sentinels == null ? List.of(host + ":" + port) : sentinels.all(),
@@ -60,7 +60,7 @@ public final class RedisSettings extends SettingGroup {
                 data.resolveOrEmpty(caFile));
     }
 
-    /** The password from wherever it is set; empty if it is not. */
+    /** Returns the password from the setting or its file, or an empty string if there is none. */
     public String password(final DataSettings data) {
         return data.secret(password, passwordFile, "REDIS_PASSWORD_FILE").orElse("");
     }

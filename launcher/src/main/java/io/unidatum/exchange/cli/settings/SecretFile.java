@@ -40,10 +40,10 @@ public final class SecretFile {
     }
 
     /**
-     * Reads a secret, or makes a random one and keeps it in the file.
+     * Reads a secret, or generates a random one and saves it to the file.
      *
-     * @return the secret, two hex digits a byte when it is new.
-     * @throws UserError if the file can be neither read nor written.
+     * @return the secret; a generated one is hex encoded.
+     * @throws UserError if the file cannot be read or written.
      */
     public static String readOrCreate(final Path file, final String setting, final int bytes) {
         return read(file, setting).orElseGet(() -> {
@@ -56,9 +56,9 @@ public final class SecretFile {
     }
 
     /**
-     * Writes a file that only its owner can read; it appears whole or not at all.
+     * Atomically writes a file that only its owner can read.
      *
-     * @param file to write; its folder is created.
+     * @param file the file to write; its folder is created if necessary.
      * @throws UserError if it cannot be written.
      */
     public static void write(final Path file, final String setting, final String text) {

@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/** Finds out whether a process would refuse its settings, and explains why by their documented names. */
+/** Validates a process's settings without starting it, and reports problems using the documented setting names. */
 public final class SettingCheck {
     private final SettingSource source;
 
@@ -53,7 +53,7 @@ public final class SettingCheck {
         }
     }
 
-    /** Says in one line what is wrong with a value: the setting, where it is set, and what is allowed. */
+    /** Describes an invalid value in one line, with the setting's name, origin and allowed values. */
     public String explain(final ParameterException ex) {
         final SettingField setting = SettingSource.settingOf(ex.getArgSpec()).orElse(null);
         if (setting == null) {

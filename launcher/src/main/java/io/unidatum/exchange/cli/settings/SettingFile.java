@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** The settings in one file, and what its operator should be told about them. No message contains a value. */
+/** Reads the settings in one file and produces warnings about them. No message contains a setting's value. */
 final class SettingFile {
     private static final int MAX_BYTES = 1024 * 1024;
 
-    /** Anything else before an equals sign could be a pasted secret. */
+    /** Matches names that are safe to print. Any other text before an equals sign could be a pasted secret. */
     private static final Pattern PRINTABLE_NAME =
             Pattern.compile("[A-Z]{1,15}(_[A-Z0-9]{1,15}){0,9}|[a-z]+(_[a-z]+){1,9}");
 
@@ -46,7 +46,7 @@ final class SettingFile {
         return path;
     }
 
-    /** Whether a variable can have got its value from this file, in either syntax. */
+    /** Returns whether this file assigns the value to the variable, in either syntax. */
     boolean explains(final String name, final String value) {
         return content.assignments().stream()
                 .filter(assignment -> assignment.name().equals(name))

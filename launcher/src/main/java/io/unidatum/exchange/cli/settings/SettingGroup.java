@@ -23,7 +23,7 @@ public abstract class SettingGroup {
         return List.of(this);
     }
 
-    /** Gives picocli a setting's value, and reads its text. */
+    /** Adapts a setting to picocli's converter, getter and setter interfaces. */
     record Reader(SettingField setting) implements ITypeConverter<Object>, IGetter, ISetter {
         @Override
         public Object convert(final String value) {

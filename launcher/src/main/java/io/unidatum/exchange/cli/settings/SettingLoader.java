@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 /** Merges the environment, a host's own files and the settings file, in that order of precedence. */
 final class SettingLoader {
     /**
-     * Names the files, separated by colons, from which systemd or a script has filled the environment. They are read
-     * again here, because systemd has a syntax of its own and knows no setting's name.
+     * The variable that lists the colon-separated files from which systemd or a script populated the environment. They
+     * are parsed again here, because systemd uses a different syntax and cannot detect unknown settings.
      */
     static final String HOST_FILES = "EXCHANGE_HOST_FILES";
 
@@ -37,7 +37,10 @@ final class SettingLoader {
                 .toList();
     }
 
-    /** The files say where the deployment is, and that decides how they are read, so they are merged repeatedly. */
+    /**
+     * Loads the settings. The files are merged more than once, because they specify the data folder, whose state in
+     * turn determines their syntax.
+     */
     SettingSource load(final List<String> args) {
         final SyntaxMigration provisional = new SyntaxMigration(Path.of("data"));
         merge(provisional);
@@ -105,7 +108,7 @@ final class SettingLoader {
         return syntax.isPresent();
     }
 
-    /** The folder must be unused in both readings of its name. */
+    /** Returns whether the command creates a new deployment. Its folder must be unused under both syntaxes. */
     private boolean createsDeployment(final List<String> args) {
         if (createdFolder(args).filter(SyntaxMigration::isUnused).isEmpty()) {
             return false;
@@ -114,7 +117,7 @@ final class SettingLoader {
         return createdFolder(args).filter(SyntaxMigration::isUnused).isPresent();
     }
 
-    /** The folder of a command that creates a whole deployment, unless there is one already. */
+    /** Returns the target folder if the command can create a deployment, as {@code run} and {@code secrets} do. */
     private Optional<Path> createdFolder(final List<String> args) {
         return switch (args.isEmpty() ? "" : args.get(0)) {
             case "run" -> Optional.of(dataDir(args));

@@ -23,7 +23,7 @@ final class SettingNames {
             Pattern.compile("(COMPOSE|DOCKER|JAVA|MALLOC|RESTIC|RCLONE|AWS|AZURE|B2|GOOGLE|OS|LC|SSL)_\\w+"
                     + "|PG[A-Z]+|TZ|LANG|TMPDIR|PATH");
 
-    /** Two edits turn a shorter name into another program's variable too easily. */
+    /** Names shorter than this allow only one edit, because two would often match another program's variable. */
     private static final int SHORT_NAME = 16;
 
     private SettingNames() {}
@@ -47,7 +47,7 @@ final class SettingNames {
         return PATH.matcher(name).matches();
     }
 
-    /** The setting of which a name is probably a misspelling. */
+    /** Returns the setting that the name most likely misspells, if any. */
     static Optional<String> closest(final String name) {
         final String normal = name.toUpperCase(Locale.ROOT).replace('-', '_').replace('.', '_');
         final int limit = name.length() < SHORT_NAME ? 1 : 2;

@@ -14,15 +14,14 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Where settings come from when the command line does not give them: the environment, else the file
- * {@code .env.exchange} in the working folder (or the one that {@code EXCHANGE_ENV_FILE} names). Something set to an
- * empty text counts as not set. Immutable.
+ * Supplies the settings that are not on the command line. It uses the environment first, then {@code .env.exchange} in
+ * the working folder or the file that {@code EXCHANGE_ENV_FILE} names. An empty value counts as unset. Immutable.
  */
 public final class SettingSource implements IDefaultValueProvider {
-    /** Names another file than {@code .env.exchange}. */
+    /** The environment variable that overrides the path of the settings file. */
     public static final String FILE_VARIABLE = "EXCHANGE_ENV_FILE";
 
-    /** The settings file's usual name. */
+    /** The default name of the settings file. */
     public static final String DEFAULT_FILE = ".env.exchange";
 
     static final String IN_ENVIRONMENT = "in the environment";
@@ -53,24 +52,24 @@ public final class SettingSource implements IDefaultValueProvider {
     }
 
     /**
-     * Adds the settings of an exchange that runs on this machine: commands that look at it take them where nothing else
-     * is given.
+     * Returns a copy that also has the settings of the locally running exchange, as defaults for commands that inspect
+     * or control it.
      */
     public SettingSource withRunning(final Map<String, String> settings) {
         return new SettingSource(values, fileName, dataDir, isNewDeployment, warnings, Map.copyOf(settings));
     }
 
     /**
-     * Reads the settings file, if there is one.
+     * Loads the settings from the environment and the settings file, if there is one.
      *
-     * @param args the command line, which can name the data folder.
-     * @throws UserError if the file that is named is not there, or it cannot be read.
+     * @param args the command line, which may specify the data folder.
+     * @throws UserError if an explicitly named file is missing, or a file cannot be read.
      */
     public static SettingSource load(final Map<String, String> environment, final String... args) {
         return new SettingLoader(environment).load(List.of(args));
     }
 
-    /** The setting that an option is, if it is one: {@code --rest-port} is {@code REST_PORT}. */
+    /** Returns the setting that an option represents, if any, such as {@code REST_PORT} for {@code --rest-port}. */
     public static Optional<SettingField> settingOf(final ArgSpec arg) {
         if (!(arg instanceof OptionSpec option)
                 || option.converters().length == 0
@@ -85,7 +84,7 @@ public final class SettingSource implements IDefaultValueProvider {
         return Optional.ofNullable(values.get(name)).map(Value::text);
     }
 
-    /** Where a setting comes from, in words such as "in the environment". */
+    /** Describes the origin of a setting, such as "in the environment". */
     public String origin(final String name) {
         return values.containsKey(name) ? values.get(name).origin() : "on the command line";
     }
@@ -105,7 +104,7 @@ public final class SettingSource implements IDefaultValueProvider {
         return isNewDeployment;
     }
 
-    /** Unknown names, doubtful lines and values that await migration. No warning contains a value. */
+    /** Returns warnings about unknown names, ambiguous lines and values awaiting migration. None contains a value. */
     public List<String> warnings() {
         final List<String> all = new ArrayList<>(warnings);
         // Most variables belong to other programs, so only near misses are reported.
@@ -126,7 +125,7 @@ public final class SettingSource implements IDefaultValueProvider {
 
     @Override
     public String defaultValue(final ArgSpec arg) {
-        // picocli replaces variables in defaults, and a value such as a password may hold a "$": it is doubled.
+        // picocli interpolates variables in defaults, so escape any "$" in values such as passwords.
         return settingOf(arg)
                 .map(SettingField::name)
                 .flatMap(name -> find(name).or(() -> ofRunning(arg.command(), name)))

@@ -14,7 +14,7 @@ import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** All settings of all commands, each once: the one table that documents them. */
+/** Collects the distinct settings of all commands, and generates their documentation. */
 public final class SettingTable {
     private static final String EXAMPLE_HEAD = """
             # Settings of the exchange. Copy this file to .env.exchange and uncomment what you change. Environment
@@ -48,10 +48,10 @@ public final class SettingTable {
     }
 
     /**
-     * One setting.
+     * One setting and the commands that accept it.
      *
-     * @param users the commands that have it, except for those that only look at a running exchange.
-     * @param observers which do only that.
+     * @param users the commands that it configures, excluding the observers.
+     * @param observers the commands that only inspect or control a running exchange.
      */
     public record Entry(SettingField setting, List<String> users, List<String> observers) {
         public String name() {
@@ -63,12 +63,12 @@ public final class SettingTable {
             return Optional.ofNullable(setting.defaultText());
         }
 
-        /** What is allowed, in words that continue "must be ...". */
+        /** Describes the allowed values as a phrase that follows "must be". */
         public String allowed() {
             return setting.allowed();
         }
 
-        /** What the setting does, in one line. */
+        /** Returns the one-line description of the setting. */
         public String description() {
             return setting.description();
         }
@@ -115,7 +115,7 @@ public final class SettingTable {
                     .append(" | ");
             out.append(entry.allowed()).append(" | ");
             out.append(entry.description().replace("|", "\\|")).append(" | ");
-            // Observers find a running exchange by most of its settings, which need not be said each time.
+            // Observers accept most settings just to locate the exchange, so list them only if there are no users.
             out.append(String.join(", ", entry.users().isEmpty() ? entry.observers() : entry.users()))
                     .append(" |\n");
         }
@@ -145,7 +145,7 @@ public final class SettingTable {
         return out.toString();
     }
 
-    /** What each setting is now, a line for each. */
+    /** Lists the effective value and origin of each setting, one per line. */
     public String values(final SettingSource source) {
         final StringBuilder out = new StringBuilder();
         for (final Entry entry : entries) {

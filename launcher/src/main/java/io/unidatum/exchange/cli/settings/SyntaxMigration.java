@@ -10,11 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Decides where a line keeps the value that earlier versions read. A database's password, the secrets of all API keys
- * and the place of the data can depend on it.
+ * Decides which lines of a settings file keep the value that earlier versions parsed. Database passwords, API key
+ * secrets and the location of the data may depend on that value.
  *
- * <p>A deployment counts as existing unless it is known to be new. Some processes store nothing, and a replaced host
- * must read a shared secret as the other hosts do, so an empty folder alone proves nothing.
+ * <p>A deployment is treated as existing unless it is known to be new. An empty folder is not sufficient evidence: some
+ * processes store nothing, and a replacement host must parse a shared secret as the other hosts do.
  */
 public final class SyntaxMigration {
     /** The setting by which an operator declares that the files are migrated. */
@@ -31,7 +31,7 @@ public final class SyntaxMigration {
         this.dataDir = dataDir;
     }
 
-    /** Records that the deployment in a folder has had Compose's syntax from its beginning. */
+    /** Records that the deployment in a folder was created with Compose's syntax. */
     public static void markAsNew(final Path folder) {
         try {
             DurableFiles.replace(folder.resolve(MARKER), (COMPOSE + "\n").getBytes(StandardCharsets.UTF_8));
@@ -60,7 +60,7 @@ public final class SyntaxMigration {
             return true;
         }
         if (SettingNames.isSecret(name)) {
-            // No process has ever started with quotes around its mail server.
+            // A MAIL_SERVER with literal quotes was always rejected, so no deployment depends on that value.
             return !name.equals("MAIL_SERVER") || !legacy.startsWith("'");
         }
         if (SettingNames.isPath(name)) {
@@ -84,7 +84,8 @@ public final class SyntaxMigration {
 
     private boolean mayExist(final String path) {
         final Path file = DataSettings.resolve(dataDir, SettingLoader.path(path));
-        // Only a misreading creates a folder that begins with a quote. A vault keeps further files in it.
+        // Only the legacy syntax creates a folder that starts with a quote. Check the folder itself, because a vault
+        // keeps other files in it.
         return !Files.notExists(path.startsWith("'") && path.contains("/") ? file.getParent() : file);
     }
 }

@@ -4,7 +4,7 @@ import io.unidatum.exchange.runtime.settings.Setting;
 import io.unidatum.exchange.runtime.trace.TraceSettings;
 import java.net.URI;
 
-/** Which requests are traced. Not to be changed afterwards. */
+/** Settings for request tracing. Read-only after parsing. */
 public final class TracingSettings extends SettingGroup {
     @Setting(
             name = "TRACE_ENDPOINT",

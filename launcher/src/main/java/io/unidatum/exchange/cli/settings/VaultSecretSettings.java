@@ -5,7 +5,7 @@ import io.unidatum.exchange.runtime.settings.Secret;
 import io.unidatum.exchange.runtime.settings.Setting;
 import java.nio.file.Path;
 
-/** What ledger adapters show to the vault. Not to be changed afterwards. */
+/** Settings for the secret with which ledger adapters authenticate to the vault. Read-only after parsing. */
 public final class VaultSecretSettings extends SettingGroup {
     @Setting(
             name = "VAULT_SECRET",
@@ -17,7 +17,7 @@ public final class VaultSecretSettings extends SettingGroup {
     public Path secretFile = Path.of("DATA_DIR/secrets/vault.secret");
 
     /**
-     * The secret, from wherever it is set.
+     * Returns the secret from the setting or its file.
      *
      * @throws UserError if there is none.
      */

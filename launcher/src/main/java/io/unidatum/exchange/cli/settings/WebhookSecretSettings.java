@@ -5,7 +5,7 @@ import io.unidatum.exchange.runtime.settings.Setting;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** What webhook senders show to the gateways. Not to be changed afterwards. */
+/** Settings for the secret with which webhook senders authenticate to the gateways. Read-only after parsing. */
 public final class WebhookSecretSettings extends SettingGroup {
     @Setting(
             name = "WEBHOOKS_SECRET",
@@ -16,7 +16,7 @@ public final class WebhookSecretSettings extends SettingGroup {
     @Setting(name = "WEBHOOKS_SECRET_FILE", text = "File with the secret, read if WEBHOOKS_SECRET is not set")
     public Path secretFile = Path.of("DATA_DIR/secrets/webhooks.secret");
 
-    /** The secret, from wherever it is set. */
+    /** Returns the secret from the setting or its file, or empty if there is none. */
     public Optional<String> secret(final DataSettings data) {
         return data.secret(secret, secretFile, "WEBHOOKS_SECRET_FILE");
     }

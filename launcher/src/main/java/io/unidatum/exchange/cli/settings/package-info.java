@@ -1,9 +1,9 @@
 /**
- * Every setting of the exchange: its name, type, default, what is allowed and what it does, declared once as a field
- * with {@link io.unidatum.exchange.runtime.settings.Setting}. Options and documentation are made from these fields.
+ * The settings of the exchange. Each is declared once, as a field annotated with
+ * {@link io.unidatum.exchange.runtime.settings.Setting}, from which its option and documentation are generated.
  *
- * <p>An option {@code --rest-port} is the setting {@code REST_PORT}. Its value is, in this order: the command line's,
- * the environment's, that of the file {@code .env.exchange}, the default. Start with {@link
- * io.unidatum.exchange.cli.settings.SettingSource}.
+ * <p>The option {@code --rest-port} corresponds to the setting {@code REST_PORT}. The order of precedence is the
+ * command line, the environment, the file {@code .env.exchange}, and the default. Start with
+ * {@link io.unidatum.exchange.cli.settings.SettingSource}.
  */
 package io.unidatum.exchange.cli.settings;

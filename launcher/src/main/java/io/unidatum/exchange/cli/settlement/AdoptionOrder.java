@@ -13,8 +13,8 @@ import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 
 /**
- * An operator's word to the active ledger adapter, by way of PostgreSQL: to find what the chain knows beyond
- * settlement's records, and to adopt it.
+ * An operator's request that the active ledger adapter find and adopt on-chain transfers that are missing from the
+ * settlement records. The request and its results pass through PostgreSQL.
  */
 public final class AdoptionOrder {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -51,15 +51,15 @@ public final class AdoptionOrder {
     private final DataSource database;
     private Timestamp givenAt;
 
-    /** Constructs it; connects when it is given. */
+    /** Creates the request without connecting to the database. */
     public AdoptionOrder(final DataSource database) {
         this.database = database;
     }
 
     /**
-     * Whether settlement has stopped, as it does when the chain knows more than its records.
+     * Returns whether settlement has stopped, as it does when the chain has transfers missing from its records.
      *
-     * @throws SQLException if PostgreSQL does not answer.
+     * @throws SQLException on a database error.
      */
     public boolean isStopped() throws SQLException {
         try (Connection connection = database.getConnection()) {
@@ -68,13 +68,13 @@ public final class AdoptionOrder {
     }
 
     /**
-     * Gives it, stopping settlement if it runs, and waits until the ledger adapter has carried it out.
+     * Submits the request, which stops settlement, and waits until the ledger adapter has executed it.
      *
-     * @param isToAdopt false: to be shown only.
-     * @param sequence event of the journal that the books must have before: they say which withdrawals there are.
-     * @return why settlement stays stopped; null if it goes on.
-     * @throws SQLException if PostgreSQL does not play along.
-     * @throws UserError if there is no settlement, or no adapter that could carry it out.
+     * @param isToAdopt true to adopt the transfers, false to only list them.
+     * @param sequence the journal sequence that the ledger must reach first, so that it has all known withdrawals.
+     * @return the reason why settlement remains stopped, or null if it has resumed.
+     * @throws SQLException on a database error.
+     * @throws UserError if settlement has never run, or no ledger adapter is active.
      */
     public String give(final boolean isToAdopt, final long sequence) throws SQLException {
         try (Connection connection = database.getConnection()) {
@@ -106,10 +106,10 @@ public final class AdoptionOrder {
     }
 
     /**
-     * What was found.
+     * Describes the transfers that were found.
      *
-     * @return a line for each withdrawal that was paid, and one for all else of a kind.
-     * @throws SQLException if PostgreSQL does not answer.
+     * @return one line per paid withdrawal, and one summary line for each other kind of transfer.
+     * @throws SQLException on a database error.
      */
     public List<String> found() throws SQLException {
         try (Connection connection = database.getConnection()) {
@@ -118,9 +118,9 @@ public final class AdoptionOrder {
     }
 
     /**
-     * The highest number that a payment on chain names of a withdrawal that the books do not know.
+     * Returns the highest withdrawal id that was paid on chain but is missing from the ledger.
      *
-     * @throws SQLException if PostgreSQL does not answer.
+     * @throws SQLException on a database error.
      */
     public LastIds lastIds() throws SQLException {
         try (Connection connection = database.getConnection()) {
@@ -129,10 +129,9 @@ public final class AdoptionOrder {
     }
 
     /**
-     * What was paid for withdrawals that the books do not know, and is still on somebody's account.
+     * Returns the paid withdrawals that are missing from the ledger and not yet debited, ordered by withdrawal id.
      *
-     * @return the payments, by the withdrawals' numbers.
-     * @throws SQLException if PostgreSQL does not answer.
+     * @throws SQLException on a database error.
      */
     public List<LostPayment> lostPayments() throws SQLException {
         try (Connection connection = database.getConnection()) {
@@ -145,9 +144,9 @@ public final class AdoptionOrder {
     }
 
     /**
-     * Whether an account has been adjusted for a reason before, by a command that could not note it any more.
+     * Returns whether the account already has an adjustment with this reason, left by an interrupted run.
      *
-     * @throws SQLException if PostgreSQL does not answer.
+     * @throws SQLException on a database error.
      */
     public boolean isTakenOff(final long account, final String reason) throws SQLException {
         try (Connection connection = database.getConnection()) {
@@ -156,9 +155,9 @@ public final class AdoptionOrder {
     }
 
     /**
-     * Notes that a payment has been taken off its account.
+     * Records that a payment has been debited from its account.
      *
-     * @throws SQLException if PostgreSQL does not answer.
+     * @throws SQLException on a database error.
      */
     public void tookOff(final LostPayment payment, final long account) throws SQLException {
         try (Connection connection = database.getConnection()) {
@@ -167,9 +166,9 @@ public final class AdoptionOrder {
     }
 
     /**
-     * DEC's number.
+     * Returns the asset id of DEC.
      *
-     * @throws SQLException if there is no DEC.
+     * @throws SQLException on a database error.
      */
     public int asset() throws SQLException {
         try (Connection connection = database.getConnection()) {
@@ -178,14 +177,14 @@ public final class AdoptionOrder {
     }
 
     /**
-     * A payment for a withdrawal that the restored exchange has never heard of.
+     * A payment for a withdrawal that the restored exchange has no record of.
      *
-     * @param transactionId hex.
-     * @param amount that arrived there, base units.
-     * @param networkFee that the chain took beside it, base units.
+     * @param transactionId the transaction id in hex.
+     * @param amount the amount that the recipient received, in base units.
+     * @param networkFee the fee paid in addition, in base units.
      */
     public record LostPayment(String transactionId, long withdrawalId, String address, long amount, long networkFee) {
-        /** What has left the exchange, in base units. */
+        /** Returns the amount plus the network fee, in base units. */
         public long total() {
             return amount + networkFee;
         }

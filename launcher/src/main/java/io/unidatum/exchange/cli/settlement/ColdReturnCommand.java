@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code exchange cold-return}: money comes back from cold storage. */
+/** {@code exchange cold-return}: prepares or broadcasts a transfer from cold storage to the hot wallet. */
 @Command(
         name = "cold-return",
         description = "Prints a transaction from a network's cold address to the wallet that pays withdrawals, to be "

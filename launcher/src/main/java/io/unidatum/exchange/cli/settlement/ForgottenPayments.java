@@ -6,7 +6,7 @@ import java.sql.SQLException;
 import java.util.List;
 import javax.sql.DataSource;
 
-/** Withdrawals that networks have paid, and that are still in their accounts' balances. */
+/** Tracks withdrawals that were paid on chain but lost in a restore, and have not yet been debited again. */
 public record ForgottenPayments(DataSource database) {
     private static final String OPEN = """
             SELECT transaction_id, withdrawal_id, account_id, asset_id, asset, amount
@@ -14,9 +14,9 @@ public record ForgottenPayments(DataSource database) {
             WHERE NOT is_taken_off AND amount > 0 ORDER BY withdrawal_id""";
     private static final int DIGITS_IN_REASON = 16;
 
-    /** One of them, with its amount in units of 10<sup>-8</sup>. */
+    /** A lost payment, with its amount in units of 10<sup>-8</sup>. */
     public record Forgotten(String transaction, long withdrawal, long account, int assetId, String asset, long amount) {
-        /** What its adjustment says, by which that is found again. */
+        /** Returns the reason text of the balance adjustment, which also identifies it in a repeated run. */
         public String reason() {
             return "withdrawal " + withdrawal + ", paid by " + transaction.substring(0, DIGITS_IN_REASON);
         }

@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.util.Optional;
 import javax.sql.DataSource;
 
-/** The books of before a restore, where they have been kept. */
+/** Reads the ledger database from before a restore, if it was kept. */
 public final class PreviousLedger {
     private static final String NO_SUCH_DATABASE = "3D000";
     private static final String ACCOUNT =
@@ -23,16 +23,15 @@ public final class PreviousLedger {
 
     private final DataSource database;
 
-    /** Connects when asked; the database may not exist. */
+    /** Creates an instance that connects on demand. The database need not exist. */
     public PreviousLedger(final DataSource database) {
         this.database = database;
     }
 
     /**
-     * What was given before the restore.
+     * Returns the highest ids assigned before the restore, or {@link LastIds#NONE} if the database does not exist.
      *
-     * @return the highest ids; none if there are no such books.
-     * @throws SQLException if they cannot be read.
+     * @throws SQLException on a database error.
      */
     public LastIds lastIds() throws SQLException {
         return ask(LAST_IDS, row -> new LastIds(row.getLong(1), row.getLong(2), row.getLong(3)))
@@ -40,21 +39,20 @@ public final class PreviousLedger {
     }
 
     /**
-     * Whose a withdrawal was.
+     * Returns the account that requested a withdrawal, or empty if the withdrawal or the database does not exist.
      *
-     * @return the account; empty if they do not know it, or there are no such books.
-     * @throws SQLException if they cannot be read.
+     * @throws SQLException on a database error.
      */
     public Optional<Long> accountOf(final LostPayment payment) throws SQLException {
         return ask(ACCOUNT, row -> row.getLong(1), payment.withdrawalId(), payment.address(), payment.amount());
     }
 
     /**
-     * Keeps new customers from getting the numbers of accounts that a restore has lost, and with them their deposit
-     * addresses.
+     * Advances the account number sequence, so that new customers do not inherit the numbers and deposit addresses of
+     * accounts lost in a restore.
      *
-     * @param restored the books of today.
-     * @throws SQLException if they cannot be changed.
+     * @param restored the restored database.
+     * @throws SQLException on a database error.
      */
     public void skipAccounts(final DataSource restored) throws SQLException {
         final long last = ask(

@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code exchange prove-settlement}: how a trade is settled on DeCoin, and whether that is so. */
+/** {@code exchange prove-settlement}: prints, and optionally verifies, the proof that a trade was settled on DeCoin. */
 @Command(
         name = "prove-settlement",
         description = "Prints how a trade was settled on the DeCoin chain, with a proof.",
@@ -46,7 +46,7 @@ public final class ProveSettlementCommand extends BaseCommand implements LooksAt
     @Option(names = "--verify", description = "Recompute the proof and look the transfers up on the DeCoin node")
     private boolean verify;
 
-    /** Constructs the command, to be filled by picocli. */
+    /** Creates the command; picocli injects its options. */
     public ProveSettlementCommand() {}
 
     @Override

@@ -9,20 +9,20 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * What a proof is worth: recomputes leaf, path and root, and compares the batch's transfers with what a DeCoin node has
- * of them.
+ * The result of verifying a settlement proof. Verification recomputes the Merkle leaf, path and root, and compares the
+ * batch's transfers with those on a DeCoin node.
  */
 record SettlementVerdict(int code, List<String> lines) {
-    /** Leaf, path and root are right, and the node has every transfer of the batch, with this root, in a block. */
+    /** The Merkle proof is valid, and every transfer of the batch is confirmed on chain with the same root. */
     static final int PROVEN = 0;
 
-    /** Something does not fit: the proof, or the chain. */
+    /** The proof is invalid or does not match the chain. */
     static final int REFUTED = 1;
 
-    /** Nothing is wrong, but the node does not have all of it in blocks yet. */
+    /** No mismatch was found, but not all transfers are confirmed yet. */
     static final int NOT_YET = 3;
 
-    /** The ledger adapter or the node does not answer. */
+    /** The ledger adapter or the node does not respond. */
     static final int UNREACHABLE = 4;
 
     private static final int OK = 200;

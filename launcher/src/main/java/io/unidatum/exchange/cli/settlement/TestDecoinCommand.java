@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code exchange test-decoin}: whether a DeCoin node does what the exchange relies on. */
+/** {@code exchange test-decoin}: checks that a DeCoin node behaves as the exchange requires. */
 @Command(
         name = "test-decoin",
         description = "Tests whether a DeCoin node does what the exchange relies on. Only reads, unless told to send.",

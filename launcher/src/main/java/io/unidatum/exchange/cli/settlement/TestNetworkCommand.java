@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code exchange test-network}: whether a network's nodes do what the exchange relies on. */
+/** {@code exchange test-network}: checks that a network's nodes behave as the exchange requires. */
 @Command(
         name = "test-network",
         description = "Tests whether the nodes of NETWORKS_FILE do what the exchange relies on. Only reads.",

@@ -1,2 +1,4 @@
-/** Proofs of settlement: {@code exchange prove-settlement}. */
+/**
+ * Operator tools for the chains: settlement proofs, node tests, returns from cold storage and recovery after a restore.
+ */
 package io.unidatum.exchange.cli.settlement;

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import sqlline.SqlLine;
 
-/** {@code exchange shell-db}: SQL. */
+/** {@code exchange shell-db}: opens an SQL shell on the exchange's database. */
 @Command(
         name = "shell-db",
         description = "Opens an SQL shell on the exchange's database: psql if it is installed, else sqlline.",
@@ -41,7 +41,7 @@ public final class DatabaseShellCommand extends DataCommand implements LooksAtRu
         if (System.console() != null) {
             return run(arguments);
         }
-        // A file spares them sqlline's line editor, which would write to a file or pipe as if to a screen.
+        // Pass piped input as a file to bypass sqlline's line editor, which would treat the output as a terminal.
         final Path statements = Files.createTempFile("statements", ".sql");
         try {
             Files.copy(System.in, statements, StandardCopyOption.REPLACE_EXISTING);

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Programs of this machine. */
+/** Finds and runs programs installed on this machine. */
 final class Programs {
     private Programs() {}
 
@@ -22,9 +22,9 @@ final class Programs {
     }
 
     /**
-     * Runs a program on this terminal until it ends.
+     * Runs a program attached to this terminal and waits for it to exit.
      *
-     * @param environment what is added to this process's own; secrets go here rather than on the command line.
+     * @param environment additional variables; pass secrets here rather than on the command line.
      * @return its exit code.
      */
     static int run(final Map<String, String> environment, final List<String> command) throws InterruptedException {

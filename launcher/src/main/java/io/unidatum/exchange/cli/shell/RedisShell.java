@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A small shell on Redis: one command a line, its answer below. Not thread safe. */
+/** A minimal Redis shell that reads one command per line and prints each reply. Not thread safe. */
 final class RedisShell implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|'([^']*)'|(\\S+)");
@@ -45,10 +45,10 @@ final class RedisShell implements AutoCloseable {
     }
 
     /**
-     * Carries out commands until there are no more.
+     * Executes commands until the end of input, "exit" or "quit".
      *
-     * @param in one command a line; "exit" and "quit" end it.
-     * @return false if a command failed.
+     * @param in the input, with one command per line.
+     * @return false if any command failed.
      */
     boolean run(final BufferedReader in, final PrintWriter out, final boolean prompt) throws IOException {
         boolean good = true;
@@ -124,7 +124,7 @@ final class RedisShell implements AutoCloseable {
         }
     }
 
-    /** Takes single answers as they are: the library's own output takes every answer for a list. */
+    /** Preserves scalar replies. The library's default output treats every reply as a list. */
     private static final class AnyAnswer extends ObjectOutput<String, String> {
         private AnyAnswer() {
             super(StringCodec.UTF8);

@@ -15,7 +15,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code exchange shell-redis}: Redis commands. */
+/** {@code exchange shell-redis}: opens a Redis shell. */
 @Command(
         name = "shell-redis",
         description = "Opens a Redis shell: redis-cli if it is installed, else a simple one with one command a line.",

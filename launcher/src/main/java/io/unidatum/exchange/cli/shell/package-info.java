@@ -1,2 +1,2 @@
-/** Shells on the databases of the exchange: the databases' own where they are installed, else what comes with us. */
+/** Interactive shells for PostgreSQL and Redis. They use the native clients if installed, otherwise bundled ones. */
 package io.unidatum.exchange.cli.shell;
