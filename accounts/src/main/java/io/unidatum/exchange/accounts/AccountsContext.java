@@ -13,19 +13,19 @@ import java.nio.file.Path;
 import java.time.Duration;
 import javax.sql.DataSource;
 
-/** What an {@link AccountsService} needs to know. Not thread safe; not to be changed after the launch. */
+/** Configuration of an {@link AccountsService}. Not thread safe; must not be modified after launch. */
 public final class AccountsContext extends ComponentContext {
-    /** As a mail server: messages are shown to whoever caused them instead of sent. For development only. */
+    /** Development-only value of MAIL_SERVER: e-mail is returned in the response or logged instead of being sent. */
     public static final String SHOW = "show";
 
-    /** How many of people's first accounts a development exchange has ready, with play money. */
+    /** Number of user accounts that a development exchange creates in advance and funds with test money. */
     public static final int PLAY_ACCOUNTS = 20;
 
-    /** For tests 0, for any free port. */
+    /** Tests use 0 to bind an ephemeral port. */
     @Setting(name = "ACCOUNTS_PORT", text = "Port on which the accounts service serves gateways and /health")
     public int port = 9_081;
 
-    /** Where {@link #key} is kept; read by whoever sets it. */
+    /** The file that holds {@link #key}. The caller loads it; the service does not. */
     @Setting(
             name = "ACCOUNTS_KEY_FILE",
             text = "Ed25519 key with which the accounts service opens accounts and creates their keys")
@@ -60,16 +60,16 @@ public final class AccountsContext extends ComponentContext {
                     + "closing of an account wait, so that the owner can stop them. `run` sets 1")
     public Duration addressWait = Duration.ofHours(24);
 
-    /** The key of the role accounts. */
+    /** The signing key of the principal with the {@code accounts} role. */
     public Ed25519Key key;
 
-    /** The source of connections to PostgreSQL, a new one each time. */
+    /** An unpooled source of PostgreSQL connections. */
     public DataSource database;
 
-    /** The operator's own checks of new customers. */
+    /** The operator's external screening of new customers. */
     public OperatorChecks checks = OperatorChecks.none();
 
-    /** What it takes to try a password. Always the same over one database; tests take less. */
+    /** Argon2 memory cost in KiB. It must stay the same for a given database; tests use a lower value. */
     public int passwordMemoryKb = Passwords.MEMORY_KB;
 
     void conclude() {
@@ -96,22 +96,22 @@ public final class AccountsContext extends ComponentContext {
         }
     }
 
-    /** Whether messages are shown instead of sent, which is for development only. */
+    /** Returns whether this is development mode, in which e-mail is displayed instead of sent. */
     boolean isDevelopment() {
         return SHOW.equals(mailServer());
     }
 
-    /** Where messages are sent: {@code smtp://HOST:PORT}, {@link #SHOW}, or empty for nowhere. */
+    /** Returns the SMTP URL, {@link #SHOW}, or an empty string if no mail server is configured. */
     String mailServer() {
         return mailServer == null ? "" : mailServer.value();
     }
 
-    /** The address of the trading page without a slash at its end, for links. */
+    /** Returns the URL of the trading page without a trailing slash, for building links. */
     String publicUrl() {
         return publicUrl.toString().replaceAll("/$", "");
     }
 
-    /** When a new way to somebody's money counts, in words. */
+    /** Describes the waiting period of security-sensitive changes for use in e-mail, such as "in 24 hours". */
     String whenNewCounts() {
         if (addressWait.isZero()) {
             return "at once";

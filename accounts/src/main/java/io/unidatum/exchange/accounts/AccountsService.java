@@ -11,8 +11,9 @@ import java.util.Map;
 import org.agrona.CloseHelper;
 
 /**
- * The process that serves people behind the gateways. It has the one key that may open their accounts and make their
- * keys, so that a gateway cannot. Several can run at once. Thread safe.
+ * The process that handles sign-up, login and account security on behalf of the gateways. It holds the key that
+ * authorises opening user accounts and creating their API keys, so that gateways do not have that privilege. Several
+ * instances can run concurrently. Thread safe.
  */
 public final class AccountsService implements AutoCloseable {
     private final ClientDriver driver;
@@ -70,7 +71,7 @@ public final class AccountsService implements AutoCloseable {
     }
 
     /**
-     * Starts the service. It need not find the cluster or PostgreSQL yet.
+     * Starts the service. The cluster and PostgreSQL need not be reachable yet.
      *
      * @throws IOException if its port cannot be bound.
      */
@@ -79,7 +80,7 @@ public final class AccountsService implements AutoCloseable {
         return new AccountsService(ctx);
     }
 
-    /** The port that the service listens on, useful when port 0 was asked for. */
+    /** Returns the bound port, which is useful when port 0 was configured. */
     public int port() {
         return server.port();
     }

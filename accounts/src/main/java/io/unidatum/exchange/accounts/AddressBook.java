@@ -7,18 +7,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The addresses that somebody's withdrawals may go to. Whatever opens a way out for money is told by e-mail and counts
- * after a waiting time, within which whoever reads the e-mail can stop it. Whoever pays withdrawals asks {@code
- * people.withdrawal_obstacle}. Thread safe.
+ * Manages each user's allowlist of withdrawal addresses.
+ *
+ * <p>Adding an address or disabling the allowlist sends an e-mail and takes effect only after a waiting period, during
+ * which the owner can cancel the change. The code that pays withdrawals enforces the allowlist through
+ * {@code people.withdrawal_obstacle}. Thread safe.
  */
 record AddressBook(AccountsContext context, Database database, Warnings warnings) {
     private static final int MOST = 50;
     private static final Logger LOGGER = LoggerFactory.getLogger(AddressBook.class);
 
-    /** An address as its owner sees it. */
+    /** An allowlisted address, usable from {@code goodFrom}. */
     record Entry(long id, String label, String asset, String address, Instant goodFrom) {}
 
-    /** Whether withdrawals are bound to the book. {@code endsAt} is null unless it was switched off. */
+    /** Indicates whether the allowlist is enforced. {@code endsAt} is null unless it is scheduled to be disabled. */
     record State(boolean isOn, Instant endsAt) {}
 
     List<Entry> list(final Person person) {
@@ -44,7 +46,7 @@ record AddressBook(AccountsContext context, Database database, Warnings warnings
         return state == null ? new State(false, null) : state;
     }
 
-    /** Adds an address. Returns the message to its owner where messages are shown, else null. */
+    /** Adds an address and notifies the owner. Returns the e-mail text in development mode, otherwise null. */
     String add(final Person person, final String label, final String asset, final String address) {
         final List<Entry> before = list(person);
         if (before.stream()
@@ -96,7 +98,7 @@ record AddressBook(AccountsContext context, Database database, Warnings warnings
         });
     }
 
-    /** Binds withdrawals to the book, from now on. */
+    /** Restricts withdrawals to the address book, with immediate effect. */
     void switchOn(final Person person) {
         database.run(connection -> {
             final int changed = Sql.change(
@@ -113,8 +115,8 @@ record AddressBook(AccountsContext context, Database database, Warnings warnings
     }
 
     /**
-     * Lets withdrawals go to any address after the waiting time. Returns the message where messages are shown, else
-     * null.
+     * Allows withdrawals to any address after the waiting period. Returns the e-mail text in development mode,
+     * otherwise null.
      */
     String switchOff(final Person person) {
         final State state = state(person);

@@ -8,11 +8,10 @@ import org.flywaydb.core.api.migration.Context;
 import org.flywaydb.core.api.migration.JavaMigration;
 
 /**
- * Gives people whose address has letters beyond ASCII the key under which {@link Person#keyOf} looks for them: SQL
- * cannot write a domain as mail servers do.
+ * Recomputes the lookup key ({@link Person#keyOf}) of users whose e-mail address contains non-ASCII characters. This is
+ * a Java migration because SQL cannot convert a domain name to Punycode.
  */
 final class AddressKeys implements JavaMigration {
-    /** Somebody, and his address. */
     private record Stored(long id, String email) {}
 
     @Override

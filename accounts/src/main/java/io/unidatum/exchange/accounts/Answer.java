@@ -3,7 +3,10 @@ package io.unidatum.exchange.accounts;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What a gateway makes its answer of: a body for the client, and what it alone can make a secret of. */
+/**
+ * A response to a gateway: the status and body for the client, plus any key details from which the gateway derives a
+ * secret. This service cannot derive secrets itself.
+ */
 final class Answer {
     private final Map<String, Object> envelope = new LinkedHashMap<>();
 
@@ -16,7 +19,7 @@ final class Answer {
         return new Answer(200, body);
     }
 
-    /** With the message that was sent, where messages are shown; else null. */
+    /** Creates a success response that includes the e-mail text, which is null outside development mode. */
     static Answer told(final String message) {
         return of(message == null ? Map.of() : Map.of("message", message));
     }
@@ -26,20 +29,20 @@ final class Answer {
                 refusal.status(), Map.of("error", Map.of("code", refusal.code(), "message", refusal.getMessage())));
     }
 
-    /** Tells the gateway to give the client a session. */
+    /** Adds a session for the gateway to issue to the client. */
     Answer with(final People.Begun session) {
         put(session.key());
         envelope.put("token", session.token());
         return this;
     }
 
-    /** Tells the gateway to let the client be known again. */
+    /** Adds the token that identifies the client's device at later logins. */
     Answer withDevice(final String token) {
         envelope.put("device", token);
         return this;
     }
 
-    /** Tells the gateway to tell the client a key's secret. */
+    /** Adds an API key whose secret the gateway derives and returns to the client. */
     Answer with(final KeyTerms key) {
         put(key);
         return this;

@@ -6,7 +6,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 
-/** How often something may be tried, over all instances of this process and restarts. Thread safe. */
+/**
+ * Limits the number of attempts per time window. The counters are stored in PostgreSQL, so they are shared by all
+ * instances and survive restarts. Thread safe.
+ */
 record Attempts(Database database) {
     private static final String TAKE = """
         INSERT INTO attempt AS a (subject, attempts, until) VALUES (?, 1, ?)
@@ -16,7 +19,7 @@ record Attempts(Database database) {
         RETURNING attempts
         """;
 
-    /** Counts an attempt before it is made, so that many at once count, too. */
+    /** Counts an attempt before it is made, so that concurrent attempts cannot exceed the limit. */
     void take(final String subject, final int most, final Duration span) {
         database.run(connection -> {
             take(connection, subject, most, span);
@@ -24,7 +27,7 @@ record Attempts(Database database) {
         });
     }
 
-    /** Counts it together with what is tried. */
+    /** Counts an attempt within the caller's transaction. */
     static void take(final Connection connection, final String subject, final int most, final Duration span)
             throws SQLException {
         Sql.change(connection, "DELETE FROM attempt WHERE until < now() - interval '1 day'");
@@ -38,7 +41,7 @@ record Attempts(Database database) {
         }
     }
 
-    /** Takes one back: it succeeded, so nobody was guessing. */
+    /** Refunds an attempt that succeeded, so that only failures count towards the limit. */
     void giveBack(final String subject) {
         database.change("UPDATE attempt SET attempts = attempts - 1 WHERE subject = ? AND attempts > 0", subject);
     }

@@ -7,8 +7,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Closes accounts and erases their owners. The cluster keeps an account's keys without any permission, which no other
- * key is: from that, the journal tells whom to erase again after PostgreSQL was restored. Thread safe.
+ * Closes accounts and erases their owners' personal data.
+ *
+ * <p>The keys of a closed account remain in the cluster with no permissions, a state that no other key has. These
+ * tombstones are recorded in the journal, so they identify the users to erase again after PostgreSQL is restored from a
+ * backup. Thread safe.
  */
 record Closing(Database database, KeyCommands commands, Firms firms, MailQueue mails) {
     private static final Logger LOGGER = LoggerFactory.getLogger(Closing.class);
@@ -26,7 +29,10 @@ record Closing(Database database, KeyCommands commands, Firms firms, MailQueue m
           HAVING bool_and(permissions = 0 AND NOT enabled)) k ON k.account_id = person.account
         """;
 
-    /** Refuses a firm that has money, or orders and withdrawals that hold some. One query, so no transfer hides any. */
+    /**
+     * Throws if any account of the firm has an available or held balance. A single query covers all accounts, so a
+     * concurrent transfer between them cannot hide funds.
+     */
     private void requireEmpty(final Person person) {
         firms.awaitLedger();
         final Long account = database.find(FUNDED, row -> row.getLong(1), person.account(), person.account());
@@ -36,12 +42,12 @@ record Closing(Database database, KeyCommands commands, Firms firms, MailQueue m
         }
     }
 
-    /** Ends all keys and sessions first: whoever is erased can do nothing any more. */
+    /** Closes the account. All keys and sessions are revoked before the user is erased, so that no access remains. */
     void close(final Person person) {
         requireEmpty(person);
         MarketKeys.forgetTokens(database, person);
         final List<Long> accounts = new ArrayList<>(firms.subAccounts(person));
-        // Last, since its buried keys tell that the person is to be erased.
+        // The master account comes last, because its tombstoned keys mark the user for erasure.
         accounts.add(person.account());
         accounts.forEach(account -> bury(person, account));
         erase(person);
@@ -58,7 +64,7 @@ record Closing(Database database, KeyCommands commands, Firms firms, MailQueue m
         keys.forEach(key -> commands.bury(account, key[0], key[1]));
     }
 
-    /** Erases again whom a restored database has brought back. */
+    /** Erases the owners of closed accounts again if a database restore has brought them back. */
     void repeat() {
         final boolean hasLedger = database.is("SELECT to_regclass('public.api_keys') IS NOT NULL");
         if (hasLedger) {
@@ -71,7 +77,7 @@ record Closing(Database database, KeyCommands commands, Firms firms, MailQueue m
         database.run(connection -> {
             Sql.change(
                     connection,
-                    // One that is being sent is locked, perhaps for minutes, and deleted once it is sent.
+                    // Skip a message being sent: it may stay locked for minutes, and is deleted once sent.
                     "DELETE FROM message WHERE message_id IN (SELECT message_id FROM message"
                             + " WHERE lower(recipient COLLATE \"C\") = ?"
                             + " OR recipient IN (SELECT email FROM link WHERE person_id = ?) FOR UPDATE SKIP LOCKED)",

@@ -7,9 +7,12 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** Whether somebody may have an account, by the operator's own checks. Asked once; then it is known. Thread safe. */
+/**
+ * Screens new customers with the operator's external checks. Each customer is screened once and the decision is stored.
+ * Thread safe.
+ */
 record CustomerChecks(Database database, OperatorChecks checks) {
-    /** Refuses whom the operator refuses, or has not decided on yet. */
+    /** Throws if the operator has rejected the customer or has not decided yet. */
     void require(final Person person, final String clientAddress) {
         final Answer answer = known(person);
         final Answer decided = answer == null ? ask(person, clientAddress) : answer;

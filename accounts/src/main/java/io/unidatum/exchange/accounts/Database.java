@@ -13,7 +13,10 @@ import org.flywaydb.core.Flyway;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** People's schema in PostgreSQL, which need not be there yet and may go away. Thread safe. */
+/**
+ * Provides pooled access to the {@code people} schema. PostgreSQL may be unavailable at start-up or at any later time.
+ * Thread safe.
+ */
 final class Database implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(Database.class);
     private static final String SCHEMA = "people";
@@ -27,7 +30,7 @@ final class Database implements AutoCloseable {
     private final Thread migration;
     private volatile boolean isReady;
 
-    /** What is done within one transaction. */
+    /** A unit of work that runs in one transaction. */
     @FunctionalInterface
     interface Work<T> {
         T run(Connection connection) throws SQLException;
@@ -38,7 +41,7 @@ final class Database implements AutoCloseable {
         final HikariConfig config = new HikariConfig();
         config.setPoolName("people");
         config.setDataSource(direct);
-        // In a transaction of its own: a connection whose first work is undone would lose the schema with it.
+        // Set the search path in a separate transaction, or a rollback of the first one would reset it.
         config.setConnectionInitSql("SET search_path TO " + SCHEMA);
         config.setIsolateInternalQueries(true);
         config.setAutoCommit(false);
@@ -51,7 +54,7 @@ final class Database implements AutoCloseable {
         migration = Daemons.start("people-migration", this::migrate);
     }
 
-    /** Until PostgreSQL is there for the first time. */
+    /** Applies the migrations, retrying until they succeed. */
     private void migrate() {
         boolean isSaid = false;
         while (!isReady) {
@@ -82,7 +85,7 @@ final class Database implements AutoCloseable {
         return isReady;
     }
 
-    /** Does it within one transaction, or not at all. A refusal undoes it, too. */
+    /** Runs the work in one transaction. Any exception, including a {@link Refusal}, rolls it back. */
     <T> T run(final Work<T> work) {
         if (!isReady) {
             throw unavailable();
@@ -102,7 +105,7 @@ final class Database implements AutoCloseable {
         }
     }
 
-    /** One statement in a transaction of its own, like the next three: see {@link Sql}. */
+    /** Runs one statement in its own transaction, as do the next three methods. See {@link Sql}. */
     int change(final String sql, final Object... values) {
         return run(connection -> Sql.change(connection, sql, values));
     }

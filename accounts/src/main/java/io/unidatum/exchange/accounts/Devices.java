@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Browsers that people have logged in with. Each has attempts of its own, so that wrong passwords from elsewhere lock
- * nobody out who comes back. Thread safe.
+ * Tracks the browsers that each user has logged in from. Known devices have a separate attempt limit, so failed logins
+ * from elsewhere cannot lock out a returning user. Thread safe.
  */
 record Devices(Database database) {
-    /** As long as browsers keep a cookie. */
+    /** The maximum cookie lifetime that browsers allow. */
     static final Duration LIFE = Duration.ofDays(400);
 
     /** Whether this person has logged in with this device. */
@@ -23,7 +23,7 @@ record Devices(Database database) {
                         Instant.now().minus(LIFE));
     }
 
-    /** Remembers a device. Returns its token: a new one unless it has one of this exchange. */
+    /** Records a device and returns its token. An existing token is reused only if this exchange issued it. */
     String remember(final Person person, final String token) {
         return database.run(connection -> {
             Sql.change(

@@ -8,14 +8,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * E-mails people whose webhook has been disabled. The endpoint is marked in the transaction that queues the message, so
- * each is reported once. Thread safe.
+ * Notifies users by e-mail when a webhook is disabled. The endpoint is marked in the transaction that queues the
+ * message, so each is reported once. Thread safe.
  */
 record DisabledWebhooks(AccountsContext context, Database database, MailQueue mails) {
     private static final Logger LOGGER = LoggerFactory.getLogger(DisabledWebhooks.class);
     private static final Duration LIFE = Duration.ofDays(3);
 
-    /** Leaves room for password links. */
+    /** Stays below the mail queue's capacity, to leave room for password reset e-mail. */
     private static final int MAX_QUEUED = 1_000;
 
     /** The gateways create this table when webhooks are first used, and they own it. */
@@ -32,7 +32,7 @@ record DisabledWebhooks(AccountsContext context, Database database, MailQueue ma
             RETURNING webhook_id, account_id, (SELECT person_id FROM person WHERE account = coalesce(
               (SELECT master_account FROM public.accounts a WHERE a.account_id = e.account_id), e.account_id))""";
 
-    /** Without the URL or the error: whoever holds an API key chooses those, and the URL can hold a token. */
+    /** Omits the URL and the error, because any API key holder can control them and the URL may contain a token. */
     private static final String TEXT = """
             Webhook %1$s of account %2$s has been disabled.
 
@@ -46,7 +46,7 @@ record DisabledWebhooks(AccountsContext context, Database database, MailQueue ma
             POST /api/v1/account/webhooks/%1$s/resume
             """;
 
-    /** The person is 0 for an account that an operator opened. */
+    /** A disabled webhook. {@code person} is 0 if an operator opened the account. */
     private record Disabled(long webhook, long account, long person) {}
 
     /** Queues the next message, and returns whether more may be waiting. */
@@ -71,7 +71,7 @@ record DisabledWebhooks(AccountsContext context, Database database, MailQueue ma
                         TEXT.formatted(next.webhook(), next.account()),
                         LIFE);
             } catch (final Refusal ex) {
-                // An address that cannot be written to must not hold up the other owners.
+                // An undeliverable address must not block notifications to other owners.
                 LOGGER.warn("event=owner_not_told account={} reason=\"{}\"", person.account(), ex.getMessage());
             }
         }

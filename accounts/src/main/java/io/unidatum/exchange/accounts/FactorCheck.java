@@ -2,9 +2,9 @@ package io.unidatum.exchange.accounts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-/** Asks whoever has a second factor for it: a code, or a passkey's signature. Thread safe. */
+/** Verifies the second factor of users who have one: a one-time code or a passkey signature. Thread safe. */
 record FactorCheck(SecondFactors factors, Passkeys passkeys, Devices devices) {
-    /** Refuses whose second factor is missing or wrong. */
+    /** Throws if the user has a second factor and the request does not satisfy it. */
     void require(final Person person, final Question question) {
         require(person, question, "code");
     }
@@ -18,7 +18,10 @@ record FactorCheck(SecondFactors factors, Passkeys passkeys, Devices devices) {
         }
     }
 
-    /** Wrong codes at a stranger's log-in must not lock out a session, or a device that has logged in before. */
+    /**
+     * Returns whether the request comes from the user's session or a known device. These have a separate attempt limit,
+     * so that an attacker's wrong codes cannot lock the user out.
+     */
     private boolean isTrusted(final Person person, final Question request) {
         return request.key() != null && request.key().account() == person.account()
                 || devices.knows(person, request.device());

@@ -5,13 +5,16 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Which accounts are a person's. The ledger says it, never a request or a gateway. Thread safe. */
+/**
+ * Determines which accounts belong to a user. Ownership is read from the ledger and never taken from a request or a
+ * gateway. Thread safe.
+ */
 record Firms(Database database, KeyCommands commands) {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final String SUB_ACCOUNTS = "SELECT account_id FROM public.accounts WHERE master_account = ?";
 
-    /** The account that a request names, if it is this person's; without a name, the master account. */
+    /** Returns the requested account after checking that the user owns it. The default is the master account. */
     long own(final Person person, final String named) {
         if (named == null || named.equals(Long.toString(person.account()))) {
             return person.account();
@@ -20,14 +23,14 @@ record Firms(Database database, KeyCommands commands) {
             throw Refusal.invalid("account", "account must be the number of one of your accounts");
         }
         final long account = Long.parseLong(named);
-        // A sub-account never changes hands, so only a miss has to wait for the ledger.
+        // A sub-account never changes owner, so only a failed lookup has to wait for the ledger.
         if (!known(person).contains(account) && !subAccounts(person).contains(account)) {
             throw new Refusal(404, "UNKNOWN_SUB_ACCOUNT", "you have no sub-account " + account);
         }
         return account;
     }
 
-    /** All that exist by now. */
+    /** Returns all of the user's sub-accounts, after waiting for the ledger to catch up. */
     List<Long> subAccounts(final Person person) {
         awaitLedger();
         return known(person);
@@ -37,7 +40,10 @@ record Firms(Database database, KeyCommands commands) {
         return database.list(SUB_ACCOUNTS, row -> row.getLong(1), person.account());
     }
 
-    /** Until the ledger has caught up, a sub-account may be missing, or an account with money look empty. */
+    /**
+     * Waits for the ledger to reach the end of the journal. Until then, a sub-account may be missing or a funded
+     * account may appear empty.
+     */
     void awaitLedger() {
         final long sequence = commands.journalEnd();
         final long endNs = System.nanoTime() + TIMEOUT_NS;

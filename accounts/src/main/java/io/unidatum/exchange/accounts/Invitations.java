@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Links by which somebody shows that an e-mail address is his own, and may choose a password: for a new account or
- * instead of a forgotten password. Nobody can choose one for an address that he cannot read. Thread safe.
+ * Issues the e-mail verification links for sign-up, password reset and change of address. A password can only be set
+ * through such a link, which proves control of the mailbox. Thread safe.
  */
 record Invitations(AccountsContext context, Database database, Attempts attempts, MailQueue mails) {
     private static final Duration LIFE = Duration.ofHours(2);
@@ -15,19 +15,22 @@ record Invitations(AccountsContext context, Database database, Attempts attempts
     private static final int MESSAGES_FROM_ONE = 20;
     private static final Duration SPAN = Duration.ofHours(1);
     private static final String FROM = "mail-from ";
-    /** After a restore, the owner may have stopped the change of address that a link would complete. */
+    /**
+     * Selects a valid link. A database restore invalidates change-of-address links, because the owner may have
+     * cancelled the change after the backup.
+     */
     private static final String GOOD = """
         SELECT email, person_id FROM link WHERE token_hash = ? AND expires_at > now() AND (person_id IS NULL OR EXISTS (
           SELECT FROM support_request r WHERE r.person_id = link.person_id AND kind = 'email'
             AND told_in = this_database()))
         """;
 
-    /** An address that somebody can read, and whose present one it replaces; 0: nobody's. */
+    /** A verified e-mail address. {@code person} is the user whose address it replaces, or 0 if it replaces none. */
     record Link(String email, long person) {}
 
     /**
-     * Sends a link. The answer is the same whether somebody has this address or not. Returns the message where messages
-     * are shown, else null.
+     * Sends a sign-up or password reset link, without revealing whether the address is registered. Returns the e-mail
+     * text in development mode, otherwise null.
      */
     String invite(final String email, final String address, final boolean isReset) {
         attempts.take(FROM + address, MESSAGES_FROM_ONE, SPAN);
@@ -60,7 +63,7 @@ record Invitations(AccountsContext context, Database database, Attempts attempts
         });
     }
 
-    /** Sends a link to a person's new address. Until it is used, the old one and its password stay. */
+    /** Sends a link to the user's new address. The old address and password remain valid until the link is used. */
     String move(final Person person, final String email) {
         final String token = Tokens.random();
         return database.run(connection -> {
@@ -84,7 +87,7 @@ record Invitations(AccountsContext context, Database database, Attempts attempts
         });
     }
 
-    /** What a link was sent for. */
+    /** Looks up a link by its token, and throws if it has been used or has expired. */
     Link find(final String token) {
         final Link link = database.find(GOOD, row -> new Link(row.getString(1), row.getLong(2)), Tokens.hash(token));
         if (link == null) {
@@ -94,8 +97,8 @@ record Invitations(AccountsContext context, Database database, Attempts attempts
     }
 
     /**
-     * Uses up all links to an address, and what would replace it: the password has been chosen, perhaps because of
-     * somebody who had a session and asked for that. Whoever asked for a link may ask for others.
+     * Invalidates all links for the address once a password has been set, and refunds the client's attempt. It also
+     * cancels any change of address requested from a session, because that session may have been an attacker's.
      */
     void useUp(final Person person, final String email, final String address) {
         database.run(connection -> {

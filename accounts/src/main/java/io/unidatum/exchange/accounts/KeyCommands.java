@@ -15,7 +15,10 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The few commands that the role accounts may send. Each waits for its outcome. Thread safe. */
+/**
+ * Sends the cluster commands that the {@code accounts} role is allowed to use. Each call blocks until the result
+ * arrives. Thread safe.
+ */
 final class KeyCommands {
     private static final Logger LOGGER = LoggerFactory.getLogger(KeyCommands.class);
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(8);
@@ -27,7 +30,7 @@ final class KeyCommands {
         this.client = client;
     }
 
-    /** Opens an account; returns false if it was there before. */
+    /** Opens an account. Returns false if it already exists. */
     boolean open(final long account) {
         final CommandEncoder commands = commandsFor(account);
         commands.createAccount().feeTier((short) 0);
@@ -39,7 +42,7 @@ final class KeyCommands {
         return true;
     }
 
-    /** Makes a key, or changes it. */
+    /** Creates or updates a key. */
     void set(final KeyTerms key, final boolean enabled) {
         final CommandEncoder commands = commandsFor(key.account());
         final SetApiKeyEncoder command = commands.setApiKey();
@@ -52,7 +55,7 @@ final class KeyCommands {
         require(send(commands));
     }
 
-    /** Limits what a key may spend of an asset. */
+    /** Sets a key's spending limit for one asset. */
     void limit(final KeyTerms key, final SpendingLimit limit) {
         final CommandEncoder commands = commandsFor(key.account());
         limit.encode(commands, key.id());
@@ -66,7 +69,7 @@ final class KeyCommands {
         require(reason);
     }
 
-    /** Takes all permissions of a key of a closed account: only such keys have none. */
+    /** Disables a key and clears its permissions. Only keys of closed accounts have no permissions. */
     void bury(final long account, final long key, final long generation) {
         final CommandEncoder commands = commandsFor(account);
         commands.setApiKey()
@@ -80,7 +83,7 @@ final class KeyCommands {
         require(send(commands));
     }
 
-    /** How far the journal goes: all that has happened by now is in it up to there. */
+    /** Returns the sequence of the last event in the journal, which covers every command completed so far. */
     long journalEnd() {
         try {
             return client.journalEnd(TIMEOUT_NS).join();

@@ -3,12 +3,12 @@ package io.unidatum.exchange.accounts;
 import java.time.Instant;
 
 /**
- * A key as the cluster is to know it.
+ * The attributes of an API key as they are stored in the cluster.
  *
- * @param generation of its secret; a later one makes an earlier secret worthless.
+ * @param generation the version of its secret; raising it invalidates earlier secrets.
  * @param mayTrade whether it may place orders; it may always read.
- * @param expiresAt null: never.
- * @param networks that it is accepted from, separated by commas; empty: all.
+ * @param expiresAt the expiry time, or null if it never expires.
+ * @param networks the comma-separated networks from which it is accepted; empty allows all.
  */
 record KeyTerms(
         long id,

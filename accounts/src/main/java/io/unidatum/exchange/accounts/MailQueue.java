@@ -14,11 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Messages to people. They wait in the database for the mail server, so that a slow one holds up nobody who logs in,
- * and a change and the message about it are stored together or not at all. Thread safe.
+ * A transactional outbox for e-mail. Messages are queued in the database and sent by background threads, so a slow mail
+ * server does not delay requests, and a change commits atomically with its notification. Thread safe.
  */
 final class MailQueue implements AutoCloseable {
-    /** One more than a single message that a server takes minutes to filter. */
+    /** The second thread keeps mail flowing while the server spends minutes filtering one message. */
     private static final int THREADS = 2;
 
     private static final int MOST = 10_000;
@@ -28,7 +28,9 @@ final class MailQueue implements AutoCloseable {
     private static final int MOST_DOUBLINGS = 6;
     private static final Duration LIFE_OF_NEWS = Duration.ofDays(3);
     private static final Logger LOGGER = LoggerFactory.getLogger(MailQueue.class);
-    /** Locked while it is sent: no other instance takes it, and a process that dies leaves it to the others. */
+    /**
+     * Selects the next message and locks it for sending. Other instances skip it, and pick it up if this process dies.
+     */
     private static final String NEXT = """
         SELECT message_id, recipient, subject, body, tries, expires_at FROM message WHERE next_try <= now()
         ORDER BY next_try LIMIT 1 FOR UPDATE SKIP LOCKED
@@ -54,10 +56,10 @@ final class MailQueue implements AutoCloseable {
     }
 
     /**
-     * Has a message sent once the transaction is committed.
+     * Queues a message, which is sent after the transaction commits.
      *
-     * @param life how long it is worth sending.
-     * @return the message where messages are shown instead, else null.
+     * @param life the period during which delivery is retried.
+     * @return the text in development mode, where nothing is queued; otherwise null.
      */
     String put(
             final Connection connection, final String to, final String subject, final String text, final Duration life)
@@ -82,7 +84,7 @@ final class MailQueue implements AutoCloseable {
         return null;
     }
 
-    /** Tells somebody of what has been done, whether or not the message can be sent. */
+    /** Queues a notification in its own transaction. A failure to queue it is only logged. */
     void tell(final Person person, final String subject, final String text) {
         try {
             database.run(connection -> put(connection, person.email(), subject, text, LIFE_OF_NEWS));
@@ -96,7 +98,7 @@ final class MailQueue implements AutoCloseable {
         return isRefused;
     }
 
-    /** Whatever fails, the thread goes on: nobody would get any mail without it. */
+    /** Sends queued messages until shutdown. The loop must survive any failure, or mail delivery would stop. */
     private void run() {
         long pauseMs = LOOK_MS;
         try {
@@ -107,7 +109,7 @@ final class MailQueue implements AutoCloseable {
                     }
                     pauseMs = LOOK_MS;
                 } catch (final RuntimeException | Error ex) {
-                    // A refusal says that PostgreSQL is away, which is in the log already.
+                    // A refusal means that PostgreSQL is unavailable, which has already been logged.
                     if (!(ex instanceof Refusal)) {
                         LOGGER.error("event=mail_queue_failed", ex);
                     }
@@ -116,7 +118,7 @@ final class MailQueue implements AutoCloseable {
                 }
             }
         } catch (final InterruptedException ex) {
-            // Closed.
+            // The queue was closed.
         }
     }
 
@@ -147,7 +149,7 @@ final class MailQueue implements AutoCloseable {
         return true;
     }
 
-    /** Sends a message. Returns false if it is to be tried again. */
+    /** Attempts to send a message. Returns false if it should be retried. */
     private boolean isDone(final Waiting next, final Instant nextTry) {
         try {
             mailer.send(next.to(), next.subject(), next.text());

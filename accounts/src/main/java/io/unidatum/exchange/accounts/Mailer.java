@@ -17,7 +17,7 @@ import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 
 /** Sends messages over SMTP. Thread safe. */
 final class Mailer {
-    /** What RFC 5321 has clients wait for the answer to a whole message, which servers filter before they answer. */
+    /** The RFC 5321 timeout for the reply to the message data. Servers may filter a message before replying. */
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private final AccountsContext context;
@@ -27,18 +27,18 @@ final class Mailer {
         this(context, TIMEOUT);
     }
 
-    /** With how long the server may take for each step. */
+    /** Creates a mailer with the given timeout for each SMTP step. */
     Mailer(final AccountsContext context, final Duration timeout) {
         this.context = context;
         timeoutMs = Long.toString(timeout.toMillis());
     }
 
-    /** Returns once the server has taken the message over. */
+    /** Sends a message and returns once the server has accepted it. */
     void send(final String to, final String subject, final String text) throws MessagingException {
         final URI server = URI.create(context.mailServer());
         final String protocol = server.getScheme();
         final Properties properties = new Properties();
-        // Without it, the library sends over smtp, whatever other settings say.
+        // Without this property, the library uses plain smtp regardless of the other settings.
         properties.setProperty("mail.transport.protocol.rfc822", protocol);
         final String prefix = "mail." + protocol + ".";
         properties.setProperty(prefix + "host", server.getHost());
@@ -47,13 +47,13 @@ final class Mailer {
         }
         final String[] login = login(server);
         properties.setProperty(prefix + "starttls.enable", "true");
-        // Whoever sits in between could take the offer of TLS away, and read the password.
+        // Require TLS with credentials: a man in the middle could otherwise strip STARTTLS and read the password.
         properties.setProperty(prefix + "starttls.required", Boolean.toString(login.length == 2));
         properties.setProperty(prefix + "ssl.checkserveridentity", "true");
         properties.setProperty(prefix + "connectiontimeout", timeoutMs);
         properties.setProperty(prefix + "timeout", timeoutMs);
         properties.setProperty(prefix + "writetimeout", timeoutMs);
-        // By then the server has the message.
+        // Do not wait for the reply to QUIT: the server has already accepted the message.
         properties.setProperty(prefix + "quitwait", "false");
         final Session session = Session.getInstance(properties);
         final MimeMessage message = new MimeMessage(session);
@@ -69,8 +69,8 @@ final class Mailer {
     }
 
     /**
-     * Whether the recipient's address is wrong. Servers refuse recipients for what they have against the sender or this
-     * host, too: the extended code tells (RFC 3463).
+     * Returns whether the recipient's address is invalid. Servers also reject recipients because of the sender or this
+     * host, so the enhanced status code (RFC 3463) is needed to distinguish the cases.
      */
     static boolean isAddressWrong(final Exception failure) {
         return causes(failure)
@@ -78,7 +78,7 @@ final class Mailer {
                         && refused.getMessage().matches("(?s)55[03][ -]5\\.1\\..*"));
     }
 
-    /** All that the server answered, in one line. */
+    /** Joins the messages of the failure and its causes, including the server's reply, into one line. */
     static String answer(final Exception failure) {
         return causes(failure)
                 .map(cause -> String.valueOf(cause.getMessage()).strip().replaceAll("\\s+", " "))
@@ -93,7 +93,7 @@ final class Mailer {
                 cause -> cause instanceof MessagingException outer ? outer.getNextException() : cause.getCause());
     }
 
-    /** User and password; nothing if the server needs none. Either may have a colon, as %3A. */
+    /** Returns the URL-decoded user and password, or an empty array if there are none. Either may contain %3A. */
     private static String[] login(final URI server) {
         return server.getRawUserInfo() == null
                 ? new String[0]

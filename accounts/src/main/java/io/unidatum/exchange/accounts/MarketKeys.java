@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * People's keys of the cluster's state: sessions, and API keys that programs sign with. An id that has ended is used
- * again with another generation, so that the cluster need not remember a key for each log-in. Thread safe.
+ * Manages users' login sessions and API keys, both of which are API keys in the cluster's state. The id of a revoked or
+ * expired key is reused with a new generation, so that the state does not grow with every login. Thread safe.
  */
 final class MarketKeys {
     private static final int MOST = 50;
@@ -42,16 +42,16 @@ final class MarketKeys {
     private final KeyCommands commands;
     private final Warnings warnings;
 
-    /** A key as its owner sees it. */
+    /** A session or API key with the details that are shown to its owner. */
     record Listed(KeyTerms terms, String label, Instant createdAt, boolean isSession) {}
 
     /**
-     * What is asked for.
+     * The parameters of a key to be created.
      *
-     * @param account the person's, or one of its sub-accounts.
-     * @param token of a session, null for a key that programs sign with.
-     * @param networks that it is accepted from; empty: all.
-     * @param expiresAt null: never.
+     * @param account the user's master account or one of its sub-accounts.
+     * @param token the session token, or null for an API key.
+     * @param networks the networks from which it is accepted; empty allows all.
+     * @param expiresAt the expiry time, or null if it never expires.
      */
     record Wish(
             long account,
@@ -68,16 +68,16 @@ final class MarketKeys {
         this.warnings = warnings;
     }
 
-    /** A new key, and the message about it where messages are shown. */
+    /** A newly created key. The message is the notification text in development mode, otherwise null. */
     record Made(KeyTerms terms, String message) {}
 
-    /** Begins a session. Of too many, the oldest ends: whoever forgot to log out must be able to log in. */
+    /** Starts a session. At the session limit the oldest is revoked, so abandoned sessions never prevent a login. */
     KeyTerms begin(final Person person, final Wish wish) {
         list(person).stream().filter(Listed::isSession).skip(MOST - 1).forEach(session -> end(session.terms()));
         return create(person, wish, null);
     }
 
-    /** Replaces a session by one for another of the person's accounts, which ends when the first would have. */
+    /** Replaces a session with one for another of the user's accounts, keeping the expiry time. */
     KeyTerms move(final Person person, final String token, final long account, final String newToken) {
         final Listed old = session(token);
         final boolean isMaster = account == person.account();
@@ -93,7 +93,7 @@ final class MarketKeys {
                         old.terms().expiresAt()),
                 null);
         try {
-            // If all were ended in the meantime, the new one may have been missed.
+            // Look up the old session again: a concurrent revocation of all keys may have missed the new one.
             end(session(token).terms());
         } catch (final Refusal ex) {
             end(moved);
@@ -111,12 +111,12 @@ final class MarketKeys {
         return session;
     }
 
-    /** Makes a key for programs, and tells its owner. */
+    /** Creates an API key and notifies its owner. */
     Made make(final Person person, final Wish wish, final List<SpendingLimit> limits) {
         final String token = Tokens.random();
         final KeyTerms key = create(person, wish, token);
         try {
-            // Nobody has its secret until all limits are in place.
+            // The secret is not disclosed until all limits are in place.
             limits.forEach(limit -> commands.limit(key, limit));
             final String may = wish.mayWithdraw() ? " It can withdraw." : wish.mayTrade() ? " It can trade." : "";
             final String whose = key.account() == person.account() ? "account" : "sub-account " + key.account();
@@ -133,10 +133,10 @@ final class MarketKeys {
         }
     }
 
-    /** It is in the database first: what the cluster knows of can always be seen and ended. */
+    /** Creates a key in the database first, so that every key in the cluster can be listed and revoked. */
     private KeyTerms create(final Person person, final Wish wish, final String stopToken) {
         final KeyTerms key = database.run(connection -> {
-            // One after the other, or more than the limit could be made at once.
+            // Lock the user's row, so that concurrent requests cannot exceed the key limit.
             Sql.change(connection, "UPDATE person SET email = email WHERE person_id = ?", person.id());
             final int live = Sql.find(
                     connection,
@@ -194,7 +194,7 @@ final class MarketKeys {
                 stopToken == null ? null : Tokens.hash(stopToken));
     }
 
-    /** What somebody has that is good for something, the latest first. */
+    /** Returns the user's active sessions and API keys, newest first. */
     List<Listed> list(final Person person) {
         return database.list(READ + LIVE + " ORDER BY created_at DESC", MarketKeys::read, person.id());
     }
@@ -213,7 +213,10 @@ final class MarketKeys {
         return new Listed(terms, row.getString(8), row.getTimestamp(9).toInstant(), row.getBoolean(10));
     }
 
-    /** Ends a key for good: in the cluster first, which tells all gateways. Works without the database, too. */
+    /**
+     * Revokes a key. The cluster is updated first, which propagates the revocation to all gateways, so this works even
+     * if the database is unavailable.
+     */
     void end(final KeyTerms key) {
         commands.set(key, false);
         try {
@@ -222,12 +225,12 @@ final class MarketKeys {
                     key.id(),
                     key.generation());
         } catch (final Refusal ex) {
-            // It is listed until it expires, and worthless all the same.
+            // The key stays listed until it expires, but the cluster has already revoked it.
             LOGGER.warn("event=end_of_key_not_noted key={}", key.id());
         }
     }
 
-    /** Ends somebody's key by its id. */
+    /** Revokes one of the user's sessions or API keys by its id. */
     void end(final Person person, final long id) {
         final Listed ended = list(person).stream()
                 .filter(key -> key.terms().id() == id)
@@ -243,12 +246,15 @@ final class MarketKeys {
         }
     }
 
-    /** Comes before all keys are ended, so that no session can move to another account and escape. */
+    /**
+     * Clears the user's session tokens. Call this before revoking all keys, so that no session can escape by switching
+     * accounts.
+     */
     static void forgetTokens(final Database database, final Person person) {
         database.change("UPDATE market_key SET token_hash = NULL WHERE person_id = ?", person.id());
     }
 
-    /** Ends all sessions and keys of somebody, those of sub-accounts included. */
+    /** Revokes all of the user's sessions and API keys, including those of sub-accounts. */
     void endAll(final Person person) {
         forgetTokens(database, person);
         list(person).forEach(key -> end(key.terms()));

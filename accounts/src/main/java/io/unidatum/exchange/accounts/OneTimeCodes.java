@@ -8,9 +8,9 @@ import java.time.Instant;
 import java.util.Locale;
 import javax.crypto.spec.SecretKeySpec;
 
-/** The codes that authenticator apps show (TOTP): six digits, new every 30 seconds. Thread safe. */
+/** Generates and verifies time-based one-time passwords (TOTP) of six digits with a 30-second step. Thread safe. */
 public final class OneTimeCodes {
-    /** Length of a secret. */
+    /** Length of a TOTP secret in bytes. */
     public static final int SECRET_BYTES = 20;
 
     private static final String BASE32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
@@ -20,10 +20,10 @@ public final class OneTimeCodes {
     private OneTimeCodes() {}
 
     /**
-     * Finds the time step that a code is of: this one, the one before or the one after. Whoever takes a code remembers
-     * its step, so that it is good once.
+     * Matches a code against the previous, current and next time steps. The caller must record the step to prevent
+     * reuse of the code.
      *
-     * @return the step's number; -1 if the code is of none of them.
+     * @return the matching step, or -1 if there is none.
      */
     public static long stepOf(final byte[] secret, final String code, final Instant now) {
         final String digits = code.replaceAll("[\\s-]", "");
@@ -37,7 +37,7 @@ public final class OneTimeCodes {
         return -1;
     }
 
-    /** The six digits of a moment. */
+    /** Returns the six-digit code for the given time. */
     public static String codeAt(final byte[] secret, final Instant time) {
         try {
             return GENERATOR.generateOneTimePasswordString(
@@ -47,13 +47,13 @@ public final class OneTimeCodes {
         }
     }
 
-    /** The otpauth address from which an authenticator app takes a secret, given in Base32. */
+    /** Returns the otpauth URI that provisions an authenticator app with a Base32 secret. */
     public static String uri(final String issuer, final String name, final String secret) {
         final String label = URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
         return "otpauth://totp/" + issuer + ":" + label + "?secret=" + secret + "&issuer=" + issuer;
     }
 
-    /** Writes a secret as people type it: Base32 without padding. */
+    /** Encodes a secret as Base32 without padding. */
     public static String base32(final byte[] bytes) {
         final StringBuilder text = new StringBuilder();
         int bits = 0;

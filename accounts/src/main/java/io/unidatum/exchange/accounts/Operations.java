@@ -3,7 +3,10 @@ package io.unidatum.exchange.accounts;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What people can do by the trading page. Operations are named by method and path below {@code /api/v1/people}. */
+/**
+ * Handles sign-up, password reset, login and logout. Operations are identified by HTTP method and path relative to
+ * {@code /api/v1/people}.
+ */
 record Operations(
         AccountsContext context,
         Invitations invitations,
@@ -60,7 +63,7 @@ record Operations(
         return Answer.of(body).with(session).withDevice(devices.remember(person, question.device()));
     }
 
-    /** The gateway knows the key, so this needs no database. */
+    /** Logs out. The gateway supplies the session's key, so this works without the database. */
     private Answer logOut(final Question question) {
         if (question.key() != null) {
             keys.end(question.key());

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** What people see of their address book, and what they change of it. Thread safe. */
+/** Handles requests that read or change the user's withdrawal address book. Thread safe. */
 record OwnAddresses(People people, AddressBook book, MarketKeys keys, FactorCheck factors, Warnings warnings) {
     void addTo(final PeopleEndpoint endpoint) {
         endpoint.with("GET addresses", this::list)
@@ -65,13 +65,16 @@ record OwnAddresses(People people, AddressBook book, MarketKeys keys, FactorChec
         return Answer.told(book.switchOff(person));
     }
 
-    /** Fewer ways out need no second factor: who was robbed of it can still close them. */
+    /** Removes an address. This only restricts withdrawals, so it is allowed even if the second factor was stolen. */
     private Answer remove(final Question question) {
         book.remove(people.of(question.token()), question.id());
         return Answer.of(Map.of());
     }
 
-    /** Whoever did it has a session, and perhaps made keys: all of them end, or the link can be used again. */
+    /**
+     * Handles the undo link of a security notification. The attacker has a session and may have created keys, so all
+     * are revoked first. If that fails, the link remains usable.
+     */
     private Answer stop(final Question question) {
         final String token = question.text("token");
         keys.endAll(warnings.whose(token));

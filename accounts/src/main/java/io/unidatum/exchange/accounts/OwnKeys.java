@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What people see of their account, and what they change of it: sessions, API keys, the second factor. Thread safe. */
+/** Handles requests for the user's profile, sessions, API keys and second factor. Thread safe. */
 record OwnKeys(
         People people,
         Firms firms,
@@ -19,7 +19,7 @@ record OwnKeys(
         Passkeys passkeys,
         FactorCheck check,
         Support support) {
-    /** As many characters as the cluster keeps. */
+    /** Maximum length of a key's network list in the cluster. */
     private static final int NETWORKS_LENGTH = 64;
 
     private static final long LONGEST_DAYS = 3_660;
@@ -158,7 +158,7 @@ record OwnKeys(
         return Answer.told(support.ask(person, kind, email));
     }
 
-    /** Who takes a second factor away, or puts another in its place, needs the one there is. */
+    /** Enables, replaces or disables the authenticator app. The current second factor, if any, is required. */
     private Answer changeSecondFactor(final Question question) {
         final Person person = people.of(question.token());
         check.require(person, question, "present_code");

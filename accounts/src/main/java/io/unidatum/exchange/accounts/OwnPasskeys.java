@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How people add passkeys and take them away, and what browsers need to ask a device for one. Thread safe. */
+/** Handles requests that add or remove passkeys, and supplies the WebAuthn options for browsers. Thread safe. */
 record OwnPasskeys(People people, Passkeys passkeys, SecondFactors factors, FactorCheck check, Attempts attempts) {
     private static final int CHALLENGES = 100;
     private static final Duration SPAN = Duration.ofMinutes(15);
@@ -21,14 +21,14 @@ record OwnPasskeys(People people, Passkeys passkeys, SecondFactors factors, Fact
                 .with("POST passkeys/end", this::end);
     }
 
-    /** For {@code navigator.credentials.get}: whoever holds a passkey of this site. */
+    /** Returns the options for {@code navigator.credentials.get}, which allow any passkey of this site. */
     private Answer request(final Question question) {
         attempts.take("passkey from " + question.address(), CHALLENGES, SPAN);
         return Answer.of(
                 Map.of("challenge", passkeys.challenge(), "rpId", passkeys.site(), "userVerification", "required"));
     }
 
-    /** For {@code navigator.credentials.create}. */
+    /** Returns the options for {@code navigator.credentials.create}. */
     private Answer creation(final Question question) {
         final Person person = people.of(question.token());
         final Base64.Encoder encoder = Base64.getUrlEncoder().withoutPadding();
@@ -63,7 +63,7 @@ record OwnPasskeys(People people, Passkeys passkeys, SecondFactors factors, Fact
         check.require(person, question);
         final String message = passkeys.add(person, label, made);
         final Map<String, Object> body = new LinkedHashMap<>();
-        // From now on log-ins with the password need more: whoever loses the device needs another way.
+        // Password logins now require a second factor, so the user needs a fallback if the device is lost.
         final List<String> codes = factors.firstRecoveryCodes(person);
         if (!codes.isEmpty()) {
             body.put("recovery_codes", codes);

@@ -28,8 +28,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Passkeys: what a device signs with, once it has checked by finger, face or PIN who holds it. So one is as good as a
- * password and a second factor. Thread safe.
+ * Registers and verifies WebAuthn passkeys. The device must verify the user by biometrics or PIN before signing, so a
+ * passkey counts as both password and second factor. Thread safe.
  */
 final class Passkeys {
     static final List<COSEAlgorithmIdentifier> ALGORITHMS =
@@ -44,7 +44,7 @@ final class Passkeys {
     private final Database database;
     private final Warnings warnings;
 
-    /** One as its owner sees it. */
+    /** A passkey with the details that are shown to its owner. */
     record Listed(long id, byte[] credentialId, String label, Instant createdAt) {}
 
     private record Known(long id, byte[] credential, long signCount, Person person) {}
@@ -55,12 +55,12 @@ final class Passkeys {
         this.warnings = warnings;
     }
 
-    /** Host that passkeys are for. */
+    /** Returns the relying party id, which is the host of the trading page. */
     String site() {
         return page.getHost();
     }
 
-    /** Something to sign, good once and for a few minutes. */
+    /** Issues a single-use challenge that expires after a few minutes. */
     String challenge() {
         final String token = Tokens.random();
         database.run(connection -> {
@@ -86,7 +86,7 @@ final class Passkeys {
                 person.id());
     }
 
-    /** Adds a passkey that a device has just made. Returns the message where messages are shown, else null. */
+    /** Verifies and stores a new passkey. Returns the e-mail text in development mode, otherwise null. */
     String add(final Person person, final String label, final JsonNode made) {
         if (list(person).size() >= MOST) {
             throw new Refusal(409, "TOO_MANY_PASSKEYS", "you have " + MOST + " passkeys: remove one first");
@@ -151,7 +151,7 @@ final class Passkeys {
         });
     }
 
-    /** Who holds the device that has signed. */
+    /** Verifies a WebAuthn assertion and returns the owner of the passkey. */
     Person check(final JsonNode signed) {
         final AuthenticationData data = read(() -> manager.parseAuthenticationResponseJSON(signed.toString()));
         final Known known = find(data.getCredentialId());
@@ -193,7 +193,7 @@ final class Passkeys {
         return known;
     }
 
-    /** What the device must have signed for: this page, and a challenge of ours, which is used up. */
+    /** Consumes the challenge and returns the origin, relying party and challenge that the signature must cover. */
     private ServerProperty server(final CollectedClientData data) {
         final byte[] challenge = data == null || data.getChallenge() == null
                 ? new byte[0]
@@ -211,7 +211,7 @@ final class Passkeys {
                 .build();
     }
 
-    /** Clients send anything, and the library throws what its parsers do. */
+    /** Parses untrusted input. The library propagates arbitrary parser exceptions, so all of them are caught. */
     private static <T> T read(final Supplier<T> parser) {
         try {
             return parser.get();

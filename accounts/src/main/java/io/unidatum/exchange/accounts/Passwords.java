@@ -13,8 +13,8 @@ import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 
 /**
- * Hashes passwords with Argon2id, and checks them. A hash says what it was made with, in the PHC string format, so that
- * later ones can cost more. Thread safe.
+ * Hashes and verifies passwords with Argon2id. Hashes record their parameters in the PHC string format, so the cost can
+ * be raised without invalidating existing ones. Thread safe.
  */
 public final class Passwords {
     static final int SHORTEST = 10;
@@ -31,13 +31,13 @@ public final class Passwords {
 
     private final int memoryKb;
     private final SecureRandom random = new SecureRandom();
-    /** Each takes its memory and a core for a while. */
+    /** Limits concurrent hashing, because each hash occupies a core and its full memory cost. */
     private final Semaphore atOnce = new Semaphore(2);
 
-    /** Of nobody's password: who does not exist is refused after as long a time as who does. */
+    /** The hash that is verified for unknown users, so that timing does not reveal whether an account exists. */
     private final String nobody;
 
-    /** Constructs, with a hash to compare with where there is none. */
+    /** Creates a hasher with the default memory cost. */
     public Passwords() {
         this(MEMORY_KB);
     }
@@ -48,9 +48,9 @@ public final class Passwords {
     }
 
     /**
-     * Refuses a password that is easily guessed.
+     * Checks a password against the password policy and returns it.
      *
-     * @throws Refusal if it is no good.
+     * @throws Refusal if it is too short, too long or easy to guess.
      */
     public static String check(final String password, final String email) {
         if (password.codePointCount(0, password.length()) < SHORTEST) {
@@ -67,7 +67,7 @@ public final class Passwords {
         return password;
     }
 
-    /** Hashes a password with a salt of its own, in the PHC string format. */
+    /** Hashes a password with a random salt and returns the result in the PHC string format. */
     public String hash(final String password) {
         final byte[] salt = new byte[SALT_BYTES];
         random.nextBytes(salt);
@@ -77,12 +77,12 @@ public final class Passwords {
                 + "$" + encoder.encodeToString(hash);
     }
 
-    /** Hashes it with a salt that is kept elsewhere. */
+    /** Returns the raw hash of the text. The caller stores the salt. */
     byte[] hash(final String text, final byte[] salt) {
         return argon2(text, salt, memoryKb, PASSES, LANES, HASH_BYTES);
     }
 
-    /** Whether a password has this hash; a null hash stands for somebody who has none. */
+    /** Returns whether the password matches the hash. A null hash never matches, but takes the same time to check. */
     public boolean isRight(final String password, final String hash) {
         final Matcher parts = FORMAT.matcher(hash == null ? nobody : hash);
         if (!parts.matches()) {
@@ -114,7 +114,7 @@ public final class Passwords {
                 .withParallelism(lanes)
                 .withSalt(salt)
                 .build());
-        // Keyboards differ in how they write the same character.
+        // Normalise, because input methods encode the same character in different ways.
         final byte[] text = Normalizer.normalize(password, Normalizer.Form.NFKC).getBytes(StandardCharsets.UTF_8);
         final byte[] hash = new byte[length];
         atOnce.acquireUninterruptibly();

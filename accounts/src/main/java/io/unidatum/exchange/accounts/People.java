@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens accounts, logs people in and knows them again. Thread safe. */
+/** Opens user accounts, logs users in and authenticates their sessions. Thread safe. */
 record People(
         AccountsContext context,
         Database database,
@@ -28,10 +28,13 @@ record People(
     private static final int TRIES_FROM_ONE = 100;
     private static final int TRIES_FOR_ONE = 100;
 
-    /** A session that was just begun: whoever has the token is this person. */
+    /** A new session and its bearer token. */
     record Begun(KeyTerms key, String token) {}
 
-    /** Gives the owner of an address a password and, the first time, an account. Ends all sessions and API keys. */
+    /**
+     * Sets the password for a verified address. A new user gets an account; an existing user's sessions and API keys
+     * are revoked.
+     */
     Person choosePassword(final Invitations.Link link, final String password, final String address) {
         final String email = link.email();
         final String hash = passwords.hash(password);
@@ -62,7 +65,7 @@ record People(
         return openAccount(person, address);
     }
 
-    /** Comes before the change, so that a replaced address is the one that gets the message. */
+    /** Notifies the owner. This must precede the change, so that the message goes to the old e-mail address. */
     private void reportChange(final Connection connection, final Invitations.Link link) throws SQLException {
         final boolean isMove = link.person() != 0;
         final Person owner = isMove ? Person.find(connection, link.person()) : Person.find(connection, link.email());
@@ -76,7 +79,7 @@ record People(
         }
     }
 
-    /** A number is used once, whatever becomes of it: what an account holds is for its first owner alone. */
+    /** Opens an account. Numbers are never reused, so a new user cannot inherit another user's funds. */
     private Person openAccount(final Person person, final String address) {
         checks.require(person, address);
         long account;
@@ -99,7 +102,10 @@ record People(
         return context.isDevelopment() && account < ReservedAccounts.FIRST_PERSON + AccountsContext.PLAY_ACCOUNTS;
     }
 
-    /** Wrong passwords are counted; those of others do not count for a device that this person has logged in with. */
+    /**
+     * Verifies the password and second factor. Failed attempts are limited, but failures from other clients do not
+     * count against a device that the user has logged in from before.
+     */
     Person logIn(
             final String email, final String password, final Consumer<Person> secondFactor, final Question question) {
         final String key = Person.keyOf(email);
@@ -117,7 +123,7 @@ record People(
         shared.keySet().forEach(attempts::giveBack);
         attempts.forget(own);
         secondFactor.accept(person);
-        // The operator had to decide first, or the cluster was away when the password was chosen.
+        // The account is still missing if screening was pending or the cluster was unavailable at sign-up.
         return person.account() == 0 ? openAccount(person, question.address()) : person;
     }
 
@@ -128,7 +134,7 @@ record People(
                 keys.begin(person, new MarketKeys.Wish(person.account(), token, label, true, true, "", end)), token);
     }
 
-    /** Who has a session. Refuses who has none. */
+    /** Returns the user who owns the session token, and throws if there is no valid session. */
     Person of(final String token) {
         final Person person = token == null ? null : database.run(connection -> find(connection, token));
         if (person == null) {

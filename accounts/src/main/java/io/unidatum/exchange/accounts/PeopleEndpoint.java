@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers gateways: {@code POST /internal/people} with {@code {"operation","body",…}}, where the operation is the
- * method and the path that the client asked for. Thread safe.
+ * Dispatches requests that gateways forward as {@code POST /internal/people} with {@code {"operation","body",…}}. The
+ * operation is the method and path of the client's request. Thread safe.
  */
 final class PeopleEndpoint implements HttpHandler {
     static final String PATH = "/internal/people";

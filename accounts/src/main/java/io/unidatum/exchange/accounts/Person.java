@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Somebody who signed up; the account is 0 until the e-mail address is confirmed. */
+/** A registered user. {@code account} is 0 until the trading account has been opened. */
 record Person(long id, String email, String passwordHash, long account, boolean hasSecondFactor) {
     static final String COLUMNS =
             "SELECT person.person_id, email, password_hash, person.account, totp_secret IS NOT NULL"
@@ -22,7 +22,7 @@ record Person(long id, String email, String passwordHash, long account, boolean 
         return new Person(row.getLong(1), row.getString(2), row.getString(3), row.getLong(4), row.getBoolean(5));
     }
 
-    /** Finds a person by the e-mail address; returns null if nobody has it. */
+    /** Returns the user with this e-mail address, or null if there is none. */
     static Person find(final Connection connection, final String email) throws SQLException {
         return Sql.find(connection, COLUMNS + "FROM person WHERE email_key = ?", Person::read, keyOf(email));
     }
@@ -31,14 +31,14 @@ record Person(long id, String email, String passwordHash, long account, boolean 
         return Sql.find(connection, COLUMNS + "FROM person WHERE person_id = ?", Person::read, id);
     }
 
-    /** Under which somebody is found, however the address is typed. */
+    /** Normalises an e-mail address into its lookup key. */
     static String keyOf(final String email) {
         return ascii(email.strip()).toLowerCase(Locale.ROOT);
     }
 
     /**
-     * Refuses what is no e-mail address, and returns the address as mail servers know it. Other letters than ASCII have
-     * such a form behind the {@code @} only: before it, servers would make another mailbox of them.
+     * Validates an e-mail address and returns its ASCII form. Non-ASCII characters are allowed only in the domain: the
+     * local part has no ASCII encoding, and servers could deliver to a different mailbox.
      */
     static String checkEmail(final String text) {
         final String email = ascii(text.strip());

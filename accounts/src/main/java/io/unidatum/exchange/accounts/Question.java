@@ -3,19 +3,19 @@ package io.unidatum.exchange.accounts;
 import com.fasterxml.jackson.databind.JsonNode;
 
 /**
- * What a gateway passes on.
+ * A client request forwarded by a gateway.
  *
- * @param body that the client sent; an empty object if none.
- * @param token of the client's session; null if there is none.
- * @param key of that session, which the gateway has checked; null if there is none.
- * @param device token by which the client's device is known again; null if it has none.
- * @param id in the path; 0 if there is none.
+ * @param body the JSON body, or an empty object if there is none.
+ * @param token the session token, or null.
+ * @param key the session's key, already verified by the gateway, or null.
+ * @param device the token that identifies the client's device, or null.
+ * @param id the id in the request path, or 0.
  */
 record Question(JsonNode body, String token, KeyTerms key, String address, String device, String agent, long id) {
     private static final int LONGEST = 400;
     static final int LABEL_LENGTH = 60;
 
-    /** A text that must be there. */
+    /** Returns a required string field. */
     String text(final String field) {
         final String text = optional(field);
         if (text == null) {
@@ -24,7 +24,7 @@ record Question(JsonNode body, String token, KeyTerms key, String address, Strin
         return text;
     }
 
-    /** What somebody calls a key, passkey or address of his. */
+    /** Returns the user's label for a key, passkey or address. */
     String label() {
         final String label = text("label").strip();
         if (label.isEmpty() || label.length() > LABEL_LENGTH) {
@@ -33,7 +33,7 @@ record Question(JsonNode body, String token, KeyTerms key, String address, Strin
         return label;
     }
 
-    /** A text; null if it is missing or empty. */
+    /** Returns a string field, or null if it is missing or empty. */
     String optional(final String field) {
         final JsonNode value = body.path(field);
         if (value.isMissingNode()
@@ -41,7 +41,7 @@ record Question(JsonNode body, String token, KeyTerms key, String address, Strin
                 || value.isTextual() && value.textValue().isEmpty()) {
             return null;
         }
-        // PostgreSQL stores every character but NUL.
+        // PostgreSQL cannot store NUL in text.
         if (!value.isTextual()
                 || value.textValue().length() > LONGEST
                 || value.textValue().indexOf('\0') >= 0) {
@@ -50,7 +50,7 @@ record Question(JsonNode body, String token, KeyTerms key, String address, Strin
         return value.textValue();
     }
 
-    /** A whole number, as one or as a text; null if it is missing or empty. */
+    /** Returns a field given as a JSON integer or string, or null if it is missing or empty. */
     String number(final String field) {
         final JsonNode value = body.path(field);
         return value.isIntegralNumber() ? value.asText() : optional(field);

@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Codes for who has lost a second factor; each is good once. Only their hashes are stored. Thread safe. */
+/** Manages single-use codes that substitute for a lost second factor. Only their hashes are stored. Thread safe. */
 final class RecoveryCodes {
     private static final int COUNT = 10;
     private static final int LENGTH = 10;
@@ -25,7 +25,7 @@ final class RecoveryCodes {
     List<String> renew(final Connection connection, final Person person) throws SQLException {
         Sql.change(connection, "DELETE FROM recovery_code WHERE person_id = ?", person.id());
         final List<String> codes = new ArrayList<>();
-        // One for all, so that a code is hashed once to be found.
+        // The codes share one salt, so that a lookup needs only one hash.
         final byte[] salt = new byte[SALT_BYTES];
         random.nextBytes(salt);
         for (int i = 0; i < COUNT; i++) {
@@ -45,7 +45,7 @@ final class RecoveryCodes {
         return Sql.is(connection, "SELECT EXISTS (SELECT FROM recovery_code WHERE person_id = ?)", person.id());
     }
 
-    /** Uses up a code; returns false if it is none of this person's. */
+    /** Consumes a code. Returns false if it is not one of the user's unused codes. */
     boolean use(final Connection connection, final Person person, final String code) throws SQLException {
         if (!code.matches("[" + LETTERS + "]{" + LENGTH + "}")) {
             return false;

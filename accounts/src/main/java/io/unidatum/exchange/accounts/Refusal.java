@@ -1,13 +1,13 @@
 package io.unidatum.exchange.accounts;
 
-/** What somebody is told who does not get what he asked for. Without a stack: it is an answer, not a fault. */
+/** Rejects a request with an HTTP status and an error code. This is an expected outcome, so it has no stack trace. */
 public final class Refusal extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final int status;
     private final String code;
 
-    /** Constructs an answer whose message tells people what to do. */
+    /** Creates a refusal. The message is shown to the user and should explain what to do. */
     public Refusal(final int status, final String code, final String message) {
         super(message, null, false, false);
         this.status = status;
@@ -23,7 +23,7 @@ public final class Refusal extends RuntimeException {
         return status;
     }
 
-    /** The stable code by which programs recognise the refusal. */
+    /** The stable, machine-readable error code. */
     public String code() {
         return code;
     }

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 
-/** Codes of an authenticator app (TOTP, RFC 6238), and recovery codes for who has lost it. Thread safe. */
+/** Manages authenticator apps (TOTP, RFC 6238) and their recovery codes. Thread safe. */
 final class SecondFactors {
     private static final int TRIES = 5;
     private static final Duration SPAN = Duration.ofMinutes(15);
@@ -28,7 +28,7 @@ final class SecondFactors {
         recoveryCodes = new RecoveryCodes(passwords);
     }
 
-    /** Begins the set-up, and returns the secret in Base32. The secret counts once a code of it was given. */
+    /** Starts enrolment and returns the secret in Base32. The secret stays pending until a code confirms it. */
     String begin(final Person person) {
         final byte[] secret = new byte[OneTimeCodes.SECRET_BYTES];
         random.nextBytes(secret);
@@ -36,12 +36,12 @@ final class SecondFactors {
         return OneTimeCodes.base32(secret);
     }
 
-    /** What an authenticator app takes the secret from. */
+    /** Returns the provisioning URI for an authenticator app. */
     static String uri(final Person person, final String secret) {
         return OneTimeCodes.uri("Exchange", person.email(), secret);
     }
 
-    /** Ends the set-up with a first code, and returns recovery codes, which are shown once. */
+    /** Completes enrolment with a valid code and returns new recovery codes, which are shown once. */
     List<String> confirm(final Person person, final String code) {
         attempts.take("code " + person.id(), TRIES, SPAN);
         final List<String> codes = database.run(connection -> {
@@ -64,7 +64,7 @@ final class SecondFactors {
         return codes;
     }
 
-    /** Returns recovery codes for a person who gets a second factor of another kind; none if there were some before. */
+    /** Creates and returns recovery codes if the user has none; otherwise returns an empty list. */
     List<String> firstRecoveryCodes(final Person person) {
         return database.run(connection ->
                 recoveryCodes.hasSome(connection, person) ? List.of() : recoveryCodes.renew(connection, person));
@@ -85,14 +85,14 @@ final class SecondFactors {
         });
     }
 
-    /** Whether codes of an authenticator app count. */
+    /** Returns whether the user has an authenticator app enabled. */
     boolean hasApp(final Person person) {
         return database.is("SELECT totp_secret IS NOT NULL FROM person WHERE person_id = ?", person.id());
     }
 
     /**
-     * Refuses who has a second factor and does not give a code of it that was not used before. Tries with a device that
-     * the person has logged in with are counted apart.
+     * Requires an unused TOTP or recovery code if the user has a second factor. Attempts from known devices are counted
+     * separately.
      */
     void require(final Person person, final String code, final boolean isKnownDevice) {
         if (!person.hasSecondFactor()) {
@@ -121,7 +121,7 @@ final class SecondFactors {
         return isUsed;
     }
 
-    /** Switches the app off. Recovery codes stay for as long as a passkey may get lost. */
+    /** Disables the authenticator app. Recovery codes are kept if the user still has a passkey. */
     void end(final Person person) {
         database.run(connection -> {
             Sql.change(
@@ -144,7 +144,7 @@ final class SecondFactors {
         });
     }
 
-    /** Takes away all that somebody has lost: app, recovery codes and passkeys. */
+    /** Removes the user's authenticator app, recovery codes and passkeys. */
     void removeAll(final Person person) {
         database.run(connection -> {
             warnings.inform(
@@ -161,7 +161,7 @@ final class SecondFactors {
         });
     }
 
-    /** Whether it is the code of now, or of the 30 seconds before or after, and later than the last one used. */
+    /** Consumes a TOTP code. Returns false unless it is within one step of now and newer than the last code used. */
     private boolean isNext(final Connection connection, final Person person, final String column, final String code)
             throws SQLException {
         final byte[] secret = Sql.find(
@@ -180,7 +180,7 @@ final class SecondFactors {
                         == 1;
     }
 
-    /** As it is compared: people copy codes with spaces and in capitals. */
+    /** Normalises a code, which users may enter with spaces, hyphens or capitals. */
     private static String plain(final String code) {
         return code.replaceAll("[\\s-]", "").toLowerCase(Locale.ROOT);
     }

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads the spending limits of a new key. Strict, since a limit that is misread is no limit. Stateless. */
+/**
+ * Parses the spending limits of a new key. Parsing is strict, because a misread limit could leave the key unrestricted.
+ * Stateless.
+ */
 final class SpendingLimits {
     static final String FIELD = "spending_limits";
 
@@ -15,7 +18,7 @@ final class SpendingLimits {
 
     private SpendingLimits() {}
 
-    /** Empty if the key is to have none. */
+    /** Returns the requested limits, or an empty list if there are none. */
     static List<SpendingLimit> of(final Question question) {
         final JsonNode given = question.body().path(FIELD);
         if (given.isMissingNode() || given.isNull()) {
@@ -35,7 +38,7 @@ final class SpendingLimits {
     }
 
     private static SpendingLimit read(final JsonNode limit) {
-        // A JSON number with decimals has been through a double.
+        // Reject fractional JSON numbers: they were parsed as doubles and may have lost precision.
         if (!limit.properties().stream().allMatch(field -> NAMES.contains(field.getKey()))
                 || limit.path("amount").isFloatingPointNumber()) {
             throw Refusal.invalid(FIELD, "a spending limit has the strings asset, amount and period, and nothing else");

@@ -14,8 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Does what support or an owner has asked for: tells the owner, waits as long as for a new withdrawal address, and does
- * it unless the owner has stopped it. Thread safe.
+ * Executes second-factor resets, e-mail changes and account closures requested by support or by the owner.
+ *
+ * <p>The owner is notified first and can cancel the request during the same waiting period that applies to a new
+ * withdrawal address. All state is in the database, so any instance can continue a request. Thread safe.
  */
 final class Support implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(Support.class);
@@ -25,14 +27,14 @@ final class Support implements AutoCloseable {
     private static final long REPEAT_NS = TimeUnit.MINUTES.toNanos(10);
     private static final String READ = "SELECT request_id, person_id, kind, email FROM support_request WHERE ";
     /**
-     * Those whose owner has to be told: also after a restore, since he may have stopped it after the backup. In any
-     * order: one whose owner cannot be told right now holds up no other.
+     * Selects an approved request whose owner must be notified. The owner is notified again after a restore, which may
+     * have lost a cancellation. The order is random so that a failing notification does not block others.
      */
     private static final String APPROVED = READ + """
         approved_by IS NOT NULL AND ended_at IS NULL AND told_in IS DISTINCT FROM this_database()
         ORDER BY random() LIMIT 1 FOR UPDATE SKIP LOCKED
         """;
-    /** Put off until it is done, so that no other instance does it, too, and what fails is tried again. */
+    /** Claims a due request by postponing it for a minute, so other instances skip it and a failure is retried. */
     private static final String DUE = """
         UPDATE support_request SET effective_at = now() + interval '1 minute' WHERE request_id = (
           SELECT request_id FROM support_request WHERE effective_at <= now() AND ended_at IS NULL
@@ -78,7 +80,7 @@ final class Support implements AutoCloseable {
         this.mails = mails;
     }
 
-    /** Starts its own work, and the e-mail about withdrawals and webhooks, which shares the thread. */
+    /** Starts processing requests. Withdrawal and webhook notifications run on the same thread. */
     Support start(final WithdrawalMail withdrawals) {
         repeat(withdrawals::queueNext);
         repeat(new DisabledWebhooks(context, database, mails)::queueNext);
@@ -92,23 +94,23 @@ final class Support implements AutoCloseable {
         try {
             work.run();
         } catch (final Refusal ex) {
-            // PostgreSQL or the cluster is away: next time.
+            // PostgreSQL or the cluster is unavailable; retry on the next run.
         } catch (final RuntimeException ex) {
             LOGGER.error("event=support_failed", ex);
         }
     }
 
-    /** Does something again and again, each time until nothing is left to do. */
+    /** Schedules a periodic task. Each run calls it until it reports that no work remains. */
     private void repeat(final BooleanSupplier work) {
         final Runnable all = () -> {
             while (database.isReady() && work.getAsBoolean()) {
-                // The next one.
+                // Continue with the next item.
             }
         };
         worker.scheduleWithFixedDelay(() -> quietly(all), LOOK_S, LOOK_S, TimeUnit.SECONDS);
     }
 
-    /** Every ten minutes; what fails is tried again at once, such as while PostgreSQL starts. */
+    /** Erases the owners of closed accounts again every ten minutes. A failure is retried on the next poll. */
     private boolean eraseAgain() {
         if (System.nanoTime() - eraseNs >= 0) {
             closing.repeat();
@@ -117,10 +119,10 @@ final class Support implements AutoCloseable {
         return false;
     }
 
-    /** An owner asks for himself, and has proved who he is. Returns the message where messages are shown. */
+    /** Submits a request from an authenticated owner. Returns the e-mail text in development mode, otherwise null. */
     String ask(final Person person, final Kind kind, final String email) {
         if (email != null) {
-            // The answer tells who has an account, and a stranger may get the link.
+            // Rate limited: the response reveals whether an address is registered, and a third party may get e-mail.
             attempts.take("new address " + person.id(), NEW_ADDRESSES, SPAN);
         }
         return database.run(connection -> {
@@ -149,7 +151,7 @@ final class Support implements AutoCloseable {
         try {
             show(announce(connection, person, next));
         } catch (final Refusal ex) {
-            // An address that cannot get any mail is what support is asked to replace.
+            // Continue if the owner cannot be e-mailed at all: the request may be to replace an invalid address.
             if (ex.status() != 400 && !context.mailServer().isEmpty()) {
                 throw ex;
             }
@@ -220,7 +222,7 @@ final class Support implements AutoCloseable {
         return true;
     }
 
-    /** In development, nobody else could see it. */
+    /** Logs an e-mail in development mode, because there is no response to return it in. */
     private static void show(final String message) {
         if (message != null) {
             LOGGER.info("event=mail_shown text=\"{}\"", message);

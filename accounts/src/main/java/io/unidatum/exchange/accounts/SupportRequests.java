@@ -9,8 +9,8 @@ import java.util.List;
 import javax.sql.DataSource;
 
 /**
- * Customers as support finds them, and what it asks for them. One person asks and another approves; {@code exchange
- * accounts} then tells the owner, waits and does it. Thread safe.
+ * Looks up customers and records support requests for them. One operator submits a request and another approves it;
+ * {@code exchange accounts} then notifies the owner and executes it after the waiting period. Thread safe.
  */
 public final class SupportRequests {
     private static final int MOST = 100;
@@ -34,20 +34,20 @@ public final class SupportRequests {
 
     private final DataSource database;
 
-    /** Constructs with the database of {@code exchange accounts}. */
+    /** Creates an instance on the database that {@code exchange accounts} uses. */
     public SupportRequests(final DataSource database) {
         this.database = database;
     }
 
     /**
-     * Somebody who signed up.
+     * A registered customer.
      *
-     * @param account 0 while the operator has to decide.
+     * @param account the account number, or 0 while the operator's decision is pending.
      */
     public record Customer(
             long account, String email, Instant since, boolean app, int passkeys, int sessions, int keys) {}
 
-    /** What support can do for somebody. */
+    /** The type of a support request. */
     public enum Kind {
         /** Removes passkeys, authenticator app and recovery codes. */
         SECOND_FACTOR("second-factor"),
@@ -62,7 +62,7 @@ public final class SupportRequests {
             this.text = text;
         }
 
-        /** As people read it. */
+        /** Returns the name that is displayed and stored in the database. */
         public String text() {
             return text;
         }
@@ -78,12 +78,12 @@ public final class SupportRequests {
     }
 
     /**
-     * What was asked for.
+     * A support request.
      *
-     * @param email the new address, if it is one.
-     * @param approvedBy who approved it; null: nobody yet.
-     * @param effectiveAt when it takes effect; null: the owner has not been told yet.
-     * @param result what came of it; null while it is open.
+     * @param email the new address of an e-mail change, otherwise null.
+     * @param approvedBy the approver, or null if it is not yet approved.
+     * @param effectiveAt the time it takes effect, or null until the owner has been notified.
+     * @param result the outcome, or null while it is open.
      */
     public record Request(
             long id,
@@ -97,17 +97,17 @@ public final class SupportRequests {
             Instant effectiveAt,
             String result) {}
 
-    /** What somebody is known by, however the address is typed: {@code people.person.email_key}. */
+    /** Normalises an e-mail address into the lookup key {@code people.person.email_key}. */
     public static String keyOf(final String email) {
         return Person.keyOf(email);
     }
 
     /**
-     * Finds customers.
+     * Searches for customers.
      *
-     * @param text an account's number, or an e-mail address or a part of it.
-     * @return at most 100, an exact match first.
-     * @throws SQLException if PostgreSQL cannot be used.
+     * @param text an account number, or all or part of an e-mail address.
+     * @return at most 100 customers, with an exact match first.
+     * @throws SQLException on a database error.
      */
     public List<Customer> find(final String text) throws SQLException {
         final String key = Person.keyOf(text);
@@ -129,11 +129,11 @@ public final class SupportRequests {
     }
 
     /**
-     * Lists requests: those that wait for approval, then the others, the latest first.
+     * Lists requests, newest first, with those awaiting approval at the top.
      *
-     * @param account whose, as text; empty: all that are open.
-     * @return at most 100; none where people are not served.
-     * @throws SQLException if PostgreSQL cannot be used.
+     * @param account an account number, or an empty string for all open requests.
+     * @return at most 100 requests; none if the accounts service has never been set up.
+     * @throws SQLException on a database error.
      */
     public List<Request> list(final String account) throws SQLException {
         return run(connection -> !Sql.is(connection, SERVES_PEOPLE)
@@ -160,11 +160,11 @@ public final class SupportRequests {
     }
 
     /**
-     * Checks a new address.
+     * Validates a new e-mail address.
      *
-     * @return the address as mail servers know it.
-     * @throws Refusal if it is none, or somebody has it.
-     * @throws SQLException if PostgreSQL cannot be used.
+     * @return the address in its ASCII form.
+     * @throws Refusal if it is invalid or already registered.
+     * @throws SQLException on a database error.
      */
     public String checkNew(final String email) throws SQLException {
         final String address = Person.checkEmail(email);
@@ -174,7 +174,7 @@ public final class SupportRequests {
         });
     }
 
-    /** Refuses an address that somebody has. */
+    /** Throws if the e-mail address is already registered. */
     static void requireFree(final Connection connection, final String email) throws SQLException {
         if (Sql.is(connection, "SELECT EXISTS (SELECT FROM people.person WHERE email_key = ?)", Person.keyOf(email))) {
             throw new Refusal(409, "EMAIL_TAKEN", "this e-mail address already has an account");
@@ -182,13 +182,13 @@ public final class SupportRequests {
     }
 
     /**
-     * Asks for something.
+     * Submits a support request.
      *
-     * @param email the new address, else null.
-     * @param approvedBy who has approved it; null: somebody still has to.
-     * @return the request's number.
-     * @throws Refusal if nobody has this account.
-     * @throws SQLException if PostgreSQL cannot be used.
+     * @param email the new address of an e-mail change, otherwise null.
+     * @param approvedBy the approver, or null if approval is still needed.
+     * @return the request id.
+     * @throws Refusal if no registered user owns the account.
+     * @throws SQLException on a database error.
      */
     public long ask(
             final long account,
@@ -207,10 +207,10 @@ public final class SupportRequests {
     }
 
     /**
-     * Approves a request of somebody else.
+     * Approves another operator's request.
      *
-     * @throws Refusal if it waits for nobody, or for somebody else.
-     * @throws SQLException if PostgreSQL cannot be used.
+     * @throws Refusal if it is not awaiting approval, or the approver submitted it.
+     * @throws SQLException on a database error.
      */
     public void approve(final long id, final String by) throws SQLException {
         final int approved = run(connection -> Sql.change(
@@ -230,10 +230,10 @@ public final class SupportRequests {
     }
 
     /**
-     * Ends a request that has not taken effect.
+     * Rejects a request that has not yet taken effect.
      *
-     * @throws Refusal if it has ended.
-     * @throws SQLException if PostgreSQL cannot be used.
+     * @throws Refusal if it is not open.
+     * @throws SQLException on a database error.
      */
     public void reject(final long id, final String by) throws SQLException {
         final int rejected = run(connection -> Sql.change(

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Base64;
 
-/** Random texts that whoever has them may use once, or for a while. Only their hashes are stored. */
+/** Generates random bearer tokens for links, sessions and devices. Only their hashes are stored. */
 final class Tokens {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int BYTES = 24;
@@ -18,7 +18,7 @@ final class Tokens {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    /** A token is random enough to need no slow hash. */
+    /** Hashes a token with SHA-256. Tokens have enough entropy that a slow hash is unnecessary. */
     static byte[] hash(final String token) {
         return Sha256.of(token.getBytes(StandardCharsets.UTF_8));
     }

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells people of what somebody who robbed them would do: a new way out for money, a new way in. Where that can
- * be undone, the message has a link that does so without a log-in. Thread safe.
+ * Notifies users of security-sensitive changes, such as a new withdrawal address or credential. If the change is
+ * reversible, the e-mail contains a link that undoes it without a login. Thread safe.
  */
 record Warnings(AccountsContext context, Database database, MailQueue mails) {
     private static final int MESSAGES = 60;
@@ -29,19 +29,20 @@ record Warnings(AccountsContext context, Database database, MailQueue mails) {
             "DELETE FROM withdrawal_address WHERE stop_hash = ?",
             "UPDATE address_book SET ends_at = NULL, stop_hash = NULL WHERE stop_hash = ?",
             "DELETE FROM passkey WHERE stop_hash = ?",
-            // With all the others, it has ended by then.
+            // The key itself has already been revoked, together with the user's other keys.
             "UPDATE market_key SET stop_hash = NULL WHERE stop_hash = ?",
-            // A new address that nobody has confirmed yet.
+            // Invalidate the link to a new e-mail address that is not yet confirmed.
             "DELETE FROM link WHERE person_id = (SELECT person_id FROM support_request WHERE stop_hash = ?)",
-            // Whoever asked for one may have asked for others.
+            // Cancel all open requests, because an attacker may have submitted several.
             "UPDATE support_request r SET ended_at = now(), result = 'stopped by the owner', email = NULL"
                     + " FROM support_request s WHERE s.stop_hash = ? AND r.person_id = s.person_id"
                     + " AND (r.ended_at IS NULL OR r.request_id = s.request_id AND r.kind = 'email')");
 
     /**
-     * Tells somebody, in the transaction that does it: what its owner cannot hear of does not happen.
+     * Queues a notification with an undo link in the transaction that makes the change, so the change fails if the
+     * owner cannot be notified.
      *
-     * @return the message where messages are shown, else null.
+     * @return the e-mail text in development mode, otherwise null.
      */
     String tell(
             final Connection connection,
@@ -61,8 +62,8 @@ record Warnings(AccountsContext context, Database database, MailQueue mails) {
     }
 
     /**
-     * Reports a change that no link can undo, in the transaction that makes it. Unlike {@link #tell}, it does not
-     * refuse the change if no e-mail can be sent: people must always be able to secure their accounts.
+     * Reports a change that no link can undo, in the transaction that makes it. Unlike {@link #notifyWithUndo}, it does
+     * not fail if no e-mail can be sent: users must always be able to secure their accounts.
      */
     void inform(final Connection connection, final Person person, final String subject, final String what)
             throws SQLException {
@@ -78,7 +79,7 @@ record Warnings(AccountsContext context, Database database, MailQueue mails) {
     }
 
     /**
-     * A label within a message: a thief may have chosen it, and e-mail programs make links of what looks like one.
+     * Sanitises a label for use in e-mail. An attacker may have chosen it, and mail clients turn URLs into links.
      *
      * @return its letters, digits, spaces and hyphens, in quotation marks.
      */
@@ -86,7 +87,7 @@ record Warnings(AccountsContext context, Database database, MailQueue mails) {
         return '"' + label.replaceAll("[^\\p{L}\\p{M}\\p{N}-]+", " ").strip() + '"';
     }
 
-    /** Whose account a message was about. */
+    /** Returns the user to whom an undo token belongs, and throws if the token is no longer valid. */
     Person whose(final String token) {
         final byte[] hash = Tokens.hash(token);
         final Person person = database.find(WHOSE, Person::read, hash, hash, hash, hash, hash);
@@ -100,7 +101,7 @@ record Warnings(AccountsContext context, Database database, MailQueue mails) {
         return person;
     }
 
-    /** Undoes what a message told of. */
+    /** Reverts the change that the undo token refers to. */
     void undo(final String token) {
         database.run(connection -> {
             for (final String statement : UNDO) {

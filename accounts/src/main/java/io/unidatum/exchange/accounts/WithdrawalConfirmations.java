@@ -9,7 +9,7 @@ import java.util.UUID;
  * is stored under the request's id: a retry needs no new code, and one code never pays twice. Thread safe.
  */
 record WithdrawalConfirmations(Database database, People people, FactorCheck factors, Firms firms) {
-    /** Expires soon after the gateway's timeout, in case this process dies during the check. */
+    /** Claims a request id. The claim expires soon after the gateway's timeout, in case this process dies mid-check. */
     private static final String CLAIM = """
             INSERT INTO withdrawal_confirmation (person_id, request_id, terms, after_id, expires_at)
             SELECT ?, ?, ?, coalesce(max(withdrawal_id), 0), now() + interval '15 seconds' FROM public.withdrawals
@@ -31,7 +31,7 @@ record WithdrawalConfirmations(Database database, People people, FactorCheck fac
 
     private Answer confirm(final Question request) {
         final Person person = people.of(request.token());
-        // The key in a cookie chooses the account and its token chooses the person, so they must belong together.
+        // The cookie's key identifies the account and its token identifies the user, so the two must match.
         if (request.key() == null || request.key().account() != person.account()) {
             throw new Refusal(401, "NOT_LOGGED_IN", "log in first");
         }

@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * E-mails people about their withdrawals. It follows the ledger and keeps its position with the mail queue, so each
- * withdrawal is reported once, whichever key requested it and whichever process fails. Thread safe.
+ * Notifies users of their withdrawals by e-mail. It follows the ledger and saves its position in the transaction that
+ * queues the mail, so each withdrawal is reported once, regardless of the key used or of process failures. Thread safe.
  */
 record WithdrawalMail(Database database, Warnings warnings) {
     private static final int BATCH = 200;
 
-    /** Leaves room for password links. Withdrawals that have to wait are combined into fewer messages. */
+    /** Leaves room in the mail queue for password resets. Delayed withdrawals are combined into fewer messages. */
     private static final int MAX_QUEUED = 1_000;
 
     private static final String POSITION = """
@@ -24,14 +24,14 @@ record WithdrawalMail(Database database, Warnings warnings) {
             WHERE last_id < (SELECT max(withdrawal_id) FROM public.withdrawals) AND (SELECT count(*) FROM message) < ?
             FOR UPDATE SKIP LOCKED""";
 
-    /** The journal appends the chain's id to an Ethereum address. */
+    /** Selects the next batch, and reformats the chain id that the journal appends to an Ethereum address. */
     private static final String NEXT = """
             SELECT withdrawal_id, person_id, trim_scale(public.decimal8(amount))::text, a.name,
               regexp_replace(address, '^(0x.{40})on([0-9]+)$', '\\1 on chain \\2'), requested_at
             FROM public.withdrawals JOIN public.assets a USING (asset_id) LEFT JOIN person ON account = account_id
             WHERE withdrawal_id > ? ORDER BY withdrawal_id LIMIT ?""";
 
-    /** The person is 0 for an account that an operator opened. */
+    /** A withdrawal to report. {@code person} is 0 if an operator opened the account. */
     private record Withdrawal(long id, long person, String text) {}
 
     /** Queues the next batch, and returns whether more may be waiting. */

@@ -1,9 +1,9 @@
 /**
- * People who trade: sign-up, passwords, second factors, sessions and API keys of their own. Start with {@link
- * io.unidatum.exchange.accounts.AccountsService}; {@link io.unidatum.exchange.accounts.Operations} has what gateways
- * can ask.
+ * User accounts: sign-up, passwords, second factors, sessions and API keys. Start with
+ * {@link io.unidatum.exchange.accounts.AccountsService}, which registers
+ * {@link io.unidatum.exchange.accounts.Operations} and the other request handlers.
  *
- * <p>Who somebody is stands in PostgreSQL, in the schema {@code people}. What somebody may do in the market is a key in
- * the cluster's state, so whoever is logged in needs neither PostgreSQL nor this process to trade.
+ * <p>Identities are stored in the PostgreSQL schema {@code people}. Trading permissions are API keys in the cluster's
+ * state, so a logged-in user can trade while PostgreSQL or this process is down.
  */
 package io.unidatum.exchange.accounts;

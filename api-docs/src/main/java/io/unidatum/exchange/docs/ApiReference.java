@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The OpenAPI file as a page: each operation with its parameters and fields, then the objects that they share. */
+/** Renders the OpenAPI file as Markdown: each operation with its parameters and fields, then the shared schemas. */
 final class ApiReference {
     static final String NAME = "reference";
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** All pages by reader, as the README's table lists them. Pages that it does not list come last. */
+/** The table of contents, grouped by audience as in the README's table. Unlisted pages come last. */
 record Contents(Map<String, List<Entry>> groups) {
     static final String OVERVIEW = "overview";
 
@@ -38,7 +38,7 @@ record Contents(Map<String, List<Entry>> groups) {
         return groups.values().stream().flatMap(List::stream).map(Entry::page).toList();
     }
 
-    /** A section for each reader, with links that begin with the given folder. */
+    /** Renders one section per audience, prefixing each link with the given folder. */
     String markdown(final String folder) {
         final StringBuilder text = new StringBuilder();
         groups.forEach((reader, entries) -> {

@@ -40,7 +40,7 @@ public final class DocsBuilder {
         write(output.resolve(LIST), String.join("\n", files.keySet()).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A file that is unchanged keeps its timestamp, or the gateway would be compiled again in each build. */
+    /** Writes a file only if its content has changed. A new timestamp would recompile the gateway in every build. */
     private static void write(final Path file, final byte[] content) throws IOException {
         if (!Files.exists(file) || !Arrays.equals(Files.readAllBytes(file), content)) {
             Files.createDirectories(file.getParent());

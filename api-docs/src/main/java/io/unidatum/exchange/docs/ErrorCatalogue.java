@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The tables of the errors page, for programs. Their columns are codes, status, retry and meaning. Stateless. */
+/**
+ * Converts the tables of the errors page (codes, status, retry, meaning) into a machine-readable catalogue. Stateless.
+ */
 final class ErrorCatalogue {
     private static final Set<String> RETRIES = Set.of("no", "later", "same_key", "check_first");
 
@@ -13,8 +15,8 @@ final class ErrorCatalogue {
     /**
      * One error code.
      *
-     * @param api anchor of the section that lists it.
-     * @param status of HTTP; null where there is none.
+     * @param api the anchor of the section that lists it.
+     * @param status the HTTP status, or null if it has none.
      */
     record Entry(String code, String api, Integer status, String retry, String meaning, String documentation) {}
 

@@ -12,7 +12,7 @@ import org.commonmark.node.Node;
 import org.commonmark.node.SoftLineBreak;
 import org.commonmark.node.Text;
 
-/** Names of a page's headings in addresses, made as GitHub does. Not thread safe; one for each page. */
+/** Generates GitHub-compatible anchors for headings. Not thread safe; use one instance per page. */
 final class Headings {
     private final Set<String> known = new HashSet<>();
 
@@ -56,7 +56,7 @@ final class Headings {
                 text.append(' ');
             }
 
-            /** Above all the cells of tables. */
+            /** Separates the text of extension nodes, mainly table cells, with a space. */
             @Override
             public void visit(final CustomNode part) {
                 visitChildren(part);

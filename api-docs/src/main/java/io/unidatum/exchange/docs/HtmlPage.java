@@ -12,7 +12,7 @@ import org.commonmark.node.Node;
 import org.commonmark.renderer.html.AttributeProvider;
 import org.commonmark.renderer.html.HtmlRenderer;
 
-/** A page with the list of all pages beside it. Stateless. */
+/** Renders a manual page as HTML with a navigation sidebar. Stateless. */
 final class HtmlPage {
     private static final HtmlRenderer RENDERER = HtmlRenderer.builder()
             .extensions(Page.EXTENSIONS)
@@ -54,7 +54,7 @@ final class HtmlPage {
 
     /** Renders a page. Its moved anchors become links, which the page's script follows. */
     static String of(final Page page, final Contents contents, final Map<String, String> moved) {
-        // A heading without a text is none.
+        // An empty header cell labels nothing, so render it as a data cell.
         final StringBuilder text =
                 new StringBuilder(RENDERER.render(page.parse()).replace("<th></th>", "<td></td>"));
         moved.forEach((anchor, address) -> {
@@ -108,7 +108,7 @@ final class HtmlPage {
         return text.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
     }
 
-    /** Gives headings, alerts and codes their names, and leads links to pages in place of files. */
+    /** Adds anchors to headings, alerts and codes, and rewrites links from Markdown files to HTML pages. */
     private static final class Attributes implements AttributeProvider {
         private final Headings headings = new Headings();
         private final Set<String> rows = new HashSet<>();
@@ -126,7 +126,7 @@ final class HtmlPage {
             } else if (node instanceof Link link) {
                 attributes.put("href", Links.toHtml(link.getDestination()));
             } else if ("pre".equals(tagName)) {
-                // It scrolls, so the keyboard must reach it.
+                // Code blocks scroll, so they must be focusable from the keyboard.
                 attributes.put("tabindex", "0");
             }
         }

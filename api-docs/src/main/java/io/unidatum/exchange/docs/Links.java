@@ -6,9 +6,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Links between the files of the manual. Stateless. */
+/** Rewrites links between the files of the manual. Stateless. */
 final class Links {
-    /** Code is matched too, so that what looks like a link in it is skipped. */
+    /** Also matches code, so that link syntax inside code is skipped. */
     private static final Pattern CODE_OR_LINK =
             Pattern.compile("(?s)```.*?```|`[^`]*`|(!?)\\[([^\\]\\[]+)]\\((?![a-z]+:|#)([^)#\\s]+)(#[^)\\s]*)?\\)");
 
@@ -37,7 +37,7 @@ final class Links {
                 + ")";
     }
 
-    /** Where a link leads in the HTML pages. */
+    /** Converts the target of a Markdown link into the address of the HTML page. */
     static String toHtml(final String target) {
         return target.contains(":") ? target : target.replaceFirst("\\.md(#|$)", "$1");
     }

@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Anchors that a released manual had, and where their text is now. Immutable. */
+/** Maps anchors of released manuals to the current location of their content. Immutable. */
 final class MovedAnchors {
     private static final String ALL_ROWS = "*";
 
     private final List<String[]> moves;
     private final Map<String, Page> pages;
 
-    /** Reads lines of an old address and a new one. The anchor {@code *} stands for all rows of the new page. */
+    /** Parses one old and one new address per line. The anchor {@code *} stands for all rows of the new page. */
     MovedAnchors(final String list, final Map<String, Page> pages) {
         this.moves = list.lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))

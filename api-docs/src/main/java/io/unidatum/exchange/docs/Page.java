@@ -57,7 +57,7 @@ record Page(String name, String markdown) {
             return Headings.textOf(children(node).get(column)).strip();
         }
 
-        /** The code spans of the first cell: what the row is about. */
+        /** Returns the code spans of the first cell, which identify the row. */
         List<String> codes() {
             return children(node.getFirstChild()).stream()
                     .filter(Code.class::isInstance)

@@ -9,10 +9,10 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * The version of the APIs and its life cycle, from the table of the schemas page.
+ * The API version and its life cycle, read from the table on the schemas page.
  *
- * @param deprecated when its end was announced; null if it was not.
- * @param endOfLife null if none is planned.
+ * @param deprecated the date of deprecation, or null if it is not deprecated.
+ * @param endOfLife the end-of-life date, or null if none is planned.
  */
 record Schemas(String version, LocalDate deprecated, LocalDate endOfLife) {
     private static final int NOTICE_MONTHS = 6;
@@ -38,7 +38,7 @@ record Schemas(String version, LocalDate deprecated, LocalDate endOfLife) {
         return new Schemas(row.text(0), date(row.text(1)), date(row.text(2)));
     }
 
-    /** The schemas among the files, at the addresses that keep to this version. */
+    /** Returns the schema files, keyed by their version-specific paths. */
     Map<String, byte[]> versioned(final Map<String, byte[]> files) {
         final Map<String, byte[]> schemas = new TreeMap<>();
         files.forEach((name, content) -> {

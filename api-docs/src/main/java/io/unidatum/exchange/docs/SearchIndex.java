@@ -9,7 +9,7 @@ import java.util.Map;
 import org.commonmark.node.Heading;
 import org.commonmark.node.Node;
 
-/** What the page's search looks through: each heading with the text below it. Stateless. */
+/** Builds the manual's search index, with one entry for each heading and the text below it. Stateless. */
 final class SearchIndex {
     private SearchIndex() {}
 

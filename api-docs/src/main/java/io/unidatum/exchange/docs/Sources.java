@@ -16,13 +16,16 @@ final class Sources {
             "SECURITY.md", "security-policy.md",
             "CONTRIBUTING.md", "contributing.md");
 
-    /** What the binary port speaks. The other SBE schemas are internal. */
+    /** The schemas of the binary API. The other SBE schemas are internal. */
     private static final List<String> SBE =
             List.of("order-entry.xml", "session.xml", "public-data.xml", "common-types.xml");
 
     private static final List<String> FIX = List.of("orders.xml", "market-data.xml");
 
-    /** Only what a gateway has a media type for: an editor's backup file must not keep it from starting. */
+    /**
+     * Matches only file types that the gateway can serve. Any other file, such as an editor backup, would prevent the
+     * gateway from starting.
+     */
     private static final String SERVED = "[^.].*\\.(md|yaml|json|png|svg|java|mjs|py|cfg)";
 
     private Sources() {}

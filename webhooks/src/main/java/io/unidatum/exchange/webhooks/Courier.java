@@ -20,7 +20,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 
-/** Posts one message to a customer's server, at an address that it has just checked. Blocks. Thread safe. */
+/**
+ * Posts a message to a customer's server, blocking until it completes.
+ *
+ * <p>To prevent server-side request forgery, the host is resolved once per delivery and every address must be public.
+ * The connection then uses a checked address directly, so DNS rebinding cannot redirect it. Thread safe.
+ */
 final class Courier {
     /** The body is read only so that the connection can be used again. */
     static final int MAX_RESPONSE_BYTES = 16 * 1024;
@@ -47,11 +52,11 @@ final class Courier {
                 .setForceSni(true)
                 .setConnectTimeout((int) ctx.timeout.toMillis())
                 .setMaxHeaderSize(MAX_RESPONSE_BYTES)
-                // Shorter than servers keep an idle connection: one that closes under a request costs a retry.
+                // Stay below servers' idle timeouts: a connection closed during a request costs a retry.
                 .setKeepAliveTimeout(1);
     }
 
-    /** Returns once the server has answered with 2xx. */
+    /** Delivers a message, and throws unless the server responds with 2xx. */
     void post(final String address, final Map<String, String> headers, final String body) throws Undelivered {
         final long deadlineNs = System.nanoTime() + ctx.timeout.toNanos();
         final WebhookUrl url;
@@ -74,14 +79,14 @@ final class Courier {
         final List<InetAddress> addresses = new ArrayList<>();
         try {
             for (final InetAddress found : ctx.resolver.resolve(host)) {
-                // Without its name, so that nothing can resolve it a second time.
+                // Drop the host name, so that it cannot be resolved a second time.
                 addresses.add(InetAddress.getByAddress(found.getAddress()));
             }
         } catch (final UnknownHostException ex) {
             addresses.clear();
         }
         if (addresses.isEmpty() || !addresses.stream().allMatch(address -> isAllowed(host, address))) {
-            // One text for both, or customers could find out which internal names exist.
+            // Use the same message for both cases, so that customers cannot discover internal host names.
             throw new Undelivered(host + " does not resolve, or has an address that is not public");
         }
         return addresses.subList(0, Math.min(addresses.size(), MAX_ADDRESSES));
@@ -126,7 +131,9 @@ final class Courier {
         throw new Undelivered("no connection to " + url.host() + ":" + url.port());
     }
 
-    /** The host goes into SNI, the certificate check and the Host header; the address is what is dialled. */
+    /**
+     * Builds a request that connects to the address, but uses the host name for SNI, verification and the Host header.
+     */
     private static RequestOptions request(final WebhookUrl url, final InetAddress address) {
         return new RequestOptions()
                 .setServer(SocketAddress.inetSocketAddress(new InetSocketAddress(address, url.port())))

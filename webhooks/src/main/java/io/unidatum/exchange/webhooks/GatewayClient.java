@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** The sender's side of {@code /webhook-sender}. Blocks for a bounded time. Thread safe. */
+/** A client of the gateway's {@code /webhook-sender} API. Calls block for a bounded time. Thread safe. */
 final class GatewayClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_RESPONSE_BYTES = 64 * 1024 * 1024;
@@ -33,12 +33,12 @@ final class GatewayClient {
                 vertx, options, new PoolOptions().setHttp1MaxSize(CONNECTIONS), MAX_RESPONSE_BYTES);
     }
 
-    /** Leases at most so many endpoints that have messages waiting. */
+    /** Leases up to {@code limit} endpoints that have pending messages. */
     JsonObject claim(final int limit) throws IOException {
         return post("claim", JsonObject.of("limit", limit, "allows_localhost", ctx.allowsLocalhost));
     }
 
-    /** Reports on a lease, and returns whether it still holds. A repeated report has no second effect. */
+    /** Reports progress on a lease, and returns whether the lease is still held. Reports are idempotent. */
     boolean report(final JsonObject lease, final JsonObject report) throws IOException, InterruptedException {
         report.put("webhook_id", lease.getLong("webhook_id")).put("lease", lease.getLong("lease"));
         for (int attempt = 1; ; attempt++) {

@@ -10,7 +10,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** What a {@link WebhookSender} needs to know. Not to be changed after the launch. */
+/** Configuration of a {@link WebhookSender}. It must not be modified after launch. */
 public final class SenderContext {
     @Setting(
             name = "WEBHOOKS_GATEWAY_URL",
@@ -24,7 +24,7 @@ public final class SenderContext {
                     + "issued its certificate")
     public Path gatewayCaFile;
 
-    /** For tests 0, for any free port. */
+    /** Tests use 0 to bind an ephemeral port. */
     @Setting(name = "WEBHOOKS_PORT", text = "Port on which the webhook sender serves /health and /metrics")
     public int port = 9_111;
 
@@ -44,14 +44,14 @@ public final class SenderContext {
                     + "accounts refuse such a sender")
     public boolean allowsLocalhost;
 
-    /** For one delivery, from resolving the name to the end of the response. */
+    /** The timeout of one delivery, from name resolution to the end of the response. */
     public Duration timeout = Duration.ofSeconds(15);
 
     public Resolver resolver = InetAddress::getAllByName;
 
     public String bindHost = "127.0.0.1";
 
-    /** Shown to the gateways. */
+    /** The bearer token with which the sender authenticates to the gateways. */
     public String secret = "";
 
     /** Throws {@link IllegalArgumentException} if a setting is invalid. */

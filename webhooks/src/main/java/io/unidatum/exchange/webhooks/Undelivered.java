@@ -1,13 +1,13 @@
 package io.unidatum.exchange.webhooks;
 
-/** A failed delivery. The customer reads the message, so it says nothing about the sender's own network. */
+/** A failed delivery. The message is shown to the customer, so it must not reveal details of the sender's network. */
 final class Undelivered extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** Of the response; 0 if there was none. */
+    /** The HTTP status of the response, or 0 if there was none. */
     final int status;
 
-    /** How long the server asked the sender to wait; 0 if it did not. */
+    /** The Retry-After delay in seconds, or 0 if the response had none. */
     final long retryAfterS;
 
     Undelivered(final String message) {

@@ -23,9 +23,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Leases endpoints from the gateways and delivers their messages, which come signed: each endpoint on a thread of its
- * own, one message at a time, and the next only after the gateway has recorded the last. It keeps no state, so any
- * number can run, and any can be killed.
+ * Leases endpoints from the gateways and delivers their pre-signed messages.
+ *
+ * <p>Each endpoint is served by one thread, which sends the next message only after the gateway has recorded the
+ * previous one. A delivery starts only if it can finish within the lease. The sender is stateless, so any number of
+ * instances can run and any of them can be killed.
  */
 public final class WebhookSender implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(WebhookSender.class);
@@ -55,7 +57,7 @@ public final class WebhookSender implements AutoCloseable {
     }
 
     /**
-     * Starts a sender. It need not find a gateway yet.
+     * Starts a sender. A gateway need not be reachable yet.
      *
      * @throws IOException if its port cannot be bound.
      */
@@ -89,13 +91,13 @@ public final class WebhookSender implements AutoCloseable {
         threads.execute(this::poll);
     }
 
-    /** What {@code /health} says. */
+    /** Returns the body of the {@code /health} response. */
     public Map<String, Object> health() {
         final String now = problem;
         return now.isEmpty() ? Map.of("status", "UP", "busy", busy.get()) : Map.of("status", "DOWN", "message", now);
     }
 
-    /** Lets deliveries in flight end, so that none is repeated. */
+    /** Stops the sender, waiting for deliveries in flight so that they are not repeated. */
     @Override
     public void close() {
         isClosed = true;
@@ -119,9 +121,9 @@ public final class WebhookSender implements AutoCloseable {
         }
     }
 
-    /** Returns whether more work is waiting. */
+    /** Leases endpoints and starts serving them. Returns whether more work is pending. */
     private boolean claim() {
-        // From before the request, so that the lease ends here before it does at the gateway.
+        // Measure from before the request, so that the lease expires here before it does at the gateway.
         final long askedNs = System.nanoTime();
         try {
             final JsonObject answer = gateway.claim(ctx.concurrency - busy.get());
@@ -160,7 +162,7 @@ public final class WebhookSender implements AutoCloseable {
         }
     }
 
-    /** Returns the report that ends the lease. */
+    /** Delivers a lease's messages in order, and returns the final report that releases the lease. */
     private JsonObject deliver(final JsonObject lease, final long lastStartNs)
             throws IOException, InterruptedException {
         for (final Object next : lease.getJsonArray("messages")) {
