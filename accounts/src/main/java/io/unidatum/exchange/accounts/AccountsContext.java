@@ -31,7 +31,7 @@ public final class AccountsContext extends ComponentContext {
             text = "Ed25519 key with which the accounts service opens accounts and creates their keys")
     public Path keyFile = Path.of("DATA_DIR/secrets/accounts.key");
 
-    @Setting(name = "SIGN_UP", text = "Whether people can open accounts themselves. `run` allows it in development")
+    @Setting(name = "SIGN_UP", text = "Whether users can open accounts themselves. `run` allows it in development")
     public boolean signUpOpen;
 
     @Setting(
@@ -48,7 +48,7 @@ public final class AccountsContext extends ComponentContext {
             text = "Address of the trading page, for links in e-mail. `run` derives it from REST_PORT")
     public URI publicUrl = URI.create("http://localhost:8000");
 
-    @Setting(name = "SESSION_HOURS", max = 168, allowed = "hours", text = "How long people stay logged in")
+    @Setting(name = "SESSION_HOURS", max = 168, allowed = "hours", text = "How long users stay logged in")
     public Duration sessionLife = Duration.ofHours(24);
 
     @Setting(
@@ -112,7 +112,7 @@ public final class AccountsContext extends ComponentContext {
     }
 
     /** Describes the waiting period of security-sensitive changes for use in e-mail, such as "in 24 hours". */
-    String whenNewCounts() {
+    String describeWaitingPeriod() {
         if (addressWait.isZero()) {
             return "at once";
         }

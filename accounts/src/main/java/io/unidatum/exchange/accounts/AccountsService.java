@@ -20,7 +20,7 @@ public final class AccountsService implements AutoCloseable {
     private final ClusterClient client;
     private final Database database;
     private final MailQueue mails;
-    private final Support support;
+    private final SupportWorker support;
     private final Metrics metrics = new Metrics("accounts");
     private final StatusServer server;
 
@@ -30,15 +30,15 @@ public final class AccountsService implements AutoCloseable {
         clientContext.threadName = "accounts";
         client = ClusterClient.launch(clientContext);
         database = new Database(ctx.database);
-        final Attempts attempts = new Attempts(database);
+        final AttemptLimiter attempts = new AttemptLimiter(database);
         final KeyCommands commands = new KeyCommands(client);
         mails = new MailQueue(ctx, database);
-        final Warnings warnings = new Warnings(ctx, database, mails);
-        final MarketKeys keys = new MarketKeys(database, commands, warnings);
+        final SecurityNotifier notifier = new SecurityNotifier(ctx, database, mails);
+        final UserKeys keys = new UserKeys(database, commands, notifier);
         final Passwords passwords = new Passwords(ctx.passwordMemoryKb);
         final Devices devices = new Devices(database);
-        final SecondFactors factors = new SecondFactors(database, attempts, passwords, warnings);
-        final Passkeys passkeys = new Passkeys(ctx, database, warnings);
+        final SecondFactors factors = new SecondFactors(database, attempts, passwords, notifier);
+        final Passkeys passkeys = new Passkeys(ctx, database, notifier);
         final FactorCheck check = new FactorCheck(factors, passkeys, devices);
         final People people = new People(
                 ctx,
@@ -49,17 +49,17 @@ public final class AccountsService implements AutoCloseable {
                 new CustomerChecks(database, ctx.checks),
                 devices,
                 passwords,
-                warnings);
-        final Invitations invitations = new Invitations(ctx, database, attempts, mails);
+                notifier);
+        final VerificationLinks links = new VerificationLinks(ctx, database, attempts, mails);
         final Firms firms = new Firms(database, commands);
-        final Closing closing = new Closing(database, commands, firms, mails);
-        support = new Support(ctx, database, attempts, warnings, keys, factors, invitations, closing, mails)
-                .start(new WithdrawalMail(database, warnings));
+        final AccountCloser closer = new AccountCloser(database, commands, firms, mails);
+        support = new SupportWorker(ctx, database, attempts, notifier, keys, factors, links, closer, mails)
+                .start(new WithdrawalMail(database, notifier));
         final PeopleEndpoint endpoint =
-                new Operations(ctx, invitations, people, keys, passkeys, check, devices).endpoint();
-        new OwnKeys(people, firms, keys, factors, passkeys, check, support).addTo(endpoint);
-        new OwnAddresses(people, new AddressBook(ctx, database, warnings), keys, check, warnings).addTo(endpoint);
-        new OwnPasskeys(people, passkeys, factors, check, attempts).addTo(endpoint);
+                new LoginHandlers(ctx, links, people, keys, passkeys, check, devices).endpoint();
+        new ProfileHandlers(people, firms, keys, factors, passkeys, check, support).addTo(endpoint);
+        new AddressBookHandlers(people, new AddressBook(ctx, database, notifier), keys, check, notifier).addTo(endpoint);
+        new PasskeyHandlers(people, passkeys, factors, check, attempts).addTo(endpoint);
         new WithdrawalConfirmations(database, people, check, firms).addTo(endpoint);
         try {
             server = StatusServer.launch(ctx.bindHost, ctx.port, "accounts", this::health, metrics)

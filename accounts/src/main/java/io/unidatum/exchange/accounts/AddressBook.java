@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
  * which the owner can cancel the change. The code that pays withdrawals enforces the allowlist through
  * {@code people.withdrawal_obstacle}. Thread safe.
  */
-record AddressBook(AccountsContext context, Database database, Warnings warnings) {
-    private static final int MOST = 50;
+record AddressBook(AccountsContext context, Database database, SecurityNotifier notifier) {
+    private static final int MAX_ADDRESSES = 50;
     private static final Logger LOGGER = LoggerFactory.getLogger(AddressBook.class);
 
     /** An allowlisted address, usable from {@code goodFrom}. */
@@ -54,8 +54,8 @@ record AddressBook(AccountsContext context, Database database, Warnings warnings
                         entry -> entry.asset().equals(asset) && entry.address().equals(address))) {
             throw new Refusal(409, "ADDRESS_KNOWN", "this address is already in your address book");
         }
-        if (before.size() >= MOST) {
-            throw new Refusal(409, "TOO_MANY_ADDRESSES", "an address book can have at most " + MOST + " addresses");
+        if (before.size() >= MAX_ADDRESSES) {
+            throw new Refusal(409, "TOO_MANY_ADDRESSES", "an address book can have at most " + MAX_ADDRESSES + " addresses");
         }
         final String token = Tokens.random();
         final String message = database.run(connection -> {
@@ -69,12 +69,12 @@ record AddressBook(AccountsContext context, Database database, Warnings warnings
                     address,
                     context.addressWait.toSeconds(),
                     Tokens.hash(token));
-            return warnings.tell(
+            return notifier.notifyWithUndo(
                     connection,
                     person,
                     "New withdrawal address",
-                    "Withdrawals of " + asset + " from your account can go to " + address + " (" + Warnings.quote(label)
-                            + ") " + context.whenNewCounts() + ".",
+                    "Withdrawals of " + asset + " from your account can go to " + address + " (" + SecurityNotifier.quote(label)
+                            + ") " + context.describeWaitingPeriod() + ".",
                     token);
         });
         LOGGER.info("event=withdrawal_address_added account={}", person.account());
@@ -92,7 +92,7 @@ record AddressBook(AccountsContext context, Database database, Warnings warnings
             if (address == null) {
                 throw new Refusal(404, "UNKNOWN_ADDRESS", "there is no such address in your address book");
             }
-            warnings.inform(
+            notifier.inform(
                     connection, person, "Withdrawal address removed", address + " is no longer in your address book.");
             return null;
         });
@@ -107,7 +107,7 @@ record AddressBook(AccountsContext context, Database database, Warnings warnings
                             + " DO UPDATE SET ends_at = NULL, stop_hash = NULL WHERE b.ends_at IS NOT NULL",
                     person.id());
             if (changed > 0) {
-                warnings.inform(
+                notifier.inform(
                         connection, person, "Address book turned on", "Withdrawals can now go only to its addresses.");
             }
             return null;
@@ -132,11 +132,11 @@ record AddressBook(AccountsContext context, Database database, Warnings warnings
                     context.addressWait.toSeconds(),
                     Tokens.hash(token),
                     person.id());
-            return warnings.tell(
+            return notifier.notifyWithUndo(
                     connection,
                     person,
                     "Your address book is being turned off",
-                    "Withdrawals from your account can go to any address " + context.whenNewCounts() + ".",
+                    "Withdrawals from your account can go to any address " + context.describeWaitingPeriod() + ".",
                     token);
         });
     }

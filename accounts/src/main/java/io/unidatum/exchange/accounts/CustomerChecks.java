@@ -14,8 +14,8 @@ import java.util.Map;
 record CustomerChecks(Database database, OperatorChecks checks) {
     /** Throws if the operator has rejected the customer or has not decided yet. */
     void require(final Person person, final String clientAddress) {
-        final Answer answer = known(person);
-        final Answer decided = answer == null ? ask(person, clientAddress) : answer;
+        final Answer answer = storedDecision(person);
+        final Answer decided = answer == null ? screen(person, clientAddress) : answer;
         if (decided.decision() == Decision.WAITING) {
             throw new Refusal(
                     403,
@@ -31,14 +31,14 @@ record CustomerChecks(Database database, OperatorChecks checks) {
         }
     }
 
-    private Answer known(final Person person) {
+    private Answer storedDecision(final Person person) {
         return database.find(
                 "SELECT state, reason FROM customer_check WHERE person_id = ?",
                 row -> new Answer(Decision.valueOf(row.getString(1).toUpperCase(Locale.ROOT)), row.getString(2)),
                 person.id());
     }
 
-    private Answer ask(final Person person, final String clientAddress) {
+    private Answer screen(final Person person, final String clientAddress) {
         if (!checks.isOn()) {
             return new Answer(Decision.ACCEPTED, "");
         }

@@ -23,7 +23,7 @@ final class Database implements AutoCloseable {
     private static final int CONNECTIONS = 8;
     private static final long TIMEOUT_MS = 2_000;
     private static final long VALIDATION_MS = 1_000;
-    private static final long LOOK_MS = TimeUnit.SECONDS.toMillis(1);
+    private static final long POLL_MS = TimeUnit.SECONDS.toMillis(1);
 
     private final DataSource direct;
     private final HikariDataSource pool;
@@ -56,24 +56,24 @@ final class Database implements AutoCloseable {
 
     /** Applies the migrations, retrying until they succeed. */
     private void migrate() {
-        boolean isSaid = false;
+        boolean isLogged = false;
         while (!isReady) {
             try {
                 Flyway.configure()
                         .dataSource(direct)
                         .schemas(SCHEMA)
                         .locations("classpath:db/people")
-                        .javaMigrations(new AddressKeys())
+                        .javaMigrations(new EmailKeyMigration())
                         .load()
                         .migrate();
                 isReady = true;
             } catch (final RuntimeException ex) {
-                if (!isSaid) {
+                if (!isLogged) {
                     LOGGER.warn("event=people_database_unavailable reason={}", ex.toString());
-                    isSaid = true;
+                    isLogged = true;
                 }
                 try {
-                    Thread.sleep(LOOK_MS);
+                    Thread.sleep(POLL_MS);
                 } catch (final InterruptedException interrupted) {
                     return;
                 }

@@ -10,7 +10,7 @@ import java.time.Instant;
  */
 record Devices(Database database) {
     /** The maximum cookie lifetime that browsers allow. */
-    static final Duration LIFE = Duration.ofDays(400);
+    static final Duration LIFETIME = Duration.ofDays(400);
 
     /** Whether this person has logged in with this device. */
     boolean knows(final Person person, final String token) {
@@ -20,7 +20,7 @@ record Devices(Database database) {
                         "SELECT EXISTS (SELECT FROM device WHERE token_hash = ? AND person_id = ? AND used_at > ?)",
                         Tokens.hash(token),
                         person.id(),
-                        Instant.now().minus(LIFE));
+                        Instant.now().minus(LIFETIME));
     }
 
     /** Records a device and returns its token. An existing token is reused only if this exchange issued it. */
@@ -29,7 +29,7 @@ record Devices(Database database) {
             Sql.change(
                     connection,
                     "DELETE FROM device WHERE used_at < ?",
-                    Instant.now().minus(LIFE));
+                    Instant.now().minus(LIFETIME));
             final boolean isOurs = token != null
                     && Sql.is(
                             connection, "SELECT EXISTS (SELECT FROM device WHERE token_hash = ?)", Tokens.hash(token));

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  */
 record DisabledWebhooks(AccountsContext context, Database database, MailQueue mails) {
     private static final Logger LOGGER = LoggerFactory.getLogger(DisabledWebhooks.class);
-    private static final Duration LIFE = Duration.ofDays(3);
+    private static final Duration LIFETIME = Duration.ofDays(3);
 
     /** Stays below the mail queue's capacity, to leave room for password reset e-mail. */
     private static final int MAX_QUEUED = 1_000;
@@ -64,12 +64,12 @@ record DisabledWebhooks(AccountsContext context, Database database, MailQueue ma
         final Person person = Person.find(connection, next.person());
         if (person != null) {
             try {
-                mails.put(
+                mails.enqueue(
                         connection,
                         person.email(),
                         "Webhook disabled",
                         TEXT.formatted(next.webhook(), next.account()),
-                        LIFE);
+                        LIFETIME);
             } catch (final Refusal ex) {
                 // An undeliverable address must not block notifications to other owners.
                 LOGGER.warn("event=owner_not_told account={} reason=\"{}\"", person.account(), ex.getMessage());

@@ -5,14 +5,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 /** Verifies the second factor of users who have one: a one-time code or a passkey signature. Thread safe. */
 record FactorCheck(SecondFactors factors, Passkeys passkeys, Devices devices) {
     /** Throws if the user has a second factor and the request does not satisfy it. */
-    void require(final Person person, final Question question) {
-        require(person, question, "code");
+    void require(final Person person, final AccountsRequest request) {
+        require(person, request, "code");
     }
 
-    void require(final Person person, final Question question, final String codeField) {
-        final JsonNode passkey = question.body().path("passkey");
+    void require(final Person person, final AccountsRequest request, final String codeField) {
+        final JsonNode passkey = request.body().path("passkey");
         if (!passkey.isObject()) {
-            factors.require(person, question.optional(codeField), isTrusted(person, question));
+            factors.require(person, request.optional(codeField), isTrusted(person, request));
         } else if (passkeys.check(passkey).id() != person.id()) {
             throw new Refusal(401, "UNKNOWN_PASSKEY", "this is a passkey of another account");
         }
@@ -22,7 +22,7 @@ record FactorCheck(SecondFactors factors, Passkeys passkeys, Devices devices) {
      * Returns whether the request comes from the user's session or a known device. These have a separate attempt limit,
      * so that an attacker's wrong codes cannot lock the user out.
      */
-    private boolean isTrusted(final Person person, final Question request) {
+    private boolean isTrusted(final Person person, final AccountsRequest request) {
         return request.key() != null && request.key().account() == person.account()
                 || devices.knows(person, request.device());
     }

@@ -11,11 +11,11 @@ import java.util.concurrent.locks.LockSupport;
  */
 record Firms(Database database, KeyCommands commands) {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
-    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final String SUB_ACCOUNTS = "SELECT account_id FROM public.accounts WHERE master_account = ?";
 
     /** Returns the requested account after checking that the user owns it. The default is the master account. */
-    long own(final Person person, final String named) {
+    long requireOwned(final Person person, final String named) {
         if (named == null || named.equals(Long.toString(person.account()))) {
             return person.account();
         }
@@ -51,7 +51,7 @@ record Firms(Database database, KeyCommands commands) {
             if (System.nanoTime() - endNs > 0 || Thread.currentThread().isInterrupted()) {
                 throw new Refusal(503, "LEDGER_BEHIND", "the ledger is behind: your accounts are not known yet");
             }
-            LockSupport.parkNanos(LOOK_NS);
+            LockSupport.parkNanos(POLL_NS);
         }
     }
 }

@@ -70,7 +70,7 @@ final class KeyCommands {
     }
 
     /** Disables a key and clears its permissions. Only keys of closed accounts have no permissions. */
-    void bury(final long account, final long key, final long generation) {
+    void tombstone(final long account, final long key, final long generation) {
         final CommandEncoder commands = commandsFor(account);
         commands.setApiKey()
                 .apiKeyId(key)

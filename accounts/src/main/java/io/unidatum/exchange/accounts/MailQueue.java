@@ -21,12 +21,12 @@ final class MailQueue implements AutoCloseable {
     /** The second thread keeps mail flowing while the server spends minutes filtering one message. */
     private static final int THREADS = 2;
 
-    private static final int MOST = 10_000;
-    private static final long LOOK_MS = TimeUnit.SECONDS.toMillis(1);
-    private static final long LONGEST_PAUSE_MS = TimeUnit.SECONDS.toMillis(10);
-    private static final Duration FIRST_WAIT = Duration.ofSeconds(30);
-    private static final int MOST_DOUBLINGS = 6;
-    private static final Duration LIFE_OF_NEWS = Duration.ofDays(3);
+    private static final int CAPACITY = 10_000;
+    private static final long POLL_MS = TimeUnit.SECONDS.toMillis(1);
+    private static final long MAX_BACKOFF_MS = TimeUnit.SECONDS.toMillis(10);
+    private static final Duration INITIAL_RETRY_DELAY = Duration.ofSeconds(30);
+    private static final int MAX_DOUBLINGS = 6;
+    private static final Duration NOTIFICATION_LIFETIME = Duration.ofDays(3);
     private static final Logger LOGGER = LoggerFactory.getLogger(MailQueue.class);
     /**
      * Selects the next message and locks it for sending. Other instances skip it, and pick it up if this process dies.
@@ -42,7 +42,7 @@ final class MailQueue implements AutoCloseable {
     private final ExecutorService senders = Executors.newFixedThreadPool(THREADS, Daemons.named("accounts-mail"));
     private volatile boolean isRefused;
 
-    private record Waiting(long id, String to, String subject, String text, int tries, Instant end) {}
+    private record QueuedMessage(long id, String to, String subject, String text, int tries, Instant end) {}
 
     MailQueue(final AccountsContext context, final Database database) {
         this.context = context;
@@ -61,7 +61,7 @@ final class MailQueue implements AutoCloseable {
      * @param life the period during which delivery is retried.
      * @return the text in development mode, where nothing is queued; otherwise null.
      */
-    String put(
+    String enqueue(
             final Connection connection, final String to, final String subject, final String text, final Duration life)
             throws SQLException {
         if (context.isDevelopment()) {
@@ -70,24 +70,24 @@ final class MailQueue implements AutoCloseable {
         if (context.mailServer().isEmpty()) {
             throw new Refusal(503, "NO_MAIL", "this exchange cannot send e-mail: its operator has to set MAIL_SERVER");
         }
-        final int put = Sql.change(
+        final int inserted = Sql.change(
                 connection,
                 "INSERT INTO message (recipient, subject, body, expires_at) SELECT ?, ?, ?, ?"
-                        + " WHERE (SELECT count(*) FROM message) < " + MOST,
+                        + " WHERE (SELECT count(*) FROM message) < " + CAPACITY,
                 Person.checkEmail(to),
                 subject,
                 text,
                 Instant.now().plus(life));
-        if (put == 0) {
+        if (inserted == 0) {
             throw new Refusal(503, "NO_MAIL", "the e-mail cannot be sent right now: try again in a few minutes");
         }
         return null;
     }
 
     /** Queues a notification in its own transaction. A failure to queue it is only logged. */
-    void tell(final Person person, final String subject, final String text) {
+    void notifyUser(final Person person, final String subject, final String text) {
         try {
-            database.run(connection -> put(connection, person.email(), subject, text, LIFE_OF_NEWS));
+            database.run(connection -> enqueue(connection, person.email(), subject, text, NOTIFICATION_LIFETIME));
         } catch (final Refusal ex) {
             LOGGER.warn("event=owner_not_told account={} reason=\"{}\"", person.account(), ex.getMessage());
         }
@@ -100,21 +100,21 @@ final class MailQueue implements AutoCloseable {
 
     /** Sends queued messages until shutdown. The loop must survive any failure, or mail delivery would stop. */
     private void run() {
-        long pauseMs = LOOK_MS;
+        long pauseMs = POLL_MS;
         try {
             while (!senders.isShutdown()) {
                 try {
                     if (!database.run(this::sendNext)) {
-                        Thread.sleep(LOOK_MS);
+                        Thread.sleep(POLL_MS);
                     }
-                    pauseMs = LOOK_MS;
+                    pauseMs = POLL_MS;
                 } catch (final RuntimeException | Error ex) {
                     // A refusal means that PostgreSQL is unavailable, which has already been logged.
                     if (!(ex instanceof Refusal)) {
                         LOGGER.error("event=mail_queue_failed", ex);
                     }
                     Thread.sleep(pauseMs);
-                    pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
+                    pauseMs = Math.min(2 * pauseMs, MAX_BACKOFF_MS);
                 }
             }
         } catch (final InterruptedException ex) {
@@ -123,10 +123,10 @@ final class MailQueue implements AutoCloseable {
     }
 
     private boolean sendNext(final Connection connection) throws SQLException {
-        final Waiting next = Sql.find(
+        final QueuedMessage next = Sql.find(
                 connection,
                 NEXT,
-                row -> new Waiting(
+                row -> new QueuedMessage(
                         row.getLong(1),
                         row.getString(2),
                         row.getString(3),
@@ -136,8 +136,8 @@ final class MailQueue implements AutoCloseable {
         if (next == null) {
             return false;
         }
-        final Duration wait = FIRST_WAIT.multipliedBy(1L << Math.min(next.tries(), MOST_DOUBLINGS));
-        if (isDone(next, Instant.now().plus(wait))) {
+        final Duration wait = INITIAL_RETRY_DELAY.multipliedBy(1L << Math.min(next.tries(), MAX_DOUBLINGS));
+        if (trySend(next, Instant.now().plus(wait))) {
             Sql.change(connection, "DELETE FROM message WHERE message_id = ?", next.id());
         } else {
             Sql.change(
@@ -150,14 +150,14 @@ final class MailQueue implements AutoCloseable {
     }
 
     /** Attempts to send a message. Returns false if it should be retried. */
-    private boolean isDone(final Waiting next, final Instant nextTry) {
+    private boolean trySend(final QueuedMessage next, final Instant nextTry) {
         try {
             mailer.send(next.to(), next.subject(), next.text());
             isRefused = false;
             return true;
         } catch (final MessagingException | RuntimeException ex) {
-            final String answer = Mailer.answer(ex);
-            if (Mailer.isAddressWrong(ex)) {
+            final String answer = Mailer.describeFailure(ex);
+            if (Mailer.isRecipientInvalid(ex)) {
                 LOGGER.info("event=mail_address_refused answer=\"{}\"", answer);
                 return true;
             }

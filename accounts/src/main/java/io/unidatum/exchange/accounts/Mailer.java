@@ -72,14 +72,14 @@ final class Mailer {
      * Returns whether the recipient's address is invalid. Servers also reject recipients because of the sender or this
      * host, so the enhanced status code (RFC 3463) is needed to distinguish the cases.
      */
-    static boolean isAddressWrong(final Exception failure) {
+    static boolean isRecipientInvalid(final Exception failure) {
         return causes(failure)
                 .anyMatch(cause -> cause instanceof SMTPAddressFailedException refused
                         && refused.getMessage().matches("(?s)55[03][ -]5\\.1\\..*"));
     }
 
     /** Joins the messages of the failure and its causes, including the server's reply, into one line. */
-    static String answer(final Exception failure) {
+    static String describeFailure(final Exception failure) {
         return causes(failure)
                 .map(cause -> String.valueOf(cause.getMessage()).strip().replaceAll("\\s+", " "))
                 .distinct()

@@ -34,25 +34,25 @@ import java.util.function.Supplier;
 final class Passkeys {
     static final List<COSEAlgorithmIdentifier> ALGORITHMS =
             List.of(COSEAlgorithmIdentifier.ES256, COSEAlgorithmIdentifier.EdDSA, COSEAlgorithmIdentifier.RS256);
-    private static final Duration LIFE = Duration.ofMinutes(5);
-    private static final int MOST = 20;
+    private static final Duration LIFETIME = Duration.ofMinutes(5);
+    private static final int MAX_PASSKEYS = 20;
 
     private final ObjectConverter converter = new ObjectConverter();
     private final WebAuthnManager manager = WebAuthnManager.createNonStrictWebAuthnManager(converter);
     private final AttestedCredentialDataConverter credentials = new AttestedCredentialDataConverter(converter);
     private final URI page;
     private final Database database;
-    private final Warnings warnings;
+    private final SecurityNotifier notifier;
 
     /** A passkey with the details that are shown to its owner. */
     record Listed(long id, byte[] credentialId, String label, Instant createdAt) {}
 
-    private record Known(long id, byte[] credential, long signCount, Person person) {}
+    private record StoredPasskey(long id, byte[] credential, long signCount, Person person) {}
 
-    Passkeys(final AccountsContext context, final Database database, final Warnings warnings) {
+    Passkeys(final AccountsContext context, final Database database, final SecurityNotifier notifier) {
         this.page = URI.create(context.publicUrl());
         this.database = database;
-        this.warnings = warnings;
+        this.notifier = notifier;
     }
 
     /** Returns the relying party id, which is the host of the trading page. */
@@ -69,7 +69,7 @@ final class Passkeys {
                     connection,
                     "INSERT INTO challenge VALUES (?, ?)",
                     Tokens.hash(token),
-                    Instant.now().plus(LIFE));
+                    Instant.now().plus(LIFETIME));
         });
         return token;
     }
@@ -87,11 +87,11 @@ final class Passkeys {
     }
 
     /** Verifies and stores a new passkey. Returns the e-mail text in development mode, otherwise null. */
-    String add(final Person person, final String label, final JsonNode made) {
-        if (list(person).size() >= MOST) {
-            throw new Refusal(409, "TOO_MANY_PASSKEYS", "you have " + MOST + " passkeys: remove one first");
+    String add(final Person person, final String label, final JsonNode registration) {
+        if (list(person).size() >= MAX_PASSKEYS) {
+            throw new Refusal(409, "TOO_MANY_PASSKEYS", "you have " + MAX_PASSKEYS + " passkeys: remove one first");
         }
-        final RegistrationData data = read(() -> manager.parseRegistrationResponseJSON(made.toString()));
+        final RegistrationData data = read(() -> manager.parseRegistrationResponseJSON(registration.toString()));
         try {
             manager.verify(
                     data,
@@ -104,7 +104,7 @@ final class Passkeys {
                             true,
                             true));
         } catch (final WebAuthnException ex) {
-            throw wrong(ex);
+            throw invalid(ex);
         }
         final AttestedCredentialData credential =
                 data.getAttestationObject().getAuthenticatorData().getAttestedCredentialData();
@@ -125,11 +125,11 @@ final class Passkeys {
             if (added == 0) {
                 throw new Refusal(409, "PASSKEY_KNOWN", "this passkey has already been added");
             }
-            return warnings.tell(
+            return notifier.notifyWithUndo(
                     connection,
                     person,
                     "New passkey",
-                    "A passkey for logging in was added to your account: " + Warnings.quote(label) + ".",
+                    "A passkey for logging in was added to your account: " + SecurityNotifier.quote(label) + ".",
                     token);
         });
     }
@@ -145,8 +145,8 @@ final class Passkeys {
             if (label == null) {
                 throw new Refusal(404, "UNKNOWN_PASSKEY", "you have no such passkey");
             }
-            warnings.inform(
-                    connection, person, "Passkey removed", "A passkey was removed: " + Warnings.quote(label) + ".");
+            notifier.inform(
+                    connection, person, "Passkey removed", "A passkey was removed: " + SecurityNotifier.quote(label) + ".");
             return null;
         });
     }
@@ -154,7 +154,7 @@ final class Passkeys {
     /** Verifies a WebAuthn assertion and returns the owner of the passkey. */
     Person check(final JsonNode signed) {
         final AuthenticationData data = read(() -> manager.parseAuthenticationResponseJSON(signed.toString()));
-        final Known known = find(data.getCredentialId());
+        final StoredPasskey known = find(data.getCredentialId());
         try {
             final CredentialRecord record = new CredentialRecordImpl(
                     new NoneAttestationStatement(),
@@ -171,7 +171,7 @@ final class Passkeys {
                     data,
                     new AuthenticationParameters(server(data.getCollectedClientData()), record, null, true, true));
         } catch (final WebAuthnException ex) {
-            throw wrong(ex);
+            throw invalid(ex);
         }
         database.change(
                 "UPDATE passkey SET sign_count = ? WHERE passkey_id = ?",
@@ -180,11 +180,11 @@ final class Passkeys {
         return known.person();
     }
 
-    private Known find(final byte[] credentialId) {
-        final Known known = database.find(
+    private StoredPasskey find(final byte[] credentialId) {
+        final StoredPasskey known = database.find(
                 Person.COLUMNS + ", passkey_id, credential, sign_count FROM person JOIN passkey USING (person_id)"
                         + " WHERE credential_id = ?",
-                row -> new Known(row.getLong(6), row.getBytes(7), row.getLong(8), Person.read(row)),
+                row -> new StoredPasskey(row.getLong(6), row.getBytes(7), row.getLong(8), Person.read(row)),
                 credentialId == null ? new byte[0] : credentialId);
         if (known == null) {
             throw new Refusal(
@@ -216,11 +216,11 @@ final class Passkeys {
         try {
             return parser.get();
         } catch (final RuntimeException ex) {
-            throw wrong(ex);
+            throw invalid(ex);
         }
     }
 
-    private static Refusal wrong(final RuntimeException reason) {
+    private static Refusal invalid(final RuntimeException reason) {
         return new Refusal(
                 401,
                 "WRONG_PASSKEY",

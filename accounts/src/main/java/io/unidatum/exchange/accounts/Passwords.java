@@ -17,8 +17,8 @@ import org.bouncycastle.crypto.params.Argon2Parameters;
  * be raised without invalidating existing ones. Thread safe.
  */
 public final class Passwords {
-    static final int SHORTEST = 10;
-    private static final int LONGEST = 200;
+    static final int MIN_LENGTH = 10;
+    private static final int MAX_LENGTH = 200;
     /** As OWASP recommends: 19 MiB, 2 passes, 1 lane. */
     static final int MEMORY_KB = 19 * 1024;
 
@@ -32,10 +32,10 @@ public final class Passwords {
     private final int memoryKb;
     private final SecureRandom random = new SecureRandom();
     /** Limits concurrent hashing, because each hash occupies a core and its full memory cost. */
-    private final Semaphore atOnce = new Semaphore(2);
+    private final Semaphore permits = new Semaphore(2);
 
     /** The hash that is verified for unknown users, so that timing does not reveal whether an account exists. */
-    private final String nobody;
+    private final String dummyHash;
 
     /** Creates a hasher with the default memory cost. */
     public Passwords() {
@@ -44,7 +44,7 @@ public final class Passwords {
 
     Passwords(final int memoryKb) {
         this.memoryKb = memoryKb;
-        nobody = hash("a password that nobody has");
+        dummyHash = hash("a password that nobody has");
     }
 
     /**
@@ -53,15 +53,15 @@ public final class Passwords {
      * @throws Refusal if it is too short, too long or easy to guess.
      */
     public static String check(final String password, final String email) {
-        if (password.codePointCount(0, password.length()) < SHORTEST) {
-            throw Refusal.invalid("password", "a password must have at least " + SHORTEST + " characters");
+        if (password.codePointCount(0, password.length()) < MIN_LENGTH) {
+            throw Refusal.invalid("password", "a password must have at least " + MIN_LENGTH + " characters");
         }
-        if (password.length() > LONGEST) {
-            throw Refusal.invalid("password", "a password can have at most " + LONGEST + " characters");
+        if (password.length() > MAX_LENGTH) {
+            throw Refusal.invalid("password", "a password can have at most " + MAX_LENGTH + " characters");
         }
         final String name = email.substring(0, email.indexOf('@')).toLowerCase(Locale.ROOT);
-        if (password.toLowerCase(Locale.ROOT).replace(name, "").length() < SHORTEST / 2
-                || password.chars().distinct().count() < SHORTEST / 2) {
+        if (password.toLowerCase(Locale.ROOT).replace(name, "").length() < MIN_LENGTH / 2
+                || password.chars().distinct().count() < MIN_LENGTH / 2) {
             throw Refusal.invalid("password", "this password is too easy to guess: use several words");
         }
         return password;
@@ -83,8 +83,8 @@ public final class Passwords {
     }
 
     /** Returns whether the password matches the hash. A null hash never matches, but takes the same time to check. */
-    public boolean isRight(final String password, final String hash) {
-        final Matcher parts = FORMAT.matcher(hash == null ? nobody : hash);
+    public boolean verify(final String password, final String hash) {
+        final Matcher parts = FORMAT.matcher(hash == null ? dummyHash : hash);
         if (!parts.matches()) {
             throw new IllegalStateException("a password's hash cannot be read");
         }
@@ -117,11 +117,11 @@ public final class Passwords {
         // Normalise, because input methods encode the same character in different ways.
         final byte[] text = Normalizer.normalize(password, Normalizer.Form.NFKC).getBytes(StandardCharsets.UTF_8);
         final byte[] hash = new byte[length];
-        atOnce.acquireUninterruptibly();
+        permits.acquireUninterruptibly();
         try {
             generator.generateBytes(text, hash);
         } finally {
-            atOnce.release();
+            permits.release();
         }
         return hash;
     }

@@ -15,27 +15,27 @@ import org.slf4j.LoggerFactory;
 record People(
         AccountsContext context,
         Database database,
-        Attempts attempts,
+        AttemptLimiter attempts,
         KeyCommands commands,
-        MarketKeys keys,
+        UserKeys keys,
         CustomerChecks checks,
         Devices devices,
         Passwords passwords,
-        Warnings warnings) {
+        SecurityNotifier notifier) {
     private static final Logger LOGGER = LoggerFactory.getLogger(People.class);
-    private static final Duration SPAN = Duration.ofMinutes(15);
-    private static final int TRIES_OF_ONE = 10;
-    private static final int TRIES_FROM_ONE = 100;
-    private static final int TRIES_FOR_ONE = 100;
+    private static final Duration LIMIT_WINDOW = Duration.ofMinutes(15);
+    private static final int MAX_PER_USER_AND_CLIENT = 10;
+    private static final int MAX_PER_CLIENT = 100;
+    private static final int MAX_PER_USER = 100;
 
     /** A new session and its bearer token. */
-    record Begun(KeyTerms key, String token) {}
+    record NewSession(KeyTerms key, String token) {}
 
     /**
      * Sets the password for a verified address. A new user gets an account; an existing user's sessions and API keys
      * are revoked.
      */
-    Person choosePassword(final Invitations.Link link, final String password, final String address) {
+    Person choosePassword(final VerificationLinks.Link link, final String password, final String address) {
         final String email = link.email();
         final String hash = passwords.hash(password);
         final Person person = database.run(connection -> {
@@ -59,23 +59,23 @@ record People(
             return Person.find(connection, email);
         });
         if (person.account() != 0) {
-            keys.endAll(person);
+            keys.revokeAll(person);
             return person;
         }
         return openAccount(person, address);
     }
 
     /** Notifies the owner. This must precede the change, so that the message goes to the old e-mail address. */
-    private void reportChange(final Connection connection, final Invitations.Link link) throws SQLException {
+    private void reportChange(final Connection connection, final VerificationLinks.Link link) throws SQLException {
         final boolean isMove = link.person() != 0;
         final Person owner = isMove ? Person.find(connection, link.person()) : Person.find(connection, link.email());
         if (owner == null) {
             return;
         }
         if (isMove) {
-            warnings.inform(connection, owner, "E-mail address changed", "Your account now uses " + link.email() + ".");
+            notifier.inform(connection, owner, "E-mail address changed", "Your account now uses " + link.email() + ".");
         } else {
-            warnings.inform(connection, owner, "Password changed", "The password of your account was changed.");
+            notifier.inform(connection, owner, "Password changed", "The password of your account was changed.");
         }
     }
 
@@ -107,31 +107,31 @@ record People(
      * count against a device that the user has logged in from before.
      */
     Person logIn(
-            final String email, final String password, final Consumer<Person> secondFactor, final Question question) {
+            final String email, final String password, final Consumer<Person> secondFactor, final AccountsRequest request) {
         final String key = Person.keyOf(email);
         final Person person = database.run(connection -> Person.find(connection, email));
-        final boolean isKnownDevice = devices.knows(person, question.device());
-        final String own = "log-in " + key + (isKnownDevice ? " by known device" : " from " + question.address());
+        final boolean isKnownDevice = devices.knows(person, request.device());
+        final String own = "log-in " + key + (isKnownDevice ? " by known device" : " from " + request.address());
         final Map<String, Integer> shared = isKnownDevice
                 ? Map.of()
-                : Map.of("log-in from " + question.address(), TRIES_FROM_ONE, "log-in " + key, TRIES_FOR_ONE);
-        shared.forEach((subject, most) -> attempts.take(subject, most, SPAN));
-        attempts.take(own, TRIES_OF_ONE, SPAN);
-        if (!passwords.isRight(password, person == null ? null : person.passwordHash())) {
+                : Map.of("log-in from " + request.address(), MAX_PER_CLIENT, "log-in " + key, MAX_PER_USER);
+        shared.forEach((subject, maxAttempts) -> attempts.take(subject, maxAttempts, LIMIT_WINDOW));
+        attempts.take(own, MAX_PER_USER_AND_CLIENT, LIMIT_WINDOW);
+        if (!passwords.verify(password, person == null ? null : person.passwordHash())) {
             throw new Refusal(401, "WRONG_PASSWORD", "wrong e-mail address or password");
         }
-        shared.keySet().forEach(attempts::giveBack);
-        attempts.forget(own);
+        shared.keySet().forEach(attempts::refund);
+        attempts.reset(own);
         secondFactor.accept(person);
         // The account is still missing if screening was pending or the cluster was unavailable at sign-up.
-        return person.account() == 0 ? openAccount(person, question.address()) : person;
+        return person.account() == 0 ? openAccount(person, request.address()) : person;
     }
 
-    Begun begin(final Person person, final String label) {
+    NewSession begin(final Person person, final String label) {
         final String token = Tokens.random();
         final Instant end = Instant.now().plus(context.sessionLife);
-        return new Begun(
-                keys.begin(person, new MarketKeys.Wish(person.account(), token, label, true, true, "", end)), token);
+        return new NewSession(
+                keys.begin(person, new UserKeys.KeyRequest(person.account(), token, label, true, true, "", end)), token);
     }
 
     /** Returns the user who owns the session token, and throws if there is no valid session. */

@@ -23,59 +23,59 @@ final class PeopleEndpoint implements HttpHandler {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final int MAX_BODY = 32 * 1024;
 
-    private final Map<String, Function<Question, Answer>> operations = new HashMap<>();
+    private final Map<String, Function<AccountsRequest, AccountsResponse>> operations = new HashMap<>();
 
-    PeopleEndpoint with(final String operation, final Function<Question, Answer> answer) {
-        operations.put(operation, answer);
+    PeopleEndpoint with(final String operation, final Function<AccountsRequest, AccountsResponse> handler) {
+        operations.put(operation, handler);
         return this;
     }
 
     @Override
     public void handle(final HttpExchange exchange) throws IOException {
         final byte[] content = exchange.getRequestBody().readNBytes(MAX_BODY);
-        final byte[] answer = MAPPER.writeValueAsBytes(answer(content).envelope());
+        final byte[] response = MAPPER.writeValueAsBytes(dispatch(content).envelope());
         exchange.getResponseHeaders().set("Content-Type", "application/json");
-        exchange.sendResponseHeaders(200, answer.length);
-        exchange.getResponseBody().write(answer);
+        exchange.sendResponseHeaders(200, response.length);
+        exchange.getResponseBody().write(response);
     }
 
-    private Answer answer(final byte[] content) {
+    private AccountsResponse dispatch(final byte[] content) {
         try {
-            final JsonNode question = MAPPER.readTree(content);
-            final Function<Question, Answer> operation =
-                    operations.get(question.path("operation").asText());
+            final JsonNode request = MAPPER.readTree(content);
+            final Function<AccountsRequest, AccountsResponse> operation =
+                    operations.get(request.path("operation").asText());
             if (operation == null) {
                 throw new Refusal(404, "NOT_FOUND", "there is no such resource: see /docs/reference#people");
             }
-            return operation.apply(read(question));
+            return operation.apply(read(request));
         } catch (final Refusal ex) {
-            return Answer.of(ex);
+            return AccountsResponse.of(ex);
         } catch (final JsonProcessingException ex) {
-            return Answer.of(new Refusal(400, "MALFORMED_REQUEST", "the request cannot be read"));
+            return AccountsResponse.of(new Refusal(400, "MALFORMED_REQUEST", "the request cannot be read"));
         } catch (final IOException | RuntimeException ex) {
             LOGGER.error("event=people_request_failed", ex);
-            return Answer.of(new Refusal(500, "INTERNAL", "an internal error occurred: tell the operator"));
+            return AccountsResponse.of(new Refusal(500, "INTERNAL", "an internal error occurred: tell the operator"));
         }
     }
 
-    private static Question read(final JsonNode question) {
-        final KeyTerms key = question.has("key_id")
+    private static AccountsRequest read(final JsonNode request) {
+        final KeyTerms key = request.has("key_id")
                 ? new KeyTerms(
-                        question.path("key_id").asLong(),
-                        question.path("account").asLong(),
-                        question.path("generation").asLong(),
+                        request.path("key_id").asLong(),
+                        request.path("account").asLong(),
+                        request.path("generation").asLong(),
                         false,
                         false,
                         null,
                         "")
                 : null;
-        return new Question(
-                question.path("body"),
-                question.path("token").asText(null),
+        return new AccountsRequest(
+                request.path("body"),
+                request.path("token").asText(null),
                 key,
-                question.path("address").asText(),
-                question.path("device").asText(null),
-                question.path("agent").asText(),
-                question.path("id").asLong());
+                request.path("address").asText(),
+                request.path("device").asText(null),
+                request.path("agent").asText(),
+                request.path("id").asLong());
     }
 }

@@ -14,7 +14,7 @@ record Person(long id, String email, String passwordHash, long account, boolean 
             "SELECT person.person_id, email, password_hash, person.account, totp_secret IS NOT NULL"
                     + " OR EXISTS (SELECT FROM passkey p WHERE p.person_id = person.person_id) ";
 
-    private static final int LONGEST_EMAIL = 254;
+    private static final int MAX_EMAIL_LENGTH = 254;
     private static final String LETTERS = "[!-~&&[^@<>\",;:()\\[\\]\\\\]]";
     private static final Pattern EMAIL = Pattern.compile(LETTERS + "{1,64}@" + LETTERS + "+\\.[A-Za-z0-9-]{2,}");
 
@@ -42,7 +42,7 @@ record Person(long id, String email, String passwordHash, long account, boolean 
      */
     static String checkEmail(final String text) {
         final String email = ascii(text.strip());
-        if (email.length() > LONGEST_EMAIL || !EMAIL.matcher(email).matches()) {
+        if (email.length() > MAX_EMAIL_LENGTH || !EMAIL.matcher(email).matches()) {
             throw Refusal.invalid(
                     "email",
                     "this is not an e-mail address that the exchange can write to: enter one such as name@example.com,"

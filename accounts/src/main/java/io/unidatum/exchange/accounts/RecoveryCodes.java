@@ -41,7 +41,7 @@ final class RecoveryCodes {
         return codes;
     }
 
-    boolean hasSome(final Connection connection, final Person person) throws SQLException {
+    boolean hasAny(final Connection connection, final Person person) throws SQLException {
         return Sql.is(connection, "SELECT EXISTS (SELECT FROM recovery_code WHERE person_id = ?)", person.id());
     }
 

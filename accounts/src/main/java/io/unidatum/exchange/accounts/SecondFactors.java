@@ -11,18 +11,18 @@ import java.util.Locale;
 
 /** Manages authenticator apps (TOTP, RFC 6238) and their recovery codes. Thread safe. */
 final class SecondFactors {
-    private static final int TRIES = 5;
-    private static final Duration SPAN = Duration.ofMinutes(15);
+    private static final int MAX_ATTEMPTS = 5;
+    private static final Duration LIMIT_WINDOW = Duration.ofMinutes(15);
 
     private final SecureRandom random = new SecureRandom();
     private final RecoveryCodes recoveryCodes;
     private final Database database;
-    private final Attempts attempts;
-    private final Warnings warnings;
+    private final AttemptLimiter attempts;
+    private final SecurityNotifier notifier;
 
     SecondFactors(
-            final Database database, final Attempts attempts, final Passwords passwords, final Warnings warnings) {
-        this.warnings = warnings;
+            final Database database, final AttemptLimiter attempts, final Passwords passwords, final SecurityNotifier notifier) {
+        this.notifier = notifier;
         this.database = database;
         this.attempts = attempts;
         recoveryCodes = new RecoveryCodes(passwords);
@@ -43,16 +43,16 @@ final class SecondFactors {
 
     /** Completes enrolment with a valid code and returns new recovery codes, which are shown once. */
     List<String> confirm(final Person person, final String code) {
-        attempts.take("code " + person.id(), TRIES, SPAN);
+        attempts.take("code " + person.id(), MAX_ATTEMPTS, LIMIT_WINDOW);
         final List<String> codes = database.run(connection -> {
-            if (!isNext(connection, person, "totp_pending", code)) {
-                throw wrong();
+            if (!consumeTotp(connection, person, "totp_pending", code)) {
+                throw wrongCode();
             }
             Sql.change(
                     connection,
                     "UPDATE person SET totp_secret = totp_pending, totp_pending = NULL WHERE person_id = ?",
                     person.id());
-            warnings.inform(
+            notifier.inform(
                     connection,
                     person,
                     "Authenticator app turned on",
@@ -60,14 +60,14 @@ final class SecondFactors {
                             + " create new ones under Security and API keys.");
             return recoveryCodes.renew(connection, person);
         });
-        attempts.forget("code " + person.id());
+        attempts.reset("code " + person.id());
         return codes;
     }
 
     /** Creates and returns recovery codes if the user has none; otherwise returns an empty list. */
     List<String> firstRecoveryCodes(final Person person) {
         return database.run(connection ->
-                recoveryCodes.hasSome(connection, person) ? List.of() : recoveryCodes.renew(connection, person));
+                recoveryCodes.hasAny(connection, person) ? List.of() : recoveryCodes.renew(connection, person));
     }
 
     /** Replaces all recovery codes. The caller has checked the second factor. */
@@ -76,11 +76,11 @@ final class SecondFactors {
             throw new Refusal(409, "NO_SECOND_FACTOR", "set up an authenticator app or a passkey first");
         }
         // Each renewal costs ten password hashes.
-        attempts.take("recovery codes " + person.id(), TRIES, SPAN);
+        attempts.take("recovery codes " + person.id(), MAX_ATTEMPTS, LIMIT_WINDOW);
         return database.run(connection -> {
             // Concurrent renewals would leave two sets with different salts.
             Sql.execute(connection, "SELECT FROM person WHERE person_id = ? FOR UPDATE", person.id());
-            warnings.inform(connection, person, "New recovery codes", "Your recovery codes were replaced.");
+            notifier.inform(connection, person, "New recovery codes", "Your recovery codes were replaced.");
             return recoveryCodes.renew(connection, person);
         });
     }
@@ -103,26 +103,26 @@ final class SecondFactors {
                     401, "CODE_NEEDED", "enter a code from your authenticator app, a recovery code, or use a passkey");
         }
         final String subject = "code " + person.id() + (isKnownDevice ? " by known device" : "");
-        attempts.take(subject, TRIES, SPAN);
-        final boolean isRight = database.run(connection ->
-                isNext(connection, person, "totp_secret", code) || useRecoveryCode(connection, person, code));
-        if (!isRight) {
-            throw wrong();
+        attempts.take(subject, MAX_ATTEMPTS, LIMIT_WINDOW);
+        final boolean isValid = database.run(connection ->
+                consumeTotp(connection, person, "totp_secret", code) || useRecoveryCode(connection, person, code));
+        if (!isValid) {
+            throw wrongCode();
         }
-        attempts.forget(subject);
+        attempts.reset(subject);
     }
 
     private boolean useRecoveryCode(final Connection connection, final Person person, final String code)
             throws SQLException {
-        final boolean isUsed = recoveryCodes.use(connection, person, plain(code));
+        final boolean isUsed = recoveryCodes.use(connection, person, normalise(code));
         if (isUsed) {
-            warnings.inform(connection, person, "Recovery code used", "One of your recovery codes was used.");
+            notifier.inform(connection, person, "Recovery code used", "One of your recovery codes was used.");
         }
         return isUsed;
     }
 
     /** Disables the authenticator app. Recovery codes are kept if the user still has a passkey. */
-    void end(final Person person) {
+    void disableApp(final Person person) {
         database.run(connection -> {
             Sql.change(
                     connection,
@@ -134,7 +134,7 @@ final class SecondFactors {
                     "UPDATE person SET totp_secret = NULL WHERE person_id = ? AND totp_secret IS NOT NULL",
                     person.id());
             if (ended > 0) {
-                warnings.inform(
+                notifier.inform(
                         connection,
                         person,
                         "Authenticator app turned off",
@@ -147,7 +147,7 @@ final class SecondFactors {
     /** Removes the user's authenticator app, recovery codes and passkeys. */
     void removeAll(final Person person) {
         database.run(connection -> {
-            warnings.inform(
+            notifier.inform(
                     connection,
                     person,
                     "Second factors removed",
@@ -162,7 +162,7 @@ final class SecondFactors {
     }
 
     /** Consumes a TOTP code. Returns false unless it is within one step of now and newer than the last code used. */
-    private boolean isNext(final Connection connection, final Person person, final String column, final String code)
+    private boolean consumeTotp(final Connection connection, final Person person, final String column, final String code)
             throws SQLException {
         final byte[] secret = Sql.find(
                 connection,
@@ -181,11 +181,11 @@ final class SecondFactors {
     }
 
     /** Normalises a code, which users may enter with spaces, hyphens or capitals. */
-    private static String plain(final String code) {
+    private static String normalise(final String code) {
         return code.replaceAll("[\\s-]", "").toLowerCase(Locale.ROOT);
     }
 
-    private static Refusal wrong() {
+    private static Refusal wrongCode() {
         return new Refusal(401, "WRONG_CODE", "this code is wrong or has already been used: wait for the next one");
     }
 }

@@ -19,8 +19,8 @@ final class SpendingLimits {
     private SpendingLimits() {}
 
     /** Returns the requested limits, or an empty list if there are none. */
-    static List<SpendingLimit> of(final Question question) {
-        final JsonNode given = question.body().path(FIELD);
+    static List<SpendingLimit> of(final AccountsRequest request) {
+        final JsonNode given = request.body().path(FIELD);
         if (given.isMissingNode() || given.isNull()) {
             return List.of();
         }

@@ -13,7 +13,7 @@ import javax.sql.DataSource;
  * {@code exchange accounts} then notifies the owner and executes it after the waiting period. Thread safe.
  */
 public final class SupportRequests {
-    private static final int MOST = 100;
+    private static final int MAX_RESULTS = 100;
     private static final String CUSTOMERS = """
             SELECT coalesce(p.account, 0), p.email, p.created_at, p.totp_secret IS NOT NULL,
               (SELECT count(*) FROM people.passkey k WHERE k.person_id = p.person_id),
@@ -22,13 +22,13 @@ public final class SupportRequests {
               (SELECT count(*) FROM people.market_key k WHERE k.person_id = p.person_id AND NOT is_session
                 AND ended_at IS NULL AND coalesce(expires_at > now(), true))
             FROM people.person p WHERE p.account::text = ? OR strpos(p.email_key, ?) > 0
-            ORDER BY p.email_key = ? OR p.account::text = ? DESC, p.email_key LIMIT""" + " " + MOST;
-    private static final String SERVES_PEOPLE = "SELECT to_regclass('people.support_request') IS NOT NULL";
+            ORDER BY p.email_key = ? OR p.account::text = ? DESC, p.email_key LIMIT""" + " " + MAX_RESULTS;
+    private static final String HAS_PEOPLE_SCHEMA = "SELECT to_regclass('people.support_request') IS NOT NULL";
     private static final String REQUESTS = """
             SELECT request_id, account, kind, email, reason, asked_by, asked_at, approved_by, effective_at, result
             FROM people.support_request WHERE ended_at IS NULL AND ? = '' OR account::text = ?
-            ORDER BY approved_by IS NULL AND ended_at IS NULL DESC, request_id DESC LIMIT""" + " " + MOST;
-    private static final String ASK = """
+            ORDER BY approved_by IS NULL AND ended_at IS NULL DESC, request_id DESC LIMIT""" + " " + MAX_RESULTS;
+    private static final String INSERT_REQUEST = """
             INSERT INTO people.support_request (person_id, account, kind, email, reason, asked_by, approved_by)
             SELECT person_id, account, ?, ?, ?, ?, ? FROM people.person WHERE account = ? RETURNING request_id""";
 
@@ -136,7 +136,7 @@ public final class SupportRequests {
      * @throws SQLException on a database error.
      */
     public List<Request> list(final String account) throws SQLException {
-        return run(connection -> !Sql.is(connection, SERVES_PEOPLE)
+        return run(connection -> !Sql.is(connection, HAS_PEOPLE_SCHEMA)
                 ? List.of()
                 : Sql.list(connection, REQUESTS, SupportRequests::read, account, account));
     }
@@ -199,9 +199,9 @@ public final class SupportRequests {
             final String approvedBy)
             throws SQLException {
         final Long id = run(connection -> Sql.find(
-                connection, ASK, row -> row.getLong(1), kind.text(), email, reason, askedBy, approvedBy, account));
+                connection, INSERT_REQUEST, row -> row.getLong(1), kind.text(), email, reason, askedBy, approvedBy, account));
         if (id == null) {
-            throw new Refusal(404, "UNKNOWN_PERSON", "nobody signed up for account " + account);
+            throw new Refusal(404, "UNKNOWN_PERSON", "no registered customer owns account " + account);
         }
         return id;
     }

@@ -29,7 +29,7 @@ record WithdrawalConfirmations(Database database, People people, FactorCheck fac
         endpoint.with("POST withdrawal", this::confirm);
     }
 
-    private Answer confirm(final Question request) {
+    private AccountsResponse confirm(final AccountsRequest request) {
         final Person person = people.of(request.token());
         // The cookie's key identifies the account and its token identifies the user, so the two must match.
         if (request.key() == null || request.key().account() != person.account()) {
@@ -49,7 +49,7 @@ record WithdrawalConfirmations(Database database, People people, FactorCheck fac
         if (database.change(CONFIRM, person.id(), id, terms) == 0) {
             throw busy();
         }
-        return Answer.of(Map.of());
+        return AccountsResponse.of(Map.of());
     }
 
     /** Returns false if the request has been seen. Only one of several concurrent copies may use the code. */
@@ -61,7 +61,7 @@ record WithdrawalConfirmations(Database database, People people, FactorCheck fac
     }
 
     /** The cluster forgets a request id long before its confirmation expires, so the ledger is consulted as well. */
-    private Answer retry(final Person person, final UUID id, final String terms) {
+    private AccountsResponse retry(final Person person, final UUID id, final String terms) {
         final Confirmation first = database.find(
                 "SELECT terms, after_id FROM withdrawal_confirmation" + WHERE + " AND confirmed",
                 row -> new Confirmation(row.getString(1), row.getLong(2)),
@@ -81,7 +81,7 @@ record WithdrawalConfirmations(Database database, People people, FactorCheck fac
                 person.account(),
                 first.afterId(),
                 id);
-        return Answer.of(executed == null ? Map.of() : executed);
+        return AccountsResponse.of(executed == null ? Map.of() : executed);
     }
 
     private static Refusal busy() {

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * Notifies users of their withdrawals by e-mail. It follows the ledger and saves its position in the transaction that
  * queues the mail, so each withdrawal is reported once, regardless of the key used or of process failures. Thread safe.
  */
-record WithdrawalMail(Database database, Warnings warnings) {
+record WithdrawalMail(Database database, SecurityNotifier notifier) {
     private static final int BATCH = 200;
 
     /** Leaves room in the mail queue for password resets. Delayed withdrawals are combined into fewer messages. */
@@ -52,7 +52,7 @@ record WithdrawalMail(Database database, Warnings warnings) {
         for (final Map.Entry<Long, String> text : texts.entrySet()) {
             final Person person = Person.find(connection, text.getKey());
             if (person != null) {
-                warnings.inform(connection, person, "Withdrawal requested", text.getValue());
+                notifier.inform(connection, person, "Withdrawal requested", text.getValue());
             }
         }
         Sql.change(

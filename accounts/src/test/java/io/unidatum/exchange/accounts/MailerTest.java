@@ -123,17 +123,17 @@ class MailerTest {
         assertThatThrownBy(() -> mailer("exchange%40example.com:wrong").send("ann@example.com", "Hello", "x"))
                 .isInstanceOf(MessagingException.class);
         assertThatThrownBy(() -> mailer("exchange%40example.com:p%3Ass").send("nobody@example.com", "Hello", "x"))
-                .isInstanceOfSatisfying(MessagingException.class, ex -> assertThat(Mailer.answer(ex))
+                .isInstanceOfSatisfying(MessagingException.class, ex -> assertThat(Mailer.describeFailure(ex))
                         .contains("553 <nobody@example.com>"));
         assertThat(received).isEmpty();
     }
 
     @Test
     void shouldBlameTheAddressForNothingElse() throws AddressException {
-        assertThat(Mailer.isAddressWrong(refused(550, "5.1.1 no such user"))).isTrue();
-        assertThat(Mailer.isAddressWrong(refused(554, "5.7.1 Relay access denied")))
+        assertThat(Mailer.isRecipientInvalid(refused(550, "5.1.1 no such user"))).isTrue();
+        assertThat(Mailer.isRecipientInvalid(refused(554, "5.7.1 Relay access denied")))
                 .isFalse();
-        assertThat(Mailer.isAddressWrong(refused(553, "5.7.1 Sender address rejected")))
+        assertThat(Mailer.isRecipientInvalid(refused(553, "5.7.1 Sender address rejected")))
                 .isFalse();
     }
 

@@ -11,8 +11,8 @@ class PasswordsTest {
         final Passwords passwords = new Passwords();
         final String hash = passwords.hash("correct horse battery");
         assertThat(hash).startsWith("$argon2id$v=19$m=19456,t=2,p=1$");
-        assertThat(passwords.isRight("correct horse battery", hash)).isTrue();
-        assertThat(passwords.isRight("correct horse", hash)).isFalse();
-        assertThat(passwords.isRight("a password that nobody has", null)).isFalse();
+        assertThat(passwords.verify("correct horse battery", hash)).isTrue();
+        assertThat(passwords.verify("correct horse", hash)).isFalse();
+        assertThat(passwords.verify("a password that nobody has", null)).isFalse();
     }
 }

@@ -60,19 +60,19 @@ final class GatewayClient {
                         ctx.gatewayUrl.resolve("/webhook-sender/" + action).toString())
                 .putHeader("Authorization", "Bearer " + ctx.secret)
                 .putHeader("Content-Type", "application/json");
-        final JsonObject answer;
+        final JsonObject result;
         try {
             final BoundedVertxClient.Response response =
                     http.send(options, body.encode(), TIMEOUT).await();
-            answer = response.body().toString().startsWith("{")
+            result = response.body().toString().startsWith("{")
                     ? response.body().toJsonObject()
                     : JsonObject.of("error", JsonObject.of("message", "HTTP " + response.status()));
         } catch (final Exception ex) {
             throw new IOException(ctx.gatewayUrl + " does not answer (" + ex + "): see WEBHOOKS_GATEWAY_URL", ex);
         }
-        if (answer.getValue("error") instanceof JsonObject error) {
+        if (result.getValue("error") instanceof JsonObject error) {
             throw new IOException(ctx.gatewayUrl + " answers: " + error.getString("message"));
         }
-        return answer;
+        return result;
     }
 }

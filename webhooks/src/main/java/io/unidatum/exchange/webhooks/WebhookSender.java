@@ -47,7 +47,7 @@ public final class WebhookSender implements AutoCloseable {
     private final Counter delivered = attempts("delivered");
     private final Counter failed = attempts("failed");
     private GatewayClient gateway;
-    private Courier courier;
+    private DeliveryClient deliveryClient;
     private StatusServer server;
     private volatile String problem = "no gateway has answered yet";
     private volatile boolean isClosed;
@@ -78,10 +78,10 @@ public final class WebhookSender implements AutoCloseable {
         // Customers who share a host must not wait for each other's connections.
         final BoundedVertxClient http = new BoundedVertxClient(
                 vertx,
-                Courier.options(ctx),
+                DeliveryClient.options(ctx),
                 new PoolOptions().setHttp1MaxSize(ctx.concurrency),
-                Courier.MAX_RESPONSE_BYTES);
-        courier = new Courier(ctx, http::sendForStatus);
+                DeliveryClient.MAX_RESPONSE_BYTES);
+        deliveryClient = new DeliveryClient(ctx, http::sendForStatus);
         metrics.gauge("exchange_webhooks_up", "1 if a gateway hands out work", () -> problem.isEmpty() ? 1 : 0)
                 .gauge(
                         "exchange_webhooks_busy_ratio",
@@ -124,13 +124,13 @@ public final class WebhookSender implements AutoCloseable {
     /** Leases endpoints and starts serving them. Returns whether more work is pending. */
     private boolean claim() {
         // Measure from before the request, so that the lease expires here before it does at the gateway.
-        final long askedNs = System.nanoTime();
+        final long requestedNs = System.nanoTime();
         try {
-            final JsonObject answer = gateway.claim(ctx.concurrency - busy.get());
-            final long lastStartNs = askedNs
-                    + TimeUnit.MILLISECONDS.toNanos(answer.getLong("lease_ms") - LEASE_MARGIN_MS)
+            final JsonObject response = gateway.claim(ctx.concurrency - busy.get());
+            final long lastStartNs = requestedNs
+                    + TimeUnit.MILLISECONDS.toNanos(response.getLong("lease_ms") - LEASE_MARGIN_MS)
                     - ctx.timeout.toNanos();
-            for (final Object lease : answer.getJsonArray("leases")) {
+            for (final Object lease : response.getJsonArray("leases")) {
                 busy.incrementAndGet();
                 threads.execute(() -> serve((JsonObject) lease, lastStartNs));
             }
@@ -138,7 +138,7 @@ public final class WebhookSender implements AutoCloseable {
                 LOGGER.info("event=webhooks_connected gateway={}", ctx.gatewayUrl);
                 problem = "";
             }
-            return answer.getBoolean("more");
+            return response.getBoolean("more");
         } catch (final IOException | RuntimeException ex) {
             final String reason = ex instanceof IOException ? ex.getMessage() : ex.toString();
             if (!isClosed && !reason.equals(problem)) {
@@ -172,14 +172,14 @@ public final class WebhookSender implements AutoCloseable {
             final JsonObject message = (JsonObject) next;
             final String id = message.getString("id");
             try {
-                courier.post(
+                deliveryClient.post(
                         lease.getString("url"),
                         Map.of(
                                 "webhook-id", id,
                                 "webhook-timestamp", message.getString("timestamp"),
                                 "webhook-signature", message.getString("signature")),
                         message.getString("body"));
-            } catch (final Undelivered ex) {
+            } catch (final DeliveryException ex) {
                 failed.increment();
                 return JsonObject.of("error", ex.getMessage(), "status", ex.status, "retry_after_s", ex.retryAfterS);
             }

@@ -34,7 +34,7 @@ final class AccountActions {
 
         @Override
         void run(final OperatorClient client) {
-            applyAndTell(
+            applyAndReport(
                     client,
                     Requests.createAccount(account, FeeActions.tier(feeTier)),
                     "Account " + account + " is created");
@@ -115,7 +115,7 @@ final class AccountActions {
                 throw new UserError("a sub-account has its firm's fee tier: set that of account "
                         + now.master().account());
             }
-            applyAndTell(
+            applyAndReport(
                     client,
                     commands -> commands.account(account)
                             .setAccount()
@@ -194,15 +194,15 @@ final class AccountActions {
             final String outcome = (before == null ? "A new API key" : "API key") + number + state(key);
             propose(client, effect(instruction, before, key, limits));
             beforeChange(client, effect(outcome, before, key, limits));
-            applyAndTell(client, Requests.setApiKey(key), "API key " + keyId + state(key));
+            applyAndReport(client, Requests.setApiKey(key), "API key " + keyId + state(key));
             if (spendFreely) {
-                applyAndTell(
+                applyAndReport(
                         client,
                         commands -> commands.account(account).setSpendingLimit().apiKeyId(key.apiKeyId()),
                         "It may spend without limit");
             }
             for (final SpendingLimit limit : limits) {
-                applyAndTell(
+                applyAndReport(
                         client,
                         commands -> limit.encode(commands.account(account), key.apiKeyId()),
                         "It may spend " + limit);

@@ -21,7 +21,7 @@ public record ActionForm(String name, List<String> description, List<Field> fiel
     public static final String REASON = "--reason";
 
     private static final String FLAG = "FLAG";
-    private static final Set<Class<?>> WHOLE = Set.of(int.class, long.class, Integer.class, Long.class);
+    private static final Set<Class<?>> INTEGER_TYPES = Set.of(int.class, long.class, Integer.class, Long.class);
 
     /**
      * A positional parameter or an option.
@@ -78,7 +78,7 @@ public record ActionForm(String name, List<String> description, List<Field> fiel
         if (arg.completionCandidates() != null) {
             arg.completionCandidates().forEach(choice -> choices.add(choice.toLowerCase(Locale.ROOT)));
         }
-        final boolean isNumber = WHOLE.contains(arg.type()) && !arg.paramLabel().matches("ACCOUNT|TIER|.*PPM");
+        final boolean isNumber = INTEGER_TYPES.contains(arg.type()) && !arg.paramLabel().matches("ACCOUNT|TIER|.*PPM");
         final String kind = flag ? FLAG : isNumber ? "NUMBER" : arg.paramLabel();
         // Options in a group are alternatives, so none is required individually.
         final boolean required = arg.required() && arg.group() == null;

@@ -53,7 +53,7 @@ abstract class AdminAction extends ClusterCommand {
     }
 
     /** Makes the action read the given live view instead of loading the state. */
-    final AdminAction lookAt(final LiveView view) {
+    final AdminAction withView(final LiveView view) {
         liveView = view;
         return this;
     }
@@ -75,16 +75,16 @@ abstract class AdminAction extends ClusterCommand {
 
     /** Describes the action in the imperative, so that a request awaiting approval does not read as completed. */
     static void propose(final OperatorClient client, final String instruction) {
-        if (client instanceof Rehearsal rehearsal) {
-            rehearsal.propose(instruction);
+        if (client instanceof DryRunClient dryRun) {
+            dryRun.propose(instruction);
         }
     }
 
     /** Ends a dry run. Call this before a change that bypasses the cluster or takes several commands. */
     final void beforeChange(final OperatorClient client, final String effect) {
-        if (client instanceof Rehearsal) {
+        if (client instanceof DryRunClient) {
             out().println(effect);
-            throw new Rehearsal.Ended();
+            throw new DryRunClient.Ended();
         }
     }
 
@@ -107,11 +107,11 @@ abstract class AdminAction extends ClusterCommand {
     }
 
     /** Sends a command, waits for its result, and prints the success message with the journal sequence. */
-    final void applyAndTell(final OperatorClient client, final Request request, final String done) {
+    final void applyAndReport(final OperatorClient client, final Request request, final String done) {
         final CommandResult result;
         try {
             result = apply(client, request);
-        } catch (final Rehearsal.Ended ex) {
+        } catch (final DryRunClient.Ended ex) {
             out().println(done);
             throw ex;
         }

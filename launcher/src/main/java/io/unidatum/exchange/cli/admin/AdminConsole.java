@@ -35,7 +35,7 @@ public final class AdminConsole implements AutoCloseable {
      * Actions that the page does not offer: {@code init} needs the operator's local keys and files, and the page has
      * its own searches.
      */
-    private static final Set<String> NOT_HERE = Set.of("init", "find", "requests", "list");
+    private static final Set<String> EXCLUDED_ACTIONS = Set.of("init", "find", "requests", "list");
 
     private final SettingSource source;
     private final List<ActionForm> forms;
@@ -79,7 +79,7 @@ public final class AdminConsole implements AutoCloseable {
                 .flatMap(action -> Stream.concat(Stream.of(action), action.getSubcommands().values().stream()))
                 .distinct()
                 .filter(action ->
-                        action.getCommand() instanceof AdminAction && !NOT_HERE.contains(action.getCommandName()))
+                        action.getCommand() instanceof AdminAction && !EXCLUDED_ACTIONS.contains(action.getCommandName()))
                 .map(action -> ActionForm.of(action.getCommandSpec()))
                 .toList();
     }
@@ -92,30 +92,30 @@ public final class AdminConsole implements AutoCloseable {
      */
     public Plan plan(final String name, final Map<String, String> values) {
         final List<String> words = words(name, values);
-        final Rehearsal rehearsal = new Rehearsal();
+        final DryRunClient dryRun = new DryRunClient();
         final StringWriter out = new StringWriter();
         final CommandSpec spec = parse(words, out);
-        final AdminAction action = ((AdminAction) spec.userObject()).lookAt(view);
+        final AdminAction action = ((AdminAction) spec.userObject()).withView(view);
         try {
-            action.run(rehearsal);
-        } catch (final Rehearsal.Ended ex) {
-            final String told = out.toString().strip();
+            action.run(dryRun);
+        } catch (final DryRunClient.Ended ex) {
+            final String output = out.toString().strip();
             final String effect =
-                    told.isEmpty() ? String.join(" ", spec.usageMessage().description()) : told;
+                    output.isEmpty() ? String.join(" ", spec.usageMessage().description()) : output;
             return new Plan(
-                    typed(words),
-                    rehearsal.proposalOr(effect),
+                    toShellCommand(words),
+                    dryRun.proposalOr(effect),
                     effect,
-                    rehearsal.command() == null ? action.movement() : movement(rehearsal));
+                    dryRun.command() == null ? action.movement() : movement(dryRun));
         } finally {
             view.release();
         }
         final String shown = out.toString().strip();
-        return new Plan(typed(words), shown, shown, null);
+        return new Plan(toShellCommand(words), shown, shown, null);
     }
 
-    private Movement movement(final Rehearsal rehearsal) {
-        return Movement.of(rehearsal.command(), view.hold());
+    private Movement movement(final DryRunClient dryRun) {
+        return Movement.of(dryRun.command(), view.hold());
     }
 
     /**
@@ -130,7 +130,7 @@ public final class AdminConsole implements AutoCloseable {
         final CommandSpec spec = parse(words(name, values), out);
         try {
             ((AdminAction) spec.userObject())
-                    .lookAt(view)
+                    .withView(view)
                     .onBehalfOf(by, second)
                     .run(client);
         } finally {
@@ -237,7 +237,7 @@ public final class AdminConsole implements AutoCloseable {
                 .setExpandAtFiles(false);
     }
 
-    private static String typed(final List<String> words) {
+    private static String toShellCommand(final List<String> words) {
         final StringBuilder text = new StringBuilder("exchange");
         for (final String word : words) {
             text.append(' ')

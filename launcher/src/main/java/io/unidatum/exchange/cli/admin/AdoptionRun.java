@@ -3,7 +3,7 @@ package io.unidatum.exchange.cli.admin;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settlement.AdoptionOrder;
 import io.unidatum.exchange.cli.settlement.AdoptionOrder.LostPayment;
-import io.unidatum.exchange.cli.settlement.ForgottenPayments;
+import io.unidatum.exchange.cli.settlement.LostNetworkPayments;
 import io.unidatum.exchange.cli.settlement.LastIds;
 import io.unidatum.exchange.cli.settlement.PreviousLedger;
 import io.unidatum.exchange.protocol.Decimal8;
@@ -49,7 +49,7 @@ final class AdoptionRun {
      * @throws UserError if settlement cannot be resumed.
      */
     boolean run(final boolean dryRun) throws SQLException {
-        final boolean areNetworksDone = takeOffOnNetworks(dryRun);
+        final boolean areNetworksDone = debitNetworkPayments(dryRun);
         if (!dryRun) {
             old.skipAccounts(database);
         }
@@ -67,15 +67,15 @@ final class AdoptionRun {
             out.println("Settlement stays stopped: " + state);
             return true;
         }
-        final boolean isNumbered = raiseIds(old.lastIds().max(order.lastIds()));
+        final boolean areIdsRaised = raiseIds(old.lastIds().max(order.lastIds()));
         // Debit the accounts before settlement resumes, or it would detect a shortfall.
-        final boolean isTakenOff = takeOffOnDecoin();
-        final String obstacle = order.give(true, client.balances(0).sequence());
-        if (obstacle != null) {
-            throw new UserError("settlement stays stopped: " + obstacle);
+        final boolean isTakenOff = debitDecoinPayments();
+        final String stopReason = order.give(true, client.balances(0).sequence());
+        if (stopReason != null) {
+            throw new UserError("settlement stays stopped: " + stopReason);
         }
         out.println("Settlement has resumed.");
-        return isTakenOff && isNumbered && areNetworksDone;
+        return isTakenOff && areIdsRaised && areNetworksDone;
     }
 
     /** Raises the id counters, because restored nodes have no record of ids assigned after the backup. */
@@ -94,7 +94,7 @@ final class AdoptionRun {
     }
 
     /** Debits accounts for DeCoin withdrawals that were paid but lost in the restore. */
-    private boolean takeOffOnDecoin() throws SQLException {
+    private boolean debitDecoinPayments() throws SQLException {
         boolean isDone = true;
         for (final LostPayment payment : order.lostPayments()) {
             final String reason = "withdrawal " + payment.withdrawalId() + ", paid by "
@@ -106,7 +106,7 @@ final class AdoptionRun {
                         + "' -- -" + Decimal8.format(payment.total()));
                 isDone = false;
             } else if (order.isTakenOff(account, reason)
-                    || takeOff(account, order.asset(), "DEC", payment.total(), reason)) {
+                    || debit(account, order.asset(), "DEC", payment.total(), reason)) {
                 order.tookOff(payment, account);
             } else {
                 isDone = false;
@@ -116,15 +116,15 @@ final class AdoptionRun {
     }
 
     /** Debits accounts for lost withdrawals on the other networks, where the vault's records identify the account. */
-    private boolean takeOffOnNetworks(final boolean dryRun) throws SQLException {
-        final ForgottenPayments payments = new ForgottenPayments(database);
+    private boolean debitNetworkPayments(final boolean dryRun) throws SQLException {
+        final LostNetworkPayments payments = new LostNetworkPayments(database);
         boolean isDone = true;
-        for (final ForgottenPayments.Forgotten each : payments.list()) {
+        for (final LostNetworkPayments.Payment each : payments.list()) {
             if (dryRun) {
                 out.println("Account " + each.account() + " still has " + Decimal8.format(each.amount()) + " "
                         + each.asset() + " of " + each.reason());
             } else if (order.isTakenOff(each.account(), each.reason())
-                    || takeOff(each.account(), each.assetId(), each.asset(), each.amount(), each.reason())) {
+                    || debit(each.account(), each.assetId(), each.asset(), each.amount(), each.reason())) {
                 payments.tookOff(each);
             } else {
                 isDone = false;
@@ -133,7 +133,7 @@ final class AdoptionRun {
         return isDone;
     }
 
-    private boolean takeOff(
+    private boolean debit(
             final long account, final int assetId, final String asset, final long amount, final String reason) {
         final String sum = Decimal8.format(amount) + " " + asset;
         try {

@@ -28,7 +28,7 @@ import java.util.concurrent.CompletionException;
  */
 public final class Bootstrap {
     /** Reject reasons that indicate that a step has already been applied. */
-    private static final Set<RejectReason> DONE_BEFORE =
+    private static final Set<RejectReason> ALREADY_APPLIED =
             EnumSet.of(RejectReason.ALREADY_INITIALISED, RejectReason.ALREADY_EXISTS, RejectReason.DUPLICATE_DEPOSIT);
 
     /** The consumer name under which the journal is retained for the ledger. */
@@ -52,7 +52,7 @@ public final class Bootstrap {
     /**
      * Maximum commands in flight. Batching avoids timeouts when an existing exchange verifies signatures on cold JVMs.
      */
-    private static final int AT_A_TIME = 32;
+    private static final int BATCH_SIZE = 32;
 
     private final Ed25519Key operator;
     private final OperatorSettings settings;
@@ -105,7 +105,7 @@ public final class Bootstrap {
                                 testAccounts ? UNSIGNED_ENCODING_VERSION : ENCODING_VERSION)));
             } else {
                 // UNSUPPORTED_VERSION means that the exchange already uses a later version.
-                applyAtOnce(
+                applyBatch(
                         client,
                         List.of(Requests.setEncodingVersion(REPEATED_ENCODING_VERSION)),
                         Set.of(RejectReason.UNSUPPORTED_VERSION));
@@ -203,15 +203,15 @@ public final class Bootstrap {
     /** Sends the requests in batches, and returns whether at least one had not been applied before. */
     private static boolean apply(final OperatorClient client, final List<Request> requests) {
         boolean isNew = false;
-        for (int first = 0; first < requests.size(); first += AT_A_TIME) {
-            isNew |= applyAtOnce(
-                    client, requests.subList(first, Math.min(requests.size(), first + AT_A_TIME)), DONE_BEFORE);
+        for (int first = 0; first < requests.size(); first += BATCH_SIZE) {
+            isNew |= applyBatch(
+                    client, requests.subList(first, Math.min(requests.size(), first + BATCH_SIZE)), ALREADY_APPLIED);
         }
         return isNew;
     }
 
-    private static boolean applyAtOnce(
-            final OperatorClient client, final List<Request> requests, final Set<RejectReason> doneBefore) {
+    private static boolean applyBatch(
+            final OperatorClient client, final List<Request> requests, final Set<RejectReason> alreadyApplied) {
         boolean isNew = false;
         final List<CompletableFuture<CommandResult>> results =
                 requests.stream().map(client::send).toList();
@@ -223,7 +223,7 @@ public final class Bootstrap {
                 throw new UserError(
                         "the exchange cannot be set up: " + ex.getCause().getMessage());
             }
-            if (reason != RejectReason.NONE && !doneBefore.contains(reason)) {
+            if (reason != RejectReason.NONE && !alreadyApplied.contains(reason)) {
                 throw new UserError("the exchange cannot be set up: " + Rejects.explain(reason));
             }
             isNew |= reason == RejectReason.NONE;

@@ -31,7 +31,7 @@ final class CancelOrderAction extends AdminAction {
         propose(
                 client,
                 "Cancel order " + which + (linked == 0 ? "" : ". This can also end its linked order " + linked));
-        applyAndTell(
+        applyAndReport(
                 client,
                 commands ->
                         commands.account(account).cancelOrder().orderId(orderId).clientOrderId(""),

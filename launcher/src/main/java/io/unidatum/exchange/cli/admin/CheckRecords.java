@@ -12,7 +12,7 @@ import javax.sql.DataSource;
 
 /** Reads and updates the screening decisions on customers, deposits and withdrawals in PostgreSQL. */
 record CheckRecords(DataSource database) {
-    private static final String SERVES_PEOPLE = "SELECT to_regclass('people.customer_check') IS NOT NULL";
+    private static final String HAS_PEOPLE_SCHEMA = "SELECT to_regclass('people.customer_check') IS NOT NULL";
     private static final String CUSTOMERS = """
             SELECT 'customer', p.email, c.state, c.decided_by, c.reason
             FROM people.customer_check c JOIN people.person p USING (person_id)
@@ -40,7 +40,7 @@ record CheckRecords(DataSource database) {
     List<Check> list() throws SQLException {
         try (Connection connection = database.getConnection()) {
             final List<Check> checks = new ArrayList<>();
-            if (Sql.is(connection, SERVES_PEOPLE)) {
+            if (Sql.is(connection, HAS_PEOPLE_SCHEMA)) {
                 checks.addAll(Sql.list(connection, CUSTOMERS, CheckRecords::read));
             }
             checks.addAll(Sql.list(connection, WITHDRAWALS, CheckRecords::read));

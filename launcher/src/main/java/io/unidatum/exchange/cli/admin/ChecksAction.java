@@ -45,7 +45,7 @@ final class ChecksAction extends AdminAction implements LooksAtRunning {
             names = "--reason",
             paramLabel = "TEXT",
             defaultValue = "",
-            description = "Reason that the customer is told")
+            description = "Reason shown to the customer")
     private String reason;
 
     static final class Verdict {
@@ -123,8 +123,8 @@ final class ChecksAction extends AdminAction implements LooksAtRunning {
                 propose(client, (verdict.accept ? "Accept the " : "Refuse the ") + what + " " + which);
                 beforeChange(client, done);
                 // The operators' page prefixes the reason with the operator's name, which customers must not see.
-                final String told = reason.startsWith(by() + ": ") ? reason.substring(by().length() + 2) : reason;
-                records().decide(what, which, state, reason(told), by());
+                final String customerReason = reason.startsWith(by() + ": ") ? reason.substring(by().length() + 2) : reason;
+                records().decide(what, which, state, reason(customerReason), by());
                 out().println(done);
             }
         } catch (final SQLException ex) {

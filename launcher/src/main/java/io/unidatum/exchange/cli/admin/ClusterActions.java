@@ -32,7 +32,7 @@ final class ClusterActions {
             propose(
                     client,
                     (disable ? "Stop accepting" : "Accept") + " the key " + publicKey + " for the role " + role);
-            applyAndTell(
+            applyAndReport(
                     client,
                     Requests.setPrincipal(
                             InitAction.publicKey(publicKey),
@@ -77,7 +77,7 @@ final class ClusterActions {
         void run(final OperatorClient client) {
             final CommandResult result = apply(client, CommandEncoder::recordStateHash);
             final AtomicReference<Long> hash = new AtomicReference<>();
-            ViewLoader.stretch(
+            ViewLoader.replayRange(
                     cluster.members(),
                     network.ownHost(),
                     result.firstSequence() - 1,
@@ -103,7 +103,7 @@ final class ClusterActions {
         @Override
         void run(final OperatorClient client) {
             KnownVersions.require(cluster.members(), version);
-            applyAndTell(
+            applyAndReport(
                     client, Requests.setEncodingVersion(version), "Encoding version " + version + " is switched on");
         }
     }

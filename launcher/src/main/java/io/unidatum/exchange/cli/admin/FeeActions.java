@@ -46,7 +46,7 @@ final class FeeActions {
         @Override
         void run(final OperatorClient client) {
             final short number = tier(tier);
-            applyAndTell(
+            applyAndReport(
                     client,
                     commands -> commands.setFeeTier()
                             .feeTier(number)
@@ -91,7 +91,7 @@ final class FeeActions {
                         + view.asset(fees.volumeAsset()).name()
                         + ": to change that, first set the other tiers' volumes to 0");
             }
-            applyAndTell(
+            applyAndReport(
                     client,
                     commands -> commands.setVolumeTier()
                             .feeTier(number)
@@ -101,7 +101,7 @@ final class FeeActions {
                             + (volume == 0
                                     ? " is not earned by volume"
                                     : " is earned with " + Decimal8.format(volume) + " " + asset.name() + " in 30 days")
-                            + (isOtherAsset ? ". All volumes begin anew" : ""));
+                            + (isOtherAsset ? ". All volumes restart from zero" : ""));
         }
     }
 
@@ -136,7 +136,7 @@ final class FeeActions {
             }
             final short number = tier(tier);
             final InstrumentView market = instrument(view(), symbol);
-            applyAndTell(
+            applyAndReport(
                     client,
                     commands -> commands.setMarketFees()
                             .instrumentId(market.instrumentId())

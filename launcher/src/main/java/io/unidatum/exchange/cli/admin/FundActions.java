@@ -35,7 +35,7 @@ final class FundActions {
             final AssetView target = asset(view(), asset);
             final long units = decimal(amount);
             propose(client, "Credit account " + account + " with " + Decimal8.format(units) + " " + target.name());
-            applyAndTell(
+            applyAndReport(
                     client,
                     Requests.deposit(account, target.assetId(), units, Bootstrap.transactionId(id)),
                     "Account " + account + " is credited with " + Decimal8.format(units) + " " + target.name());
@@ -64,7 +64,7 @@ final class FundActions {
             final AssetView target = asset(view(), asset);
             final long units = decimal(amount);
             propose(client, "Adjust account " + account + " by " + Decimal8.format(units) + " " + target.name());
-            applyAndTell(
+            applyAndReport(
                     client,
                     Requests.adjust(account, target.assetId(), units, reason(reason)),
                     "Account " + account + " is adjusted by " + Decimal8.format(units) + " " + target.name());

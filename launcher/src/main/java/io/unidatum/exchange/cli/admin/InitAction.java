@@ -32,7 +32,7 @@ final class InitAction extends ClusterCommand {
     @Option(names = "--node-key", paramLabel = "HEX", description = "Public key of the nodes")
     private String nodeKey;
 
-    @Option(names = "--accounts-key", paramLabel = "HEX", description = "Public key of the process that serves people")
+    @Option(names = "--accounts-key", paramLabel = "HEX", description = "Public key of the accounts service")
     private String accountsKey;
 
     @Option(names = "--test-accounts", description = "Development only: also create and fund accounts 1001 to 1100")

@@ -21,7 +21,7 @@ final class KnownVersions {
      */
     static void require(final List<MemberEndpoints> members, final int version) {
         for (final MemberEndpoints member : members) {
-            final Health.Answer health = ask(member);
+            final Health.Answer health = fetchHealth(member);
             final int known = health.body().path("knownEncodingVersion").asInt(-1);
             if (health.code() == 0 || known < 0) {
                 throw new UserError("node " + member.memberId() + " (" + member.status() + ") does not say which"
@@ -36,7 +36,7 @@ final class KnownVersions {
     }
 
     /** Fetches a node's health, retrying until the timeout because a busy node may be slow to respond. */
-    private static Health.Answer ask(final MemberEndpoints member) {
+    private static Health.Answer fetchHealth(final MemberEndpoints member) {
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         Health.Answer health = Health.of(member.status());
         while (health.code() == 0 && System.nanoTime() - deadlineNs < 0) {

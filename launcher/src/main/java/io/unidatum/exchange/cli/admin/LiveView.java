@@ -68,9 +68,9 @@ final class LiveView implements AutoCloseable {
     ExchangeView hold() {
         lock.lock();
         long leftNs = TIMEOUT_NS;
-        final long least = lastSequence.getAsLong();
+        final long minSequence = lastSequence.getAsLong();
         try {
-            while (view == null || view.sequence() < least || !view.isBetweenCommands()) {
+            while (view == null || view.sequence() < minSequence || !view.isBetweenCommands()) {
                 if (leftNs <= 0) {
                     release();
                     throw new UserError("the state of the exchange cannot be read now: " + problem);

@@ -24,7 +24,7 @@ final class MarketActions {
 
         @Override
         void run(final OperatorClient client) {
-            applyAndTell(client, Requests.createAsset(assetId, name), "Asset " + name + " is created");
+            applyAndReport(client, Requests.createAsset(assetId, name), "Asset " + name + " is created");
         }
     }
 
@@ -89,9 +89,9 @@ final class MarketActions {
                     maxQuantity == null ? model.maxOrderQuantity() : decimal(maxQuantity),
                     band != null ? band : model == null ? BAND : model.protectionBand());
             final Request rules = model == null ? null : rulesOf(model, terms);
-            applyAndTell(client, Requests.createInstrument(terms), "Instrument " + name + " is created");
+            applyAndReport(client, Requests.createInstrument(terms), "Instrument " + name + " is created");
             if (rules != null) {
-                applyAndTell(client, rules, name + " has the rules of " + model.symbol());
+                applyAndReport(client, rules, name + " has the rules of " + model.symbol());
             }
         }
 

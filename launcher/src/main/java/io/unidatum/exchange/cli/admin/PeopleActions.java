@@ -22,8 +22,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "people",
         description = {
-            "Finds customers who signed up, and does what support does for them.",
-            "One person asks, another approves. The customer gets an e-mail that can stop it, and it takes effect "
+            "Finds registered customers and handles support requests for them.",
+            "A second operator must approve each request. The customer can cancel it by an e-mailed link; it runs "
                     + "after ADDRESS_WAIT_MINUTES. Needs access to PostgreSQL."
         },
         subcommands = {
@@ -95,7 +95,7 @@ final class PeopleActions implements Runnable, LooksAtRunning {
         void run(final OperatorClient client, final SupportRequests requests) throws SQLException {
             final List<Customer> customers = requests.find(who);
             if (customers.isEmpty()) {
-                out().println("Nobody who signed up has this address or account");
+                out().println("No registered customer has this address or account");
             } else {
                 final Table table = new Table(
                         out(), "ACCOUNT -11, E-MAIL -40, SINCE -10.10, SECOND FACTOR -18, SESSIONS -8, API KEYS");
@@ -118,7 +118,7 @@ final class PeopleActions implements Runnable, LooksAtRunning {
         }
     }
 
-    @Command(name = "requests", description = "Lists what support and customers have asked for and has not ended.")
+    @Command(name = "requests", description = "Lists the open requests of support and customers.")
     static final class Listing extends PeopleAction {
         @Override
         void run(final OperatorClient client, final SupportRequests requests) throws SQLException {
@@ -131,7 +131,7 @@ final class PeopleActions implements Runnable, LooksAtRunning {
     }
 
     /** Base class of the actions that submit a request for a second operator to approve. */
-    abstract static class Wish extends PeopleAction {
+    abstract static class SubmitAction extends PeopleAction {
         @Parameters(index = "0", paramLabel = "ACCOUNT", description = "Account number: see 'people find'")
         private long account;
 
@@ -139,10 +139,10 @@ final class PeopleActions implements Runnable, LooksAtRunning {
                 names = "--reason",
                 paramLabel = "TEXT",
                 defaultValue = "",
-                description = "How you know that it is the owner who asks; no names, it is kept")
+                description = "How you verified the owner's identity; it is kept, so include no names")
         private String reason;
 
-        final void ask(
+        final void submit(
                 final OperatorClient client,
                 final SupportRequests requests,
                 final Kind kind,
@@ -152,10 +152,10 @@ final class PeopleActions implements Runnable, LooksAtRunning {
             final Customer customer = requests.find(Long.toString(account)).stream()
                     .filter(each -> each.account() == account)
                     .findFirst()
-                    .orElseThrow(() -> new UserError("nobody signed up for account " + account));
+                    .orElseThrow(() -> new UserError("no registered customer owns account " + account));
             beforeChange(
                     client,
-                    effect + " " + customer.email() + " (account " + account + "), who is told and can stop it");
+                    effect + " " + customer.email() + " (account " + account + "), who is notified and can stop it");
             final long id = requests.ask(account, kind, email, reason(reason), by(), second());
             out().println("Request " + id
                     + (second() == null
@@ -173,10 +173,10 @@ final class PeopleActions implements Runnable, LooksAtRunning {
             description =
                     "Removes a customer's passkeys, authenticator app and recovery codes, and ends all sessions and"
                             + " API keys.")
-    static final class ResetSecondFactor extends Wish {
+    static final class ResetSecondFactor extends SubmitAction {
         @Override
         void run(final OperatorClient client, final SupportRequests requests) throws SQLException {
-            ask(client, requests, Kind.SECOND_FACTOR, null, "Removes the second factors of");
+            submit(client, requests, Kind.SECOND_FACTOR, null, "Removes the second factors of");
         }
     }
 
@@ -184,14 +184,14 @@ final class PeopleActions implements Runnable, LooksAtRunning {
             name = "change-email",
             description = "Replaces a customer's e-mail address, once someone has opened the link that is sent to the"
                     + " new one.")
-    static final class ChangeEmail extends Wish {
+    static final class ChangeEmail extends SubmitAction {
         @Parameters(index = "1", paramLabel = "EMAIL", description = "New e-mail address")
         private String email;
 
         @Override
         void run(final OperatorClient client, final SupportRequests requests) throws SQLException {
             final String address = requests.checkNew(email);
-            ask(
+            submit(
                     client,
                     requests,
                     Kind.EMAIL,
@@ -204,7 +204,7 @@ final class PeopleActions implements Runnable, LooksAtRunning {
             name = "close",
             description = "Closes an account without money: ends its sessions and API keys, and erases its owner's"
                     + " address and log-in data. Trades stay under the number.")
-    static final class Close extends Wish {
+    static final class Close extends SubmitAction {
         @Override
         void run(final OperatorClient client, final SupportRequests requests) throws SQLException {
             final AccountView account = account();
@@ -213,7 +213,7 @@ final class PeopleActions implements Runnable, LooksAtRunning {
                             .anyMatch(balance -> balance.available() != 0 || balance.held() != 0)) {
                 throw new UserError("the account still has money: its owner must withdraw or convert all of it first");
             }
-            ask(client, requests, Kind.CLOSE, null, "Closes the account of");
+            submit(client, requests, Kind.CLOSE, null, "Closes the account of");
         }
     }
 
@@ -223,7 +223,7 @@ final class PeopleActions implements Runnable, LooksAtRunning {
         long request;
     }
 
-    @Command(name = "approve", description = "Approves what somebody else has asked for with 'exchange admin people'.")
+    @Command(name = "approve", description = "Approves a request that another operator made with 'exchange admin people'.")
     static final class Approve extends Decision {
         @Override
         void run(final OperatorClient client, final SupportRequests requests) throws SQLException {

@@ -46,7 +46,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "promote",
         description = {
-            "Makes this site the exchange, in place of the one that it stands by for. There is no way back.",
+            "Promotes this standby site to replace the first site. This cannot be undone.",
             "Checks that it can finish, stops the first site, starts the nodes, promotes PostgreSQL, compares the "
                     + "chains, opens the gateways, and says what may be missing. It can be repeated."
         },
@@ -104,7 +104,7 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
             description = "Only check that a take-over with these options would work; change nothing")
     private boolean onlyChecks;
 
-    @Option(names = "--list-lost", description = "Afterwards: only list what the first site's database knows beyond")
+    @Option(names = "--list-lost", description = "Afterwards: only list the first site's records that were lost")
     private boolean onlyLists;
 
     @Override
@@ -116,7 +116,7 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
         // Probe the first site in the background, because each unreachable host takes seconds to time out.
         final CompletableFuture<Optional<DataSource>> first = Optional.ofNullable(standby.get().postgres)
                 .map(servers -> postgres.connectionsAt(data, APPLICATION, servers))
-                .map(database -> CompletableFuture.supplyAsync(() -> ifAnswering(database)))
+                .map(database -> CompletableFuture.supplyAsync(() -> ifReachable(database)))
                 .orElse(CompletableFuture.completedFuture(Optional.empty()));
         try {
             if (!onlyLists) {
@@ -124,7 +124,7 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
             }
             final TakeOver takeOver = TakeOver.askForComplete(new JsonClient(Duration.ofSeconds(2)), cluster.members())
                     .orElseThrow(() -> new UserError("no node of CLUSTER_HOSTS says that it has taken over"));
-            return tellWhatIsLost(first.join(), takeOver) ? 0 : 1;
+            return printLostRecords(first.join(), takeOver) ? 0 : 1;
         } catch (final IOException ex) {
             throw new UserError(ex.getMessage());
         } catch (final SQLException ex) {
@@ -147,9 +147,9 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
         final String shared = secret.secret(data);
         PromotionChecks.requireReachable(network.ownHost(), cluster.members());
         final DataSource database = postgres.connections(data, APPLICATION);
-        final SiteSurvey site = new SiteSurvey(cluster.members(), this::say);
+        final SiteSurvey site = new SiteSurvey(cluster.members(), this::report);
         final FirstSite other = new FirstSite(site, firstSite.isSet() ? firstSite.members() : List.of(), witness);
-        final Fencing fencing = Fencing.prepare(site, other, witness, isOff, shared, this::say);
+        final Fencing fencing = Fencing.prepare(site, other, witness, isOff, shared, this::report);
         // Once nodes run here, the first site is already fenced, so a failed check would only delay recovery.
         if (!site.isBegun()) {
             checkDatabase(database, site, operatorKey, keys);
@@ -158,7 +158,7 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
             }
         }
         if (onlyChecks) {
-            say(
+            report(
                     site.isBegun()
                             ? "A take-over has begun here before. Nothing was changed."
                             : "This site can take over. Nothing was changed.");
@@ -166,7 +166,7 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
         }
 
         final long lastGrantMs = fencing.execute();
-        return open(new Promotion(site, shared, lastGrantMs, this::say).startNodes(), database, keys, first);
+        return open(new Promotion(site, shared, lastGrantMs, this::report).startNodes(), database, keys, first);
     }
 
     private void checkDatabase(
@@ -188,7 +188,7 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
             if (!isOff || !acceptsLag) {
                 throw new UserError(finding);
             }
-            say("The nodes may reject the take-over: " + finding + ".");
+            report("The nodes may reject the take-over: " + finding + ".");
         }
     }
 
@@ -199,7 +199,7 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
             final List<byte[]> keys,
             final CompletableFuture<Optional<DataSource>> first)
             throws SQLException {
-        say("The nodes run, from sequence " + takeOver.sequence() + ". Orders that were acknowledged after "
+        report("The nodes run, from sequence " + takeOver.sequence() + ". Orders that were acknowledged after "
                 + Instant.EPOCH.plusNanos(takeOver.timeNs()) + " may be missing.");
         // The order of these steps prevents reuse of lost ids and trading with DEC that was already paid out.
         try (OperatorClient client = OperatorClient.connect(data, operator, cluster, network)) {
@@ -207,16 +207,16 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
                     client,
                     Requests.raiseIds(new PreviousLedger(database).lastIds().plus(ID_GAP)));
             new Replica(database).promote(takeOver.sequence());
-            say("PostgreSQL is promoted.");
+            report("PostgreSQL is promoted.");
             final CompletableFuture<Boolean> adopted = first.thenApplyAsync(old -> adopt(
                     new AdoptionRun(client, database, new PreviousLedger(old.orElse(database)), decoin.isOn(), out())));
             adopted.copy()
                     .completeOnTimeout(false, COMPARISON_S, TimeUnit.SECONDS)
                     .join();
             keys.forEach(key -> AdminAction.apply(client, Requests.setPrincipal(key, Role.GATEWAY, true)));
-            say("The gateways take orders.");
+            report("The gateways take orders.");
             final boolean isAdopted = adopted.join();
-            tellWhatIsLost(first.join(), takeOver);
+            printLostRecords(first.join(), takeOver);
             return isAdopted;
         }
     }
@@ -225,13 +225,13 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
         try {
             return adoption.run(false);
         } catch (final SQLException | UserError ex) {
-            say("The chain was not compared, so payouts wait: " + ex.getMessage()
+            report("The chain was not compared, so payouts wait: " + ex.getMessage()
                     + ". Then run 'exchange settlement adopt'.");
             return false;
         }
     }
 
-    private static Optional<DataSource> ifAnswering(final DataSource database) {
+    private static Optional<DataSource> ifReachable(final DataSource database) {
         try {
             database.getConnection().close();
             return Optional.of(database);
@@ -241,18 +241,18 @@ public final class PromoteCommand extends ClusterCommand implements LooksAtRunni
     }
 
     /** Prints the records lost in the take-over. Returns false if the first site's database is unreachable. */
-    private boolean tellWhatIsLost(final Optional<DataSource> first, final TakeOver takeOver) throws SQLException {
+    private boolean printLostRecords(final Optional<DataSource> first, final TakeOver takeOver) throws SQLException {
         if (first.isEmpty()) {
-            say("STANDBY_POSTGRES does not answer. If it ever does, --list-lost lists what is lost.");
+            report("STANDBY_POSTGRES does not answer. If it ever does, --list-lost lists what is lost.");
             return false;
         }
-        say("What the first site's database knows beyond the take-over:");
+        report("Records in the first site's database after the take-over point:");
         new LostRecords(first.get(), out()).print(takeOver.sequence());
         out().flush();
         return true;
     }
 
-    private void say(final String line) {
+    private void report(final String line) {
         out().println(line);
         out().flush();
     }

@@ -73,7 +73,7 @@ final class RetentionActions {
             if (!name.matches("[a-z0-9-]{1,16}")) {
                 throw new UserError(name + " is not a valid name: use 1 to 16 lower-case letters, digits and hyphens");
             }
-            applyAndTell(
+            applyAndReport(
                     client,
                     Requests.setConsumer(name, choice.register, reason(reason)),
                     "Consumer " + name + (choice.register ? " is registered" : " is removed"));
@@ -129,7 +129,7 @@ final class RetentionActions {
             if (members < 1 || members > 16) {
                 throw new UserError("--scarce-members must be a number from 1 to 16");
             }
-            applyAndTell(client, Requests.setRetention(marginNs, members, reason(reason)), "The journal is " + rule);
+            applyAndReport(client, Requests.setRetention(marginNs, members, reason(reason)), "The journal is " + rule);
         }
     }
 

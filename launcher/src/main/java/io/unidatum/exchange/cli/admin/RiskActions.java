@@ -73,7 +73,7 @@ final class RiskActions {
                     symbol == null ? 0 : instrument(view, symbol).instrumentId();
             final LimitsView now = symbol == null ? owner.limits() : owner.limits(instrumentId);
             final LimitsView limits = remove ? LimitsView.NONE : changed(now);
-            applyAndTell(
+            applyAndReport(
                     client,
                     commands -> commands.account(account)
                             .setAccountLimits()

@@ -98,14 +98,14 @@ final class ShowCommand extends ClusterCommand {
     private void members(final PrintWriter out) {
         final Table table = new Table(out, "MEMBER -7, ADDRESS -22, ROLE -9, TERM 6, SEQUENCE 12, CHAIN HASH");
         for (final MemberEndpoints member : cluster.members()) {
-            final Health.Answer answer = Health.of(member.status());
+            final Health.Answer response = Health.of(member.status());
             table.row(
                     member.memberId(),
                     member.ingress(),
-                    answer.code() == 0 ? "no answer" : answer.text("role"),
-                    answer.text("term"),
-                    answer.text("lastSequence"),
-                    answer.text("chainHash"));
+                    response.code() == 0 ? "no answer" : response.text("role"),
+                    response.text("term"),
+                    response.text("lastSequence"),
+                    response.text("chainHash"));
         }
     }
 

@@ -133,7 +133,7 @@ final class StatusActions {
         @Override
         void run(final OperatorClient client) {
             final InstrumentView now = instrument(view(), symbol);
-            applyAndTell(
+            applyAndReport(
                     client,
                     commands -> commands.setInstrumentRules()
                             .instrumentId(now.instrumentId())
@@ -187,7 +187,7 @@ final class StatusActions {
                 final long durationNs) {
             final boolean all = symbol.equalsIgnoreCase(ALL);
             final InstrumentView instrument = all ? null : instrument(view(), symbol);
-            applyAndTell(
+            applyAndReport(
                     client,
                     commands -> commands.setInstrumentStatus()
                             .instrumentId(all ? 0 : instrument.instrumentId())

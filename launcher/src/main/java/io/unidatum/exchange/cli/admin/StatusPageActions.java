@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 
 /** Actions that publish and retract messages on the public status page. */
 final class StatusPageActions {
-    private static final int LONGEST = 1_000;
+    private static final int MAX_TEXT_LENGTH = 1_000;
 
     private StatusPageActions() {}
 
@@ -39,7 +39,7 @@ final class StatusPageActions {
 
     @Command(
             name = "announce",
-            description = "Publishes a message on the status page: with an incident, or above all else for 14 days.",
+            description = "Publishes a message on the status page: with an incident, or at the top for 14 days.",
             footer = {"", "Example: exchange admin announce \"A disk has failed.\" --incident 2026-12-18T02:00:00Z"})
     static final class Announce extends StatusPageAction {
         @Parameters(paramLabel = "MESSAGE", description = "Everybody can read it")
@@ -51,8 +51,8 @@ final class StatusPageActions {
         @Override
         void run(final OperatorClient client) {
             final String text = message.replaceAll("[\\p{Cc}&&[^\\n]]", "").strip();
-            if (text.isEmpty() || text.length() > LONGEST) {
-                throw new UserError("a message has 1 to " + LONGEST + " characters");
+            if (text.isEmpty() || text.length() > MAX_TEXT_LENGTH) {
+                throw new UserError("a message has 1 to " + MAX_TEXT_LENGTH + " characters");
             }
             beforeChange(client, "Everybody can read this message on the status page");
             final long id = change(

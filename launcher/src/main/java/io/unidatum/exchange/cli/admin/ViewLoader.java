@@ -62,7 +62,7 @@ final class ViewLoader {
     }
 
     /** Replays the journal after the given sequence, at least up to the target sequence. */
-    static void stretch(
+    static void replayRange(
             final List<MemberEndpoints> members,
             final String replayHost,
             final long after,

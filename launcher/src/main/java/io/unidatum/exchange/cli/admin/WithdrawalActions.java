@@ -78,7 +78,7 @@ final class WithdrawalActions {
                     amount(minimum, before.minimum()),
                     amount(dailyLimit, before.dailyLimit()),
                     state == null ? before.enabled() : state.enable);
-            applyAndTell(client, WithdrawalRequests.rules(rules, reason(reason)), describe(target, rules));
+            applyAndReport(client, WithdrawalRequests.rules(rules, reason(reason)), describe(target, rules));
         }
 
         private static long amount(final String text, final long absent) {
@@ -188,12 +188,12 @@ final class WithdrawalActions {
                     + view.asset(withdrawal.assetId()).name() + " of account " + withdrawal.account();
             propose(client, (end.failed ? "Mark as not paid: " : "Mark as paid: ") + what);
             if (end.failed) {
-                applyAndTell(
+                applyAndReport(
                         client,
                         WithdrawalRequests.fail(withdrawal, reason(reason)),
                         what + " has failed; amount and fee are available again");
             } else {
-                applyAndTell(
+                applyAndReport(
                         client,
                         WithdrawalRequests.complete(
                                 withdrawal,

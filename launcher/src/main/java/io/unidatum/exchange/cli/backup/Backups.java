@@ -19,7 +19,7 @@ final class Backups implements AutoCloseable {
     private static final Duration FIRST_RETRY = Duration.ofSeconds(30);
     private static final Duration END = Duration.ofSeconds(30);
 
-    private final Taking taking;
+    private final BackupTask task;
     private final Duration interval;
     private final Clock clock;
     private final CountDownLatch stop = new CountDownLatch(1);
@@ -31,7 +31,7 @@ final class Backups implements AutoCloseable {
 
     /** Takes one complete backup. */
     @FunctionalInterface
-    interface Taking {
+    interface BackupTask {
         void take() throws IOException, InterruptedException;
     }
 
@@ -41,8 +41,8 @@ final class Backups implements AutoCloseable {
      * @param interval the time between backups; a failed backup is retried sooner.
      * @param newest the time of the latest existing backup, or null if there is none.
      */
-    Backups(final Taking taking, final Duration interval, final Instant newest, final Clock clock) {
-        this.taking = taking;
+    Backups(final BackupTask task, final Duration interval, final Instant newest, final Clock clock) {
+        this.task = task;
         this.interval = interval;
         this.newest = newest;
         this.clock = clock;
@@ -95,7 +95,7 @@ final class Backups implements AutoCloseable {
     private boolean take() throws InterruptedException {
         final Instant begun = clock.instant();
         try {
-            taking.take();
+            task.take();
             synchronized (this) {
                 newest = begun;
                 problem = "";

@@ -14,9 +14,9 @@ import org.slf4j.LoggerFactory;
 /** Uses restic to store an encrypted copy of each backup in a folder, on an SSH host or in S3. */
 final class EncryptedCopies {
     private static final Logger LOGGER = LoggerFactory.getLogger(EncryptedCopies.class);
-    private static final Duration QUICK = Duration.ofMinutes(2);
+    private static final Duration SHORT_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration TIMEOUT = Duration.ofHours(6);
-    private static final List<String> OURS = List.of("--host", "exchange", "--tag", "exchange");
+    private static final List<String> HOST_AND_TAG = List.of("--host", "exchange", "--tag", "exchange");
 
     private final Map<String, String> environment;
     private final Path marker;
@@ -31,8 +31,8 @@ final class EncryptedCopies {
     /** Copies a backup to the repository and prunes all but the newest {@code kept} copies. */
     void add(final int kept, final Path... backup) throws IOException, InterruptedException {
         open();
-        run(TIMEOUT, with("backup", OURS, Stream.of(backup).map(Path::toString).toArray(String[]::new)));
-        run(TIMEOUT, with("forget", OURS, "--group-by", "host", "--keep-last", Integer.toString(kept), "--prune"));
+        run(TIMEOUT, with("backup", HOST_AND_TAG, Stream.of(backup).map(Path::toString).toArray(String[]::new)));
+        run(TIMEOUT, with("forget", HOST_AND_TAG, "--group-by", "host", "--keep-last", Integer.toString(kept), "--prune"));
     }
 
     /**
@@ -42,16 +42,16 @@ final class EncryptedCopies {
     private void open() throws IOException, InterruptedException {
         try {
             // Remove stale locks left by a killed restic, which would block other commands. Active locks are kept.
-            run(QUICK, List.of("unlock"));
+            run(SHORT_TIMEOUT, List.of("unlock"));
         } catch (final IOException closed) {
             if (Files.exists(marker)) {
                 throw new IOException(
-                        closed.getMessage() + "; BACKUP_REPOSITORY has earlier copies, so no new one is begun. If they "
+                        closed.getMessage() + "; BACKUP_REPOSITORY has earlier copies, so it is not recreated. If they "
                                 + "are lost for good, delete " + marker,
                         closed);
             }
             try {
-                run(QUICK, List.of("init"));
+                run(SHORT_TIMEOUT, List.of("init"));
                 LOGGER.info("event=backup_repository_created");
             } catch (final IOException ex) {
                 // Report both errors: the first reveals a wrong password, the second why initialisation failed.

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs an external program with a timeout. */
 final class Program {
-    private static final int TOLD = 500;
+    private static final int MAX_OUTPUT_LENGTH = 500;
 
     private Program() {}
 
@@ -24,10 +24,10 @@ final class Program {
      */
     static void run(final List<String> command, final Map<String, String> environment, final Duration timeout)
             throws IOException, InterruptedException {
-        final Path said = Files.createTempFile("exchange-", ".log");
+        final Path output = Files.createTempFile("exchange-", ".log");
         try {
             final ProcessBuilder builder =
-                    new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(said.toFile());
+                    new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
             builder.environment().putAll(environment);
             final Process process = builder.start();
             process.getOutputStream().close();
@@ -39,15 +39,15 @@ final class Program {
                 process.destroy();
             }
             if (process.exitValue() != 0) {
-                throw new IOException(command.get(0) + " failed: " + end(said));
+                throw new IOException(command.get(0) + " failed: " + end(output));
             }
         } finally {
-            Files.deleteIfExists(said);
+            Files.deleteIfExists(output);
         }
     }
 
     private static String end(final Path file) throws IOException {
         final String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
-        return text.substring(Math.max(0, text.length() - TOLD)).replace('\n', ' ');
+        return text.substring(Math.max(0, text.length() - MAX_OUTPUT_LENGTH)).replace('\n', ' ');
     }
 }

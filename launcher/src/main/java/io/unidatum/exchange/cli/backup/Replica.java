@@ -49,7 +49,7 @@ public record Replica(DataSource database) {
     public void promote(final long sequence) throws SQLException {
         try (Connection connection = database.getConnection()) {
             if (Sql.is(connection, IS_REPLICA) && Sql.number(connection, LostRecords.POSITION) > sequence) {
-                throw new UserError("this site's PostgreSQL knows more than the nodes: its standby was left out, or it"
+                throw new UserError("this site's PostgreSQL is ahead of the nodes: its standby was left out, or it"
                         + " did not follow through one. Restore a backup of it, then promote again");
             }
             if (Sql.is(connection, IS_REPLICA) && !Sql.is(connection, "SELECT pg_promote()")) {

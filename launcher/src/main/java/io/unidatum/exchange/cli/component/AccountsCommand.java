@@ -12,8 +12,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code exchange accounts}: runs the sign-up and login service. */
-@Command(name = "accounts", description = "Lets people open accounts, log in and create API keys on the trading page.")
-public final class AccountsCommand extends CopyCommand implements ProcessCommand {
+@Command(name = "accounts", description = "Lets users open accounts, log in and create API keys on the trading page.")
+public final class AccountsCommand extends InstanceCommand implements ProcessCommand {
     @Mixin
     private PostgresSettings postgres;
 

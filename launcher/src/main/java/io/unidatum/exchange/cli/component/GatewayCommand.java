@@ -25,7 +25,7 @@ import picocli.CommandLine.Mixin;
 
 /** {@code exchange gateway}: runs a gateway, which serves all client APIs. */
 @Command(name = "gateway", description = "Runs a gateway: the REST, WebSocket, binary and FIX APIs.")
-public final class GatewayCommand extends CopyCommand implements ProcessCommand {
+public final class GatewayCommand extends InstanceCommand implements ProcessCommand {
     @Mixin
     private GatewaySettings gateway;
 

@@ -35,7 +35,7 @@ import picocli.CommandLine.Mixin;
         name = "ledger",
         description =
                 "Runs a ledger adapter, which writes events to PostgreSQL and settles trades on the DeCoin chain.")
-public final class LedgerCommand extends CopyCommand implements ProcessCommand {
+public final class LedgerCommand extends InstanceCommand implements ProcessCommand {
     @Mixin
     private PostgresSettings postgres;
 

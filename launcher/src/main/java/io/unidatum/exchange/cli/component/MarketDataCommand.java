@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
         name = "market-data",
         description = "Runs a market data publisher, which sends order books, trades and tickers to Redis and "
                 + "the gateways.")
-public final class MarketDataCommand extends CopyCommand implements ProcessCommand {
+public final class MarketDataCommand extends InstanceCommand implements ProcessCommand {
     @Mixin
     private final ComponentSettings<MarketDataContext> marketData = new ComponentSettings<>(new MarketDataContext());
 

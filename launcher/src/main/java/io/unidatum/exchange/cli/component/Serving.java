@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Serving {
     private static final Logger LOG = LoggerFactory.getLogger(Serving.class);
-    private static final long LAST_WORDS_MS = 100;
+    private static final long FINAL_LOG_TIMEOUT_MS = 100;
 
     private final ShutdownSignalBarrier barrier;
     private final AtomicReference<String> failure = new AtomicReference<>();
@@ -60,7 +60,7 @@ public final class Serving {
             LogConfigurator.json();
         }
         LogConfigurator.level(data.logLevel);
-        lease.get().ifPresent(Serving::runBy);
+        lease.get().ifPresent(Serving::enforceLease);
         // The barrier is closed last, so the process exits only after the component has closed.
         try (ShutdownSignalBarrier barrier = new ShutdownSignalBarrier()) {
             final Serving serving = new Serving(barrier);
@@ -90,7 +90,7 @@ public final class Serving {
         }
     }
 
-    private static void runBy(final SiteLease lease) {
+    private static void enforceLease(final SiteLease lease) {
         Metrics.addToProcess(lease::describeIn);
         LOG.info("state=waiting-for-lease");
         try {
@@ -104,7 +104,7 @@ public final class Serving {
             final Thread log = Daemons.start(
                     "last-words",
                     () -> LOG.error("state=failed reason=\"neither WITNESS nor STANDBYS renew the lease\""));
-            Unchecked.await(() -> log.join(LAST_WORDS_MS));
+            Unchecked.await(() -> log.join(FINAL_LOG_TIMEOUT_MS));
             Runtime.getRuntime().halt(1);
         });
     }

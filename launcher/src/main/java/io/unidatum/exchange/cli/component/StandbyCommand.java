@@ -49,6 +49,6 @@ public final class StandbyCommand extends NodeCommand {
             throw new UserError("STANDBY_OF and CLUSTER_HOSTS are the same: the latter names this site's own hosts");
         }
         final Standby running = Standby.launch(ctx, options);
-        return new Succession(serving, running, running.released(), next -> super.launch(next, ctx));
+        return new StandbyHandover(serving, running, running.released(), next -> super.launch(next, ctx));
     }
 }

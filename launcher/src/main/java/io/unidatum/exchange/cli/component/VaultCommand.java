@@ -91,7 +91,7 @@ public final class VaultCommand extends ClusterCommand implements ProcessCommand
         final JsonClient client = new JsonClient(Duration.ofSeconds(1));
         final StandbyVault standby = new StandbyVault(
                 ctx, () -> TakeOver.askForComplete(client, ctx.members).map(TakeOver::firstSiteEnd));
-        return new Succession(serving, standby, standby.released(), then);
+        return new StandbyHandover(serving, standby, standby.released(), then);
     }
 
     private void print(final String networks, final NetworkKeys keys) {

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "witness",
         description = "Renews the leases by which a first site runs, until 'exchange promote' on the second site "
-                + "revokes them. Run it at a third place.")
+                + "revokes them. Run it at a third location.")
 public final class WitnessCommand extends DataCommand implements ProcessCommand {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 

@@ -23,26 +23,26 @@ import java.util.stream.LongStream;
 
 /** Builds the JSON views of markets, accounts and withdrawals for the operators' page. Stateless. */
 final class AdminViews {
-    private static final int MOST = 200;
-    private static final int MOST_FOUND = 51;
+    private static final int MAX_ROWS = 200;
+    private static final int MAX_HITS = 51;
     private static final long FIRST_ACCOUNT = 1_000;
-    private static final long FIRST_OF_PEOPLE = 1_000_000_000;
+    private static final long FIRST_USER_ACCOUNT = 1_000_000_000;
 
     private AdminViews() {}
 
     static Map<String, Object> markets(final ExchangeView view) {
-        final Map<String, Object> answer = new LinkedHashMap<>();
-        answer.put(
+        final Map<String, Object> response = new LinkedHashMap<>();
+        response.put(
                 "markets", view.instruments().stream().map(AdminViews::market).toList());
-        answer.put(
+        response.put(
                 "assets",
                 view.assets().stream().map(asset -> asset(view, asset)).toList());
-        FirmViews.putFees(answer, view);
+        FirmViews.putFees(response, view);
         // Self-registered users get account numbers from a separate range.
         final LongStream accounts =
-                view.accounts().stream().mapToLong(AccountView::account).filter(number -> number < FIRST_OF_PEOPLE);
-        answer.put("next_account", Math.max(FIRST_ACCOUNT, accounts.max().orElse(0) + 1));
-        return answer;
+                view.accounts().stream().mapToLong(AccountView::account).filter(number -> number < FIRST_USER_ACCOUNT);
+        response.put("next_account", Math.max(FIRST_ACCOUNT, accounts.max().orElse(0) + 1));
+        return response;
     }
 
     private static Map<String, Object> market(final InstrumentView market) {
@@ -97,7 +97,7 @@ final class AdminViews {
                 .filter(account -> !text.isEmpty() || account.account() >= FIRST_ACCOUNT)
                 .map(account -> Long.toString(account.account()))
                 .filter(account -> account.startsWith(text) && !account.equals(text))
-                .limit(MOST_FOUND)
+                .limit(MAX_HITS)
                 .forEach(account -> hits.add(Map.of("account", account, "what", "beginning")));
         return hits;
     }
@@ -141,14 +141,14 @@ final class AdminViews {
         details.put(
                 "orders",
                 account.openOrders().stream()
-                        .limit(MOST)
+                        .limit(MAX_ROWS)
                         .map(order -> order(view, order))
                         .toList());
         details.put(
                 "keys",
                 view.apiKeys().stream()
                         .filter(key -> key.account() == number && key.isValidAt(System.currentTimeMillis()))
-                        .limit(MOST)
+                        .limit(MAX_ROWS)
                         .map(key -> Map.of(
                                 "id", Long.toUnsignedString(key.apiKeyId()),
                                 "trade", key.mayTrade(),
@@ -190,7 +190,7 @@ final class AdminViews {
     static List<Map<String, Object>> withdrawals(final ExchangeView view) {
         return view.accounts().stream()
                 .flatMap(account -> account.openWithdrawals().stream())
-                .limit(MOST)
+                .limit(MAX_ROWS)
                 .map(withdrawal -> withdrawal(view, withdrawal))
                 .toList();
     }

@@ -38,22 +38,22 @@ final class Alarms {
     /** The firing alerts and a description of their source. */
     record Report(List<Alarm> alarms, String source) {}
 
-    Report look(final StatusSample look) {
+    Report evaluate(final StatusSample status) {
         if (prometheus != null) {
-            final Health.Answer answer = Health.get(prometheus + "/api/v1/alerts");
-            if (answer.ok()) {
-                return new Report(fromPrometheus(answer.body()), "Prometheus");
+            final Health.Answer response = Health.get(prometheus + "/api/v1/alerts");
+            if (response.ok()) {
+                return new Report(fromPrometheus(response.body()), "Prometheus");
             }
         }
         final String missing = prometheus == null ? "" : "; Prometheus does not answer";
         return new Report(
-                fromMetrics(look),
+                fromMetrics(status),
                 "the processes' metrics, with " + conditions.size() + " of " + rules.size() + " rules" + missing);
     }
 
-    private List<Alarm> fromPrometheus(final JsonNode answer) {
+    private List<Alarm> fromPrometheus(final JsonNode response) {
         final List<Alarm> alarms = new ArrayList<>();
-        for (final JsonNode alert : answer.at("/data/alerts")) {
+        for (final JsonNode alert : response.at("/data/alerts")) {
             if (alert.path("state").asText().equals("firing")) {
                 final String name = alert.at("/labels/alertname").asText();
                 final AlarmRule rule = rules.get(name);
@@ -68,15 +68,15 @@ final class Alarms {
         return alarms;
     }
 
-    private List<Alarm> fromMetrics(final StatusSample look) {
+    private List<Alarm> fromMetrics(final StatusSample status) {
         final List<Alarm> alarms = new ArrayList<>();
         final Map<String, Long> before = new HashMap<>(since);
         since.clear();
-        conditions.forEach((name, condition) -> condition.holds(look).forEach((process, value) -> {
+        conditions.forEach((name, condition) -> condition.holds(status).forEach((process, value) -> {
             final AlarmRule rule = rules.get(name);
             final String key = name + " " + process;
-            since.put(key, before.getOrDefault(key, look.timeNs()));
-            if (look.timeNs() - since.get(key) >= rule.holdsFor().toNanos()) {
+            since.put(key, before.getOrDefault(key, status.timeNs()));
+            if (status.timeNs() - since.get(key) >= rule.holdsFor().toNanos()) {
                 alarms.add(
                         new Alarm(name, rule.severity(), summary(rule, process, value), rule.advice(), rule.command()));
             }

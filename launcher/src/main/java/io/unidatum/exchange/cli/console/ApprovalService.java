@@ -17,20 +17,20 @@ import java.util.Map;
  * run is repeated on approval, and the request is rejected if its effect has changed in the meantime. Thread safe.
  */
 final class ApprovalService {
-    private static final int REASON_LENGTH = 300;
-    private static final int JOURNAL_LENGTH = 64;
+    private static final int MAX_REASON_LENGTH = 300;
+    private static final int MAX_JOURNAL_REASON_LENGTH = 64;
 
-    private final Object money = new Object();
+    private final Object movementLock = new Object();
     private final ConsoleActions actions;
     private final AuditLog audit;
     private final FourEyesRule fourEyes;
-    private final WaitingRequests waiting;
+    private final PendingApprovals waiting;
 
     ApprovalService(
             final ConsoleActions actions,
             final AuditLog audit,
             final FourEyesRule fourEyes,
-            final WaitingRequests waiting) {
+            final PendingApprovals waiting) {
         this.actions = actions;
         this.audit = audit;
         this.fourEyes = fourEyes;
@@ -38,31 +38,31 @@ final class ApprovalService {
     }
 
     /** An operator's request to execute an action. */
-    record Wish(String action, Map<String, String> values, String reason) {}
+    record ActionRequest(String action, Map<String, String> values, String reason) {}
 
     /** The preview of an action. {@code second} is the reason why it needs approval, or null if it needs none. */
-    record Shown(String command, String effect, String second) {}
+    record Preview(String command, String effect, String second) {}
 
     /** Either the output of an executed action or the id of the request that awaits approval. */
     record Outcome(String result, Long waiting) {}
 
     /** An action that the operator may execute. {@code reason} is false for read-only actions, which need none. */
-    record Offered(String name, List<String> description, List<ActionForm.Field> fields, boolean reason) {}
+    record AvailableAction(String name, List<String> description, List<ActionForm.Field> fields, boolean reason) {}
 
-    List<Offered> offered(final Person person) {
+    List<AvailableAction> offered(final Person person) {
         return actions.forms().stream()
                 .filter(form -> person.may(Role.of(form.name())))
-                .map(form -> new Offered(
+                .map(form -> new AvailableAction(
                         form.name(), form.description(), form.fields(), Role.of(form.name()) != Role.VIEWER))
                 .toList();
     }
 
-    Shown show(final Person person, final Wish wish) {
+    Preview show(final Person person, final ActionRequest wish) {
         require(person, Role.of(wish.action()));
         return shown(person.name(), wish, plan(person.name(), wish));
     }
 
-    Outcome perform(final Person person, final Wish wish) {
+    Outcome perform(final Person person, final ActionRequest wish) {
         require(person, Role.of(wish.action()));
         checkReason(wish);
         final AdminConsole.Plan plan = plan(person.name(), wish);
@@ -70,29 +70,29 @@ final class ApprovalService {
             return decide(person.name(), wish, plan);
         }
         // Serialise fund movements, so that concurrent requests cannot exceed the daily limit.
-        synchronized (money) {
+        synchronized (movementLock) {
             return decide(person.name(), wish, plan);
         }
     }
 
-    private Outcome decide(final String person, final Wish wish, final AdminConsole.Plan plan) {
-        final Shown shown = shown(person, wish, plan);
+    private Outcome decide(final String person, final ActionRequest wish, final AdminConsole.Plan plan) {
+        final Preview shown = shown(person, wish, plan);
         return shown.second() == null
-                ? new Outcome(carryOut(person, null, wish, plan), null)
+                ? new Outcome(execute(person, null, wish, plan), null)
                 : new Outcome(null, await(person, wish, shown));
     }
 
-    private long await(final String person, final Wish wish, final Shown shown) {
+    private long await(final String person, final ActionRequest wish, final Preview shown) {
         audit.note(person, "asked for approval: " + shown.command());
         return waiting.add(person, Role.of(wish.action()), wish, shown);
     }
 
-    List<WaitingRequests.Request> waiting() {
+    List<PendingApprovals.Request> waiting() {
         return waiting.all();
     }
 
     Outcome approve(final Person person, final long id) {
-        final WaitingRequests.Request request = waiting.find(id);
+        final PendingApprovals.Request request = waiting.find(id);
         require(person, request.role());
         if (request.person().equals(person.name())) {
             throw new Refusal(403, "SECOND_PERSON", "another person must approve your request");
@@ -103,12 +103,12 @@ final class ApprovalService {
         if (!List.of(plan.effect(), plan.outcome()).contains(request.shown().effect())) {
             throw new UserError("its effect has changed: " + plan.effect() + ". Request it again");
         }
-        return new Outcome(carryOut(request.person(), person.name(), request.wish(), plan), null);
+        return new Outcome(execute(request.person(), person.name(), request.wish(), plan), null);
     }
 
     /** Rejects a pending request. Its author and any operator who could approve it may do so. */
     void refuse(final Person person, final long id) {
-        final WaitingRequests.Request request = waiting.find(id);
+        final PendingApprovals.Request request = waiting.find(id);
         if (!request.person().equals(person.name())) {
             require(person, request.role());
         }
@@ -118,39 +118,39 @@ final class ApprovalService {
                 "rejected " + request.person() + "'s " + request.shown().command());
     }
 
-    private AdminConsole.Plan plan(final String person, final Wish wish) {
+    private AdminConsole.Plan plan(final String person, final ActionRequest wish) {
         final AdminConsole.Plan plan = actions.plan(wish.action(), values(person, wish));
-        return hasCounted(wish, plan.movement())
+        return isAlreadyCounted(wish, plan.movement())
                 ? new AdminConsole.Plan(plan.command(), plan.effect(), plan.outcome(), null)
                 : plan;
     }
 
     /** Returns whether this completes a withdrawal that already counted towards a daily limit when it was accepted. */
-    private boolean hasCounted(final Wish wish, final Movement money) {
+    private boolean isAlreadyCounted(final ActionRequest wish, final Movement movement) {
         return wish.action().equals("end-withdrawal")
                 && !wish.values().getOrDefault("--completed", "").isBlank()
                 && audit.newest().stream()
                         .anyMatch(entry -> entry.done()
-                                && entry.amount() == money.amount()
-                                && money.asset().equals(entry.asset())
+                                && entry.amount() == movement.amount()
+                                && movement.asset().equals(entry.asset())
                                 && entry.did().startsWith("exchange admin checks ")
                                 && entry.did()
                                         .endsWith(" withdrawal " + wish.values().get("ID")));
     }
 
-    private Shown shown(final String person, final Wish wish, final AdminConsole.Plan plan) {
-        return new Shown(plan.command(), plan.effect(), fourEyes.why(person, wish.action(), plan.movement()));
+    private Preview shown(final String person, final ActionRequest wish, final AdminConsole.Plan plan) {
+        return new Preview(plan.command(), plan.effect(), fourEyes.approvalReason(person, wish.action(), plan.movement()));
     }
 
-    private String carryOut(final String person, final String second, final Wish wish, final AdminConsole.Plan plan) {
-        final Movement money = plan.movement();
+    private String execute(final String person, final String second, final ActionRequest wish, final AdminConsole.Plan plan) {
+        final Movement movement = plan.movement();
         final AuditLog.Entry entry = audit.begin(
                 person,
                 second,
                 plan.command(),
                 wish.reason(),
-                money == null ? null : money.asset(),
-                money == null ? 0 : money.amount());
+                movement == null ? null : movement.asset(),
+                movement == null ? 0 : movement.amount());
         try {
             final String result = actions.perform(wish.action(), values(person, wish), person, second);
             // Record only the first line, because later lines may contain secrets.
@@ -163,21 +163,21 @@ final class ApprovalService {
     }
 
     /** Adds the operator's name and reason, truncated to fit the journal. The audit log keeps the full reason. */
-    private static Map<String, String> values(final String person, final Wish wish) {
+    private static Map<String, String> values(final String person, final ActionRequest wish) {
         final Map<String, String> values = new HashMap<>(wish.values());
         final String plain = Normalizer.normalize(person + ": " + wish.reason(), Normalizer.Form.NFKD)
                 .replaceAll("\\p{M}", "")
                 .replaceAll("[^ -~]", "?");
-        values.put(ActionForm.REASON, plain.substring(0, Math.min(plain.length(), JOURNAL_LENGTH)));
+        values.put(ActionForm.REASON, plain.substring(0, Math.min(plain.length(), MAX_JOURNAL_REASON_LENGTH)));
         return values;
     }
 
-    private static void checkReason(final Wish wish) {
+    private static void checkReason(final ActionRequest wish) {
         if (Role.of(wish.action()) != Role.VIEWER && wish.reason().isBlank()) {
             throw new UserError("give a reason: it goes into the audit log");
         }
-        if (wish.reason().length() > REASON_LENGTH) {
-            throw new UserError("a reason can have at most " + REASON_LENGTH + " characters");
+        if (wish.reason().length() > MAX_REASON_LENGTH) {
+            throw new UserError("a reason can have at most " + MAX_REASON_LENGTH + " characters");
         }
     }
 

@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
 final class AuditLog implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
     private static final ObjectMapper MAPPER = new ObjectMapper();
-    private static final int SHOWN = 1_000;
-    private static final Duration ONE_LOOK = Duration.ofHours(1);
+    private static final int MAX_CACHED_ENTRIES = 1_000;
+    private static final Duration ACCESS_LOG_INTERVAL = Duration.ofHours(1);
 
     /** Prefix of search entries. The search text that follows may be all or part of an e-mail address. */
     static final String SEARCH = "looked for customers: ";
@@ -122,8 +122,8 @@ final class AuditLog implements AutoCloseable {
     }
 
     /** Records access to customer data. An open page polls, so identical accesses are recorded once per hour. */
-    synchronized void noteLook(final String person, final String did) {
-        final long since = clock.millis() - ONE_LOOK.toMillis();
+    synchronized void noteAccess(final String person, final String did) {
+        final long since = clock.millis() - ACCESS_LOG_INTERVAL.toMillis();
         if (newest.values().stream()
                 .noneMatch(entry -> entry.time() > since && person.equals(entry.person()) && did.equals(entry.did()))) {
             note(person, did);
@@ -162,10 +162,10 @@ final class AuditLog implements AutoCloseable {
     private void keep(final Entry entry) {
         lastId = Math.max(lastId, entry.id());
         newest.put(entry.id(), entry);
-        if (newest.size() > SHOWN) {
+        if (newest.size() > MAX_CACHED_ENTRIES) {
             // Never evict fund movements of the last day: the daily limit is computed from them.
             newest.values().stream()
-                    .filter(old -> old.asset() == null || clock.millis() - old.time() > FourEyesRule.SPAN.toMillis())
+                    .filter(old -> old.asset() == null || clock.millis() - old.time() > FourEyesRule.LIMIT_WINDOW.toMillis())
                     .findFirst()
                     .ifPresent(old -> newest.remove(old.id()));
         }

@@ -13,7 +13,7 @@ import java.util.Map;
  * @param body the JSON body, or the query parameters if there is no body.
  */
 record Call(Person person, Sessions.Session session, JsonNode body, String from) {
-    private static final int LONGEST = 1_000;
+    private static final int MAX_TEXT_LENGTH = 1_000;
 
     /** A text field of the body; null if it is missing or empty. */
     String text(final String field) {
@@ -21,8 +21,8 @@ record Call(Person person, Sessions.Session session, JsonNode body, String from)
         if (value.isMissingNode() || value.isNull() || value.asText().isEmpty()) {
             return null;
         }
-        if (!value.isTextual() || value.textValue().length() > LONGEST) {
-            throw new UserError(field + " must be a string of at most " + LONGEST + " characters");
+        if (!value.isTextual() || value.textValue().length() > MAX_TEXT_LENGTH) {
+            throw new UserError(field + " must be a string of at most " + MAX_TEXT_LENGTH + " characters");
         }
         return value.textValue();
     }
@@ -36,11 +36,11 @@ record Call(Person person, Sessions.Session session, JsonNode body, String from)
         return body.path(field).asLong(-1);
     }
 
-    ApprovalService.Wish wish() {
+    ApprovalService.ActionRequest actionRequest() {
         final Map<String, String> values = new HashMap<>();
         body.path("values")
                 .properties()
                 .forEach(entry -> values.put(entry.getKey(), entry.getValue().asText()));
-        return new ApprovalService.Wish(text("action", ""), values, text("reason", ""));
+        return new ApprovalService.ActionRequest(text("action", ""), values, text("reason", ""));
     }
 }

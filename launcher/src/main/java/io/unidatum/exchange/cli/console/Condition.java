@@ -38,8 +38,8 @@ record Condition(List<List<Term>> alternatives) {
         }
 
         /** Aggregates the metric across processes. Without samples, the maximum is 0 and the minimum is NaN. */
-        double of(final StatusSample look) {
-            final double[] values = look.facts().stream()
+        double of(final StatusSample status) {
+            final double[] values = status.facts().stream()
                     .flatMap(this::samples)
                     .mapToDouble(Sample::value)
                     .filter(value -> !Double.isNaN(value))
@@ -98,19 +98,19 @@ record Condition(List<List<Term>> alternatives) {
      * Returns the metric's value for each process that meets the condition, by process name. A purely aggregate
      * condition uses the empty name.
      */
-    Map<String, Double> holds(final StatusSample look) {
+    Map<String, Double> holds(final StatusSample status) {
         final Map<String, Double> found = new TreeMap<>();
         for (final List<Term> terms : alternatives) {
             final Collection<Term> together =
                     terms.stream().filter(term -> term.aggregate != null).toList();
-            if (!together.stream().allMatch(term -> term.holds(term.of(look)))) {
+            if (!together.stream().allMatch(term -> term.holds(term.of(status)))) {
                 continue;
             }
             if (together.size() == terms.size()) {
-                found.put(EVERYWHERE, terms.get(0).of(look));
+                found.put(EVERYWHERE, terms.get(0).of(status));
                 continue;
             }
-            for (final StatusSample.Facts process : look.facts()) {
+            for (final StatusSample.Facts process : status.facts()) {
                 if (terms.stream()
                         .filter(term -> term.aggregate == null)
                         .allMatch(term -> term.holds(term.of(process)))) {

@@ -44,23 +44,23 @@ final class ConsoleRoutes {
     }
 
     /** Returns the routes that need no authentication. */
-    Map<String, Function<Call, Object>> open() {
+    Map<String, Function<Call, Object>> publicRoutes() {
         return Map.of(
-                "POST /api/invitation", people::look,
+                "POST /api/invitation", people::previewInvitation,
                 "POST /api/invitation/accept", people::accept,
                 "POST /api/session", people::logIn);
     }
 
     /** Returns the routes that require a logged-in operator. */
-    Map<String, Function<Call, Object>> inside() {
+    Map<String, Function<Call, Object>> authenticatedRoutes() {
         final Map<String, Function<Call, Object>> routes = new LinkedHashMap<>();
-        routes.put("GET /api/session", people::who);
+        routes.put("GET /api/session", people::currentUser);
         routes.put("POST /api/session/end", people::end);
         routes.put("GET /api/people", people::list);
         routes.put("POST /api/people/dismiss", people::dismiss);
         routes.put("GET /api/overview", call -> overview.report());
         routes.put("GET /api/markets", call -> console.read(AdminViews::markets));
-        routes.put("GET /api/last-day", call -> records.ask(call.person(), List.of("last-day"), Map.of()));
+        routes.put("GET /api/last-day", call -> records.query(call.person(), List.of("last-day"), Map.of()));
         routes.put("GET /api/status", call -> records.status());
         routes.put("GET /api/search", customers::search);
         routes.put("GET /api/account", customers::account);
@@ -78,8 +78,8 @@ final class ConsoleRoutes {
                                 .map(AuditLog.Entry::withoutCustomers)
                                 .toList());
         routes.put("GET /api/actions", call -> approvals.offered(call.person()));
-        routes.put("POST /api/actions/show", call -> approvals.show(call.person(), call.wish()));
-        routes.put("POST /api/actions/perform", call -> approvals.perform(call.person(), call.wish()));
+        routes.put("POST /api/actions/show", call -> approvals.show(call.person(), call.actionRequest()));
+        routes.put("POST /api/actions/perform", call -> approvals.perform(call.person(), call.actionRequest()));
         routes.put("POST /api/actions/approve", call -> approvals.approve(call.person(), call.number("id")));
         routes.put("POST /api/actions/refuse", call -> {
             approvals.refuse(call.person(), call.number("id"));

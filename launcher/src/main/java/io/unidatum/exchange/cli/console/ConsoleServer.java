@@ -57,8 +57,8 @@ final class ConsoleServer implements AutoCloseable {
         DocsPages.get().add(router);
         router.route("/api/*").handler(ConsoleServer::requireOwnPage);
         router.route("/api/*").handler(BodyHandler.create(false).setBodyLimit(MAX_BODY));
-        routes.open().forEach((route, answer) -> add(router, route, answer, false));
-        routes.inside().forEach((route, answer) -> add(router, route, answer, true));
+        routes.publicRoutes().forEach((route, handler) -> add(router, route, handler, false));
+        routes.authenticatedRoutes().forEach((route, handler) -> add(router, route, handler, true));
         server = vertx.createHttpServer(tls.applyTo(new HttpServerOptions())).requestHandler(router);
         try {
             server.listen(port, host).await(START_S, TimeUnit.SECONDS);
@@ -79,14 +79,14 @@ final class ConsoleServer implements AutoCloseable {
         final String origin = request.getHeader("Origin");
         final boolean isOwn = origin == null || OWN_ORIGIN.isOwn(origin, request.authority());
         if (request.getHeader(OWN_HEADER) == null || !isOwn) {
-            refuse(ctx, new Refusal(403, "FOREIGN_PAGE", "only the operators' page may ask this"));
+            refuse(ctx, new Refusal(403, "FOREIGN_PAGE", "only the operators' page may send this request"));
         } else {
             ctx.next();
         }
     }
 
     private void add(
-            final Router router, final String route, final Function<Call, Object> answer, final boolean inside) {
+            final Router router, final String route, final Function<Call, Object> handler, final boolean requiresLogin) {
         final String[] words = route.split(" ");
         router.route(HttpMethod.valueOf(words[0]), words[1]).handler(ctx -> {
             final JsonNode body;
@@ -97,8 +97,8 @@ final class ConsoleServer implements AutoCloseable {
                 return;
             }
             final Cookie cookie = ctx.request().getCookie(COOKIE);
-            vertx.executeBlocking(() -> answer.apply(call(ctx, body, cookie, inside)), false)
-                    .onSuccess(result -> answer(ctx, result))
+            vertx.executeBlocking(() -> handler.apply(call(ctx, body, cookie, requiresLogin)), false)
+                    .onSuccess(result -> respond(ctx, result))
                     .onFailure(failure -> fail(ctx, failure));
         });
     }
@@ -113,26 +113,26 @@ final class ConsoleServer implements AutoCloseable {
         return parameters;
     }
 
-    private Call call(final RoutingContext ctx, final JsonNode body, final Cookie cookie, final boolean inside) {
+    private Call call(final RoutingContext ctx, final JsonNode body, final Cookie cookie, final boolean requiresLogin) {
         final HttpServerRequest request = ctx.request();
         final String agent = String.valueOf(request.getHeader("User-Agent"));
         final String from =
                 request.remoteAddress().hostAddress() + " " + agent.substring(0, Math.min(agent.length(), 120));
-        final Sessions.Session session = inside ? people.session(cookie == null ? null : cookie.getValue()) : null;
+        final Sessions.Session session = requiresLogin ? people.session(cookie == null ? null : cookie.getValue()) : null;
         final Person person = session == null ? null : people.person(session);
-        if (inside && person == null) {
+        if (requiresLogin && person == null) {
             throw new Refusal(401, "LOG_IN", "log in first");
         }
         return new Call(person, session, body, from);
     }
 
-    private static void answer(final RoutingContext ctx, final Object result) {
-        if (result instanceof PeopleService.Begun begun) {
+    private static void respond(final RoutingContext ctx, final Object result) {
+        if (result instanceof PeopleService.NewSession session) {
             // Use the scheme of the browser's origin, because a proxy may terminate TLS.
             final boolean isEncrypted =
                     String.valueOf(ctx.request().getHeader("Origin")).startsWith("https:");
             ctx.response()
-                    .addCookie(Cookie.cookie(COOKIE, begun.token())
+                    .addCookie(Cookie.cookie(COOKIE, session.token())
                             .setHttpOnly(true)
                             .setSameSite(CookieSameSite.STRICT)
                             .setSecure(isEncrypted)
@@ -142,9 +142,9 @@ final class ConsoleServer implements AutoCloseable {
                     200,
                     Map.of(
                             "name",
-                            begun.person().name(),
+                            session.person().name(),
                             "roles",
-                            begun.person().roles()));
+                            session.person().roles()));
         } else {
             send(ctx, 200, result);
         }

@@ -33,8 +33,8 @@ final class CustomerService {
             "requests",
             "name",
             "notes");
-    private static final int MOST_WORDS = 10;
-    private static final int LONGEST_NAME = 100;
+    private static final int MAX_WORDS = 10;
+    private static final int MAX_NAME_LENGTH = 100;
 
     private final AdminConsole console;
     private final Records records;
@@ -50,25 +50,25 @@ final class CustomerService {
     Map<String, Object> search(final Call call) {
         final String text = plain(call.text("find", ""));
         final List<Map<String, Object>> hits = new ArrayList<>(console.read(view -> AdminViews.search(view, text)));
-        final Map<String, Object> answer = new HashMap<>(Map.of("hits", hits));
-        look(call.person(), text.isEmpty() ? "listed the customers" : AuditLog.SEARCH + text);
+        final Map<String, Object> response = new HashMap<>(Map.of("hits", hits));
+        auditAccess(call.person(), text.isEmpty() ? "listed the customers" : AuditLog.SEARCH + text);
         try {
             inRecords(call.person(), text).values().forEach(hits::addAll);
             final String accounts = hits.stream()
                     .map(hit -> (String) hit.get("account"))
                     .filter(Objects::nonNull)
                     .collect(Collectors.joining(",", "{", "}"));
-            answer.putAll(records.ask(call.person(), List.of("names", "emails"), Map.of("accounts", accounts)));
+            response.putAll(records.query(call.person(), List.of("names", "emails"), Map.of("accounts", accounts)));
         } catch (final Refusal | UserError ex) {
-            answer.put("problem", ex.getMessage());
+            response.put("problem", ex.getMessage());
         }
-        answer.put("accounts", console.read(view -> AdminViews.accounts(view, hits)));
-        return answer;
+        response.put("accounts", console.read(view -> AdminViews.accounts(view, hits)));
+        return response;
     }
 
     private Map<String, List<Map<String, Object>>> inRecords(final Person person, final String text) {
         if (text.isEmpty()) {
-            return records.ask(person, List.of("newest"), Map.of());
+            return records.query(person, List.of("newest"), Map.of());
         }
         final List<String> searches = new ArrayList<>(List.of("by-reference"));
         final String words = words(text).map(word -> "'" + word + "':*").collect(Collectors.joining(" & "));
@@ -80,7 +80,7 @@ final class CustomerService {
             searches.add("by-number");
         }
         final String hash = AdminConsole.transactionId(text.replaceFirst("^0[xX](?=\\p{XDigit}{64}$)", ""));
-        return records.ask(
+        return records.query(
                 person,
                 searches,
                 Map.of(
@@ -103,8 +103,8 @@ final class CustomerService {
             throw new UserError("lists must be some of " + LISTS);
         }
         final long before = AdminViews.number(call.text("before", ""));
-        look(call.person(), "looked at account " + numberOf(call));
-        return records.ask(
+        auditAccess(call.person(), "looked at account " + numberOf(call));
+        return records.query(
                 call.person(),
                 names.stream().distinct().toList(),
                 Map.of("account", numberOf(call), "before", before < 0 ? Long.MAX_VALUE : before));
@@ -113,11 +113,11 @@ final class CustomerService {
     /** Returns the screening decisions, the held items and the open support requests. */
     Map<String, Object> checks(final Call call) {
         require(call.person());
-        final Map<String, Object> answer =
-                new HashMap<>(records.ask(call.person(), List.of("open-requests"), Map.of()));
-        answer.put("checks", console.checks());
-        answer.put("held", console.held());
-        return answer;
+        final Map<String, Object> response =
+                new HashMap<>(records.query(call.person(), List.of("open-requests"), Map.of()));
+        response.put("checks", console.checks());
+        response.put("held", console.held());
+        return response;
     }
 
     Object addNote(final Call call) {
@@ -130,8 +130,8 @@ final class CustomerService {
 
     Object setName(final Call call) {
         final String name = plain(call.text("text", "")).replaceAll("\\s+", " ");
-        if (name.length() > LONGEST_NAME) {
-            throw new UserError("a name can have at most " + LONGEST_NAME + " characters");
+        if (name.length() > MAX_NAME_LENGTH) {
+            throw new UserError("a name can have at most " + MAX_NAME_LENGTH + " characters");
         }
         return write(call, "set-name", "set the name of", name);
     }
@@ -143,15 +143,15 @@ final class CustomerService {
         account(call);
         audit.note(person.name(), did + " account " + numberOf(call));
         final String words = words(text).collect(Collectors.joining(" "));
-        return records.ask(
+        return records.query(
                 person,
                 List.of(statement),
                 Map.of("account", numberOf(call), "author", person.name(), "text", text, "words", words));
     }
 
-    private void look(final Person person, final String did) {
+    private void auditAccess(final Person person, final String did) {
         if (person.seesCustomers()) {
-            audit.noteLook(person.name(), did);
+            audit.noteAccess(person.name(), did);
         }
     }
 
@@ -180,7 +180,7 @@ final class CustomerService {
                 .replace('ı', 'i')
                 .replace("ß", "ss");
         return Stream.of(folded.split("[^\\p{L}\\p{N}]+"))
-                .filter(word -> !word.isEmpty() && word.length() <= LONGEST_NAME)
-                .limit(MOST_WORDS);
+                .filter(word -> !word.isEmpty() && word.length() <= MAX_NAME_LENGTH)
+                .limit(MAX_WORDS);
     }
 }

@@ -94,7 +94,7 @@ public final class DeskCommand extends ClusterCommand implements LooksAtRunning,
     public Integer call() {
         final Ed25519Key key = operator.key(data);
         if (invited != null) {
-            tell(link(key, Person.checkName(invited), Role.parse(roles)));
+            print(link(key, Person.checkName(invited), Role.parse(roles)));
             return 0;
         }
         final TlsFiles files = tls.files(data);
@@ -102,24 +102,24 @@ public final class DeskCommand extends ClusterCommand implements LooksAtRunning,
             // The vault started by 'run' has the same default port. The link printed below shows the actual port.
             desk.port = PortCheck.orAnother(desk.host, desk.port);
         }
-        final Brand face = brand.get();
-        face.logoFile = face.logoFile == null ? null : data.resolve(face.logoFile);
+        final Brand branding = brand.get();
+        branding.logoFile = branding.logoFile == null ? null : data.resolve(branding.logoFile);
         return Serving.until("desk", data, serving -> {
             final OperatorConsole running = new OperatorConsole(
                     data.dataDir().resolve("desk"),
-                    new OperatorConsole.Address(desk.host, desk.port, files, face),
+                    new OperatorConsole.Address(desk.host, desk.port, files, branding),
                     new OperatorConsole.Exchange(
                             source, key, cluster.members(), network.ownHost(), processes(), desk.prometheus()),
                     new OperatorConsole.Rules(desk.limits(), gateway.ctx.testAccounts));
             if (gateway.ctx.testAccounts) {
                 // Test accounts are open to everyone, so printing an invitation exposes nothing further.
-                tell("The operators' page, link valid for an hour: " + link(key, "developer", Role.parse(ALL_ROLES)));
+                print("The operators' page, link valid for an hour: " + link(key, "developer", Role.parse(ALL_ROLES)));
             }
             return running;
         });
     }
 
-    private void tell(final String line) {
+    private void print(final String line) {
         out().println(line);
         out().flush();
     }

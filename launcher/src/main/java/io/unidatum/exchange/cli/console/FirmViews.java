@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 final class FirmViews {
     private FirmViews() {}
 
-    static void putFees(final Map<String, Object> answer, final ExchangeView view) {
+    static void putFees(final Map<String, Object> response, final ExchangeView view) {
         final FeeSchedule fees = view.fees();
         final List<Map<String, Object>> tiers = new ArrayList<>();
         final List<Map<String, Object>> own = new ArrayList<>();
@@ -32,9 +32,9 @@ final class FirmViews {
                 }
             }
         }
-        answer.put("fee_tiers", tiers);
-        answer.put("market_fees", own);
-        answer.put("volume_asset", volumeAsset(view));
+        response.put("fee_tiers", tiers);
+        response.put("market_fees", own);
+        response.put("volume_asset", volumeAsset(view));
     }
 
     private static Map<String, Object> rates(

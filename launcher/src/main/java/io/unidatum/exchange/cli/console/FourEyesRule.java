@@ -9,7 +9,7 @@ import java.util.Set;
 
 /** Decides whether an action needs a second operator's approval. Thread safe. */
 final class FourEyesRule {
-    static final Duration SPAN = Duration.ofDays(1);
+    static final Duration LIMIT_WINDOW = Duration.ofDays(1);
 
     /** Actions that grant access. They always need approval, because the access could be used to bypass this rule. */
     private static final Set<String> ACCESS =
@@ -27,7 +27,7 @@ final class FourEyesRule {
     }
 
     /** The reason why an action needs a second person; null if it needs none. */
-    String why(final String person, final String action, final Movement movement) {
+    String approvalReason(final String person, final String action, final Movement movement) {
         if (ACCESS.contains(action)) {
             return "it gives access";
         }
@@ -51,7 +51,7 @@ final class FourEyesRule {
     }
 
     private long movedToday(final String person, final String asset) {
-        final long since = clock.millis() - SPAN.toMillis();
+        final long since = clock.millis() - LIMIT_WINDOW.toMillis();
         long sum = 0;
         for (final AuditLog.Entry entry : audit.newest()) {
             // Count every action that was not definitely rejected, because it may have taken effect.

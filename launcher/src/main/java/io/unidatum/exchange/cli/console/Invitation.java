@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * @param made the creation time in epoch milliseconds.
  */
 record Invitation(String name, Set<Role> roles, long made) {
-    static final Duration LIFE = Duration.ofHours(1);
+    static final Duration LIFETIME = Duration.ofHours(1);
 
     private static final String DOMAIN = "io.unidatum.exchange invitation v1\n";
     private static final String SECRET_DOMAIN = "io.unidatum.exchange second factor v1\n";
@@ -41,18 +41,18 @@ record Invitation(String name, Set<Role> roles, long made) {
                     && Ed25519Key.verify(key.publicKey(), bytes(DOMAIN + text), decoder.decode(parts[1]))) {
                 final String[] words = text.split(" ");
                 final Invitation invitation = new Invitation(words[1], Role.parse(words[2]), Long.parseLong(words[0]));
-                if (now.toEpochMilli() - invitation.made <= LIFE.toMillis()) {
+                if (now.toEpochMilli() - invitation.made <= LIFETIME.toMillis()) {
                     return invitation;
                 }
             }
         } catch (final IllegalArgumentException ex) {
             // The token is malformed and is rejected below.
         }
-        throw over();
+        throw invalid();
     }
 
     /** Returns the error for an invalid, used or expired invitation. */
-    static Refusal over() {
+    static Refusal invalid() {
         return new Refusal(401, "INVITATION_OVER", "this invitation has been used or has expired: ask for another one");
     }
 

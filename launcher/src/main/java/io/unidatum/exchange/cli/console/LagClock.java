@@ -10,13 +10,13 @@ import java.util.concurrent.TimeUnit;
  * safe.
  */
 final class LagClock {
-    private static final int MOST = 20_000;
+    private static final int MAX_SAMPLES = 20_000;
 
     private final NavigableMap<Long, Long> seenNs = new TreeMap<>();
 
     void note(final long sequence, final long nowNs) {
         seenNs.putIfAbsent(sequence, nowNs);
-        if (seenNs.size() > MOST) {
+        if (seenNs.size() > MAX_SAMPLES) {
             seenNs.pollFirstEntry();
         }
     }

@@ -12,10 +12,10 @@ import java.util.Map;
 
 /** Authenticates operators by password and TOTP code, or by a single-use invitation. Thread safe. */
 final class LoginService {
-    private static final int TRIES = 5;
-    private static final Duration SPAN = Duration.ofMinutes(15);
+    private static final int MAX_ATTEMPTS = 5;
+    private static final Duration LIMIT_WINDOW = Duration.ofMinutes(15);
     /** Attempts are counted in hash buckets, which bounds memory use and does not reveal which names exist. */
-    private static final int PLACES = 4_096;
+    private static final int BUCKETS = 4_096;
 
     private final Passwords passwords = new Passwords();
     private final Map<Integer, Attempts> attempts = new HashMap<>();
@@ -36,21 +36,21 @@ final class LoginService {
     private record Attempts(int number, long until) {}
 
     Person logIn(final String name, final String password, final String code) {
-        take(name);
+        countAttempt(name);
         final Person person = people.find(name);
-        final boolean isRight = passwords.isRight(password, person == null ? null : person.password());
-        if (!isRight || !isNew(name, HexFormat.of().parseHex(person.secret()), code)) {
+        final boolean isValid = passwords.verify(password, person == null ? null : person.password());
+        if (!isValid || !consumeTotp(name, HexFormat.of().parseHex(person.secret()), code)) {
             throw new Refusal(
                     401,
                     "WRONG_LOG_IN",
                     "name, password or code is wrong; each code works only once: wait for the next");
         }
-        forget(name);
+        resetAttempts(name);
         return person;
     }
 
     /** Returns the details that the invitee sees before accepting. */
-    Map<String, Object> look(final String token) {
+    Map<String, Object> previewInvitation(final String token) {
         final Invitation invitation = open(token);
         final String secret = OneTimeCodes.base32(Invitation.secretOf(token, key));
         return Map.of(
@@ -70,7 +70,7 @@ final class LoginService {
         } else {
             final byte[] secret = Invitation.secretOf(token, key);
             Passwords.check(password == null ? "" : password, invitation.name() + "@");
-            if (!isNew(invitation.name(), secret, code)) {
+            if (!consumeTotp(invitation.name(), secret, code)) {
                 throw new Refusal(401, "WRONG_CODE", "this code is wrong: enter the one that your app shows now");
             }
             person = new Person(
@@ -81,7 +81,7 @@ final class LoginService {
                     invitation.made());
         }
         people.put(person);
-        forget(person.name());
+        resetAttempts(person.name());
         return person;
     }
 
@@ -89,12 +89,12 @@ final class LoginService {
         final Invitation invitation = Invitation.read(token, key, clock.instant());
         final Person before = people.find(invitation.name());
         if (before != null && before.invited() >= invitation.made()) {
-            throw Invitation.over();
+            throw Invitation.invalid();
         }
         return invitation;
     }
 
-    private synchronized boolean isNew(final String name, final byte[] secret, final String code) {
+    private synchronized boolean consumeTotp(final String name, final byte[] secret, final String code) {
         final long step = OneTimeCodes.stepOf(secret, code == null ? "" : code, clock.instant());
         if (step < 0 || step <= lastSteps.getOrDefault(name, -1L)) {
             return false;
@@ -104,21 +104,21 @@ final class LoginService {
     }
 
     /** Counts an attempt before the password is checked, so that concurrent attempts cannot exceed the limit. */
-    private synchronized void take(final String name) {
+    private synchronized void countAttempt(final String name) {
         final long now = clock.millis();
         attempts.values().removeIf(old -> old.until < now);
-        final Attempts before = attempts.getOrDefault(placeOf(name), new Attempts(0, now + SPAN.toMillis()));
-        if (before.number >= TRIES) {
+        final Attempts before = attempts.getOrDefault(bucketOf(name), new Attempts(0, now + LIMIT_WINDOW.toMillis()));
+        if (before.number >= MAX_ATTEMPTS) {
             throw new Refusal(429, "TOO_MANY_ATTEMPTS", "too many attempts: wait 15 minutes, or ask for an invitation");
         }
-        attempts.put(placeOf(name), new Attempts(before.number + 1, before.until));
+        attempts.put(bucketOf(name), new Attempts(before.number + 1, before.until));
     }
 
-    private synchronized void forget(final String name) {
-        attempts.remove(placeOf(name));
+    private synchronized void resetAttempts(final String name) {
+        attempts.remove(bucketOf(name));
     }
 
-    private static int placeOf(final String name) {
-        return Math.floorMod(name.hashCode(), PLACES);
+    private static int bucketOf(final String name) {
+        return Math.floorMod(name.hashCode(), BUCKETS);
     }
 }

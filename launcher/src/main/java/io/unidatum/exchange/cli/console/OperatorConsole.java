@@ -38,7 +38,7 @@ final class OperatorConsole implements AutoCloseable {
                     new ConsoleActions(console, exchange.key, clock),
                     audit,
                     new FourEyesRule(rules.limits, audit, clock),
-                    new WaitingRequests(folder.resolve("waiting.json"), clock));
+                    new PendingApprovals(folder.resolve("waiting.json"), clock));
             server = new ConsoleServer(
                     address.host,
                     address.port,

@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
  * viewers. It is also refreshed on a timer, because alert durations and lags need regular samples. Thread safe.
  */
 final class Overview implements AutoCloseable {
-    private static final long UNWATCHED_S = 10;
-    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
+    private static final long REFRESH_INTERVAL_S = 10;
+    private static final long CACHE_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
     private static final double MIB = 1024 * 1024;
     private static final Pattern STATE = Pattern.compile("state=\"(\\w+)\"");
 
@@ -35,7 +35,7 @@ final class Overview implements AutoCloseable {
     Overview(final List<MonitoredProcess> processes, final Alarms alarms) {
         this.processes = processes;
         this.alarms = alarms;
-        timer.scheduleWithFixedDelay(this::report, UNWATCHED_S, UNWATCHED_S, TimeUnit.SECONDS);
+        timer.scheduleWithFixedDelay(this::report, REFRESH_INTERVAL_S, REFRESH_INTERVAL_S, TimeUnit.SECONDS);
     }
 
     /** A stage of the order and settlement pipeline. The lag is null unless the stage reads the journal. */
@@ -46,7 +46,7 @@ final class Overview implements AutoCloseable {
     }
 
     synchronized Map<String, Object> report() {
-        if (last == null || System.nanoTime() - last.timeNs() > PAUSE_NS) {
+        if (last == null || System.nanoTime() - last.timeNs() > CACHE_NS) {
             final StatusSample now = StatusSample.at(processes);
             report = report(last == null ? now : last, now);
             last = now;
@@ -55,14 +55,14 @@ final class Overview implements AutoCloseable {
     }
 
     private Map<String, Object> report(final StatusSample earlier, final StatusSample now) {
-        final Map<String, Object> answer = now.report(earlier);
+        final Map<String, Object> response = now.report(earlier);
         if (!Double.isNaN(now.sequence())) {
             lags.note((long) now.sequence(), now.timeNs());
         }
-        answer.put("lags", now.facts().stream().map(facts -> lagMs(facts, now)).toList());
-        answer.put("stages", stages(now));
-        answer.put("alarms", alarms.look(now));
-        return answer;
+        response.put("lags", now.facts().stream().map(facts -> lagMs(facts, now)).toList());
+        response.put("stages", stages(now));
+        response.put("alarms", alarms.evaluate(now));
+        return response;
     }
 
     /** Returns the lag of a process, or null if it is a standby or reports no sequence. */
@@ -70,8 +70,8 @@ final class Overview implements AutoCloseable {
         if (Double.isNaN(facts.sequence()) || facts.health().text("role").equalsIgnoreCase("standby")) {
             return null;
         }
-        final long ownWord = (long) facts.metrics().sum("exchange_ledger_lag_ms");
-        return Math.max(ownWord, lags.lagMs((long) facts.sequence(), now.timeNs()));
+        final long reportedLagMs = (long) facts.metrics().sum("exchange_ledger_lag_ms");
+        return Math.max(reportedLagMs, lags.lagMs((long) facts.sequence(), now.timeNs()));
     }
 
     private Long lagMs(final MonitoredProcess.Kind kind, final StatusSample now) {
@@ -102,7 +102,7 @@ final class Overview implements AutoCloseable {
                 .filter(facts -> facts.health().text("role").equals("LEADER"))
                 .findFirst()
                 .orElse(null);
-        final boolean suspended = now.greatest("exchange_node_order_entry_suspended") == 1;
+        final boolean suspended = now.max("exchange_node_order_entry_suspended") == 1;
         stages.add(new Stage(
                 "Cluster",
                 leader != null && !suspended,
@@ -111,19 +111,19 @@ final class Overview implements AutoCloseable {
                         : leader.watched().name() + " leads, term "
                                 + leader.health().text("term")
                                 + (suspended ? "; the disks are full, so new orders are refused" : "")));
-        final double journal = now.greatest("exchange_node_journal_lag_bytes");
+        final double journal = now.max("exchange_node_journal_lag_bytes");
         stages.add(new Stage(
                 "Event journal",
                 journal < 16 * MIB,
                 "event " + StatusSample.number(now.sequence(), 0) + ", " + StatusSample.number(journal / 1024, 0)
                         + " KiB not recorded yet"));
-        final boolean publishes = now.greatest("exchange_market_data_up") == 1;
+        final boolean publishes = now.max("exchange_market_data_up") == 1;
         stages.add(new Stage(
                 "Market data",
                 publishes,
                 publishes ? "is published" : "is not published",
                 lagMs(MonitoredProcess.Kind.MARKET_DATA, now)));
-        final double postgres = now.greatest("exchange_ledger_postgres_up");
+        final double postgres = now.max("exchange_ledger_postgres_up");
         stages.add(new Stage(
                 "Ledger",
                 postgres == 1,
@@ -133,16 +133,16 @@ final class Overview implements AutoCloseable {
         stages.add(new Stage(
                 "Settlement",
                 settlement.equals("running"),
-                settlement + ", " + StatusSample.number(now.greatest("exchange_settlement_pending_transfers"), 0)
+                settlement + ", " + StatusSample.number(now.max("exchange_settlement_pending_transfers"), 0)
                         + " transfers pending, "
-                        + StatusSample.number(now.greatest("exchange_settlement_withdrawals_waiting"), 0)
+                        + StatusSample.number(now.max("exchange_settlement_withdrawals_waiting"), 0)
                         + " withdrawals waiting"));
-        final double differences = now.greatest("exchange_reconciliation_differences");
+        final double differences = now.max("exchange_reconciliation_differences");
         stages.add(new Stage(
                 "Reconciliation",
-                now.greatest("exchange_reconciliation_clean") == 1,
+                now.max("exchange_reconciliation_clean") == 1,
                 StatusSample.number(differences, 0) + " differences, "
-                        + StatusSample.number(now.greatest("exchange_reconciliation_age_seconds"), 0) + " s ago"));
+                        + StatusSample.number(now.max("exchange_reconciliation_age_seconds"), 0) + " s ago"));
         return stages;
     }
 

@@ -29,7 +29,7 @@ final class PeopleService {
     }
 
     /** A new session. The token is sent to the browser as a cookie. */
-    record Begun(String token, Person person) {}
+    record NewSession(String token, Person person) {}
 
     /** Returns the session for a token, or null if there is none. */
     Sessions.Session session(final String token) {
@@ -41,8 +41,8 @@ final class PeopleService {
         return person != null && person.may(Role.VIEWER) ? person : null;
     }
 
-    Object look(final Call call) {
-        return logins.look(call.text("token", ""));
+    Object previewInvitation(final Call call) {
+        return logins.previewInvitation(call.text("token", ""));
     }
 
     Object accept(final Call call) {
@@ -57,7 +57,7 @@ final class PeopleService {
         return begin(logins.logIn(name, call.text("password", ""), call.text("code", "")), call, "logged in");
     }
 
-    private Begun begin(final Person person, final Call call, final String did) {
+    private NewSession begin(final Person person, final Call call, final String did) {
         try {
             audit.note(person.name(), did + " from " + call.from());
         } catch (final UserError ex) {
@@ -65,10 +65,10 @@ final class PeopleService {
             org.slf4j.LoggerFactory.getLogger(PeopleService.class)
                     .error("event=log_in_not_recorded person={}", person.name());
         }
-        return new Begun(sessions.begin(person.name(), call.from()), person);
+        return new NewSession(sessions.begin(person.name(), call.from()), person);
     }
 
-    Object who(final Call call) {
+    Object currentUser(final Call call) {
         return Map.of("name", call.person().name(), "roles", call.person().roles());
     }
 
@@ -84,8 +84,8 @@ final class PeopleService {
 
     Object list(final Call call) {
         final boolean isOwner = call.person().may(Role.OWNER);
-        final Map<String, Object> answer = new LinkedHashMap<>();
-        answer.put(
+        final Map<String, Object> response = new LinkedHashMap<>();
+        response.put(
                 "people",
                 people.all().stream()
                         .filter(person -> person.may(Role.VIEWER))
@@ -95,9 +95,9 @@ final class PeopleService {
                 .filter(session ->
                         isOwner || session.name().equals(call.person().name()))
                 .toList();
-        answer.put("sessions", seen);
-        answer.put("current", call.session().id());
-        return answer;
+        response.put("sessions", seen);
+        response.put("current", call.session().id());
+        return response;
     }
 
     Object dismiss(final Call call) {
@@ -107,7 +107,7 @@ final class PeopleService {
             throw new UserError("another owner must remove you");
         }
         if (people.find(name) == null) {
-            throw new UserError("there is nobody named " + name);
+            throw new UserError("there is no operator named " + name);
         }
         audit.note(call.person().name(), "removed " + name);
         people.put(Person.dismissed(name, clock.millis()));

@@ -21,7 +21,7 @@ import javax.sql.DataSource;
 final class Records {
     private static final Pattern STATEMENT = Pattern.compile("(?ms)^-- ([a-z-]+)( personal)?( people)?\n(.*?);$");
     private static final Pattern VALUE = Pattern.compile("(?<!:):([a-z]+)");
-    private static final String SERVES_PEOPLE = "SELECT to_regclass('people.support_request') IS NOT NULL";
+    private static final String HAS_PEOPLE_SCHEMA = "SELECT to_regclass('people.support_request') IS NOT NULL";
     private static final int TIMEOUT_MS = 5_000;
 
     private final Map<String, Statement> statements = new HashMap<>();
@@ -43,20 +43,20 @@ final class Records {
      *
      * @return the rows by statement name; the list is empty for a statement that the operator may not run.
      */
-    Map<String, List<Map<String, Object>>> ask(
+    Map<String, List<Map<String, Object>>> query(
             final Person person, final List<String> names, final Map<String, Object> values) {
         try (Connection connection = database.get().getConnection()) {
             connection.setNetworkTimeout(Runnable::run, 2 * TIMEOUT_MS);
             Sql.execute(connection, "SET statement_timeout = " + TIMEOUT_MS);
-            final boolean servesPeople = Sql.is(connection, SERVES_PEOPLE);
-            final Map<String, List<Map<String, Object>>> answer = new LinkedHashMap<>();
+            final boolean hasPeopleSchema = Sql.is(connection, HAS_PEOPLE_SCHEMA);
+            final Map<String, List<Map<String, Object>>> response = new LinkedHashMap<>();
             for (final String name : names) {
                 final Statement statement = statements.get(name);
                 final boolean isLeftOut =
-                        statement.isPersonal && !person.seesCustomers() || statement.needsPeople && !servesPeople;
-                answer.put(name, isLeftOut ? List.of() : run(connection, statement.sql, values));
+                        statement.isPersonal && !person.seesCustomers() || statement.needsPeople && !hasPeopleSchema;
+                response.put(name, isLeftOut ? List.of() : run(connection, statement.sql, values));
             }
-            return answer;
+            return response;
         } catch (final SQLException ex) {
             throw unusable(ex);
         }

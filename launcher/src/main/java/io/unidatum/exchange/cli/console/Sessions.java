@@ -12,10 +12,10 @@ import java.util.function.Predicate;
 
 /** Holds the operators' login sessions in memory, so a restart ends all of them. Thread safe. */
 final class Sessions {
-    static final Duration IDLE = Duration.ofMinutes(30);
-    static final Duration LONGEST = Duration.ofHours(12);
+    static final Duration IDLE_TIMEOUT = Duration.ofMinutes(30);
+    static final Duration MAX_AGE = Duration.ofHours(12);
 
-    private static final int MOST = 500;
+    private static final int MAX_SESSIONS = 500;
     private static final int TOKEN_BYTES = 24;
 
     private final SecureRandom random = new SecureRandom();
@@ -39,7 +39,7 @@ final class Sessions {
     /** Begins a session and returns the token that the browser keeps. */
     synchronized String begin(final String name, final String from) {
         removeOld();
-        if (sessions.size() >= MOST) {
+        if (sessions.size() >= MAX_SESSIONS) {
             sessions.remove(sessions.keySet().iterator().next());
         }
         final byte[] bytes = new byte[TOKEN_BYTES];
@@ -68,6 +68,6 @@ final class Sessions {
     private void removeOld() {
         final long now = clock.millis();
         sessions.values()
-                .removeIf(session -> now - session.used > IDLE.toMillis() || now - session.since > LONGEST.toMillis());
+                .removeIf(session -> now - session.used > IDLE_TIMEOUT.toMillis() || now - session.since > MAX_AGE.toMillis());
     }
 }

@@ -139,7 +139,7 @@ public final class ClassArchiveCommand implements Callable<Integer>, NeedsAllCom
         try {
             new Bootstrap(Ed25519Key.generate(), CommandLine.populateCommand(new OperatorSettings()), members, HOST)
                     .run(gateway, null, null, null, true, Math.max(1, deadlineNs - System.nanoTime()));
-            final FirstTrade trade = new FirstTrade(HOST + ":" + restPort);
+            final TrainingWorkload trade = new TrainingWorkload(HOST + ":" + restPort);
             trade.make(deadlineNs);
             if (KEEPS_PROFILES) {
                 trade.repeat(LOAD);

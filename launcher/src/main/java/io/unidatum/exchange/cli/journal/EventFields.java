@@ -35,7 +35,7 @@ final class EventFields {
             final int blockLength,
             final int version)
             throws IOException {
-        final Found found = new Found();
+        final DecoderCapture found = new DecoderCapture();
         if (!reader.read(templateId, buffer, offset, blockLength, version, found)) {
             json.writeStringField("event", "template " + templateId);
             return;
@@ -126,7 +126,7 @@ final class EventFields {
     private record Field(String name, int id, Method value, Object nullValue) {}
 
     /** Captures the decoder of any event type. */
-    private static final class Found implements EventListener {
+    private static final class DecoderCapture implements EventListener {
         private MessageDecoderFlyweight event;
 
         @Override

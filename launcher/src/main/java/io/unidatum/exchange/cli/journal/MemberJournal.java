@@ -47,9 +47,9 @@ final class MemberJournal {
             description = "End with the frame of this sequence; default: the last one now")
     private Long until;
 
-    record Stretch(int memberId, long firstSequence, JournalPoint end) {}
+    record Range(int memberId, long firstSequence, JournalPoint end) {}
 
-    Stretch read(final JournalHandler handler) {
+    Range read(final JournalHandler handler) {
         final MemberEndpoints member = cluster.members().stream()
                 .filter(candidate -> candidate.memberId() == memberId)
                 .findFirst()
@@ -62,10 +62,10 @@ final class MemberJournal {
         final long from = after == null ? first(health) : after;
         final long to = until == null ? health.path("lastSequence").asLong() : until;
         if (to <= from) {
-            return new Stretch(memberId, 0, JournalPoint.ofSequence(from));
+            return new Range(memberId, 0, JournalPoint.ofSequence(from));
         }
         try (ClientDriver driver = ClientDriver.launch(new ClientDriverContext())) {
-            return new Stretch(memberId, from + 1, read(driver, member, from, to, handler));
+            return new Range(memberId, from + 1, read(driver, member, from, to, handler));
         }
     }
 
@@ -82,7 +82,7 @@ final class MemberJournal {
             final long from,
             final long to,
             final JournalHandler handler) {
-        final LastPoint last = new LastPoint(handler, to);
+        final BoundedJournalHandler last = new BoundedJournalHandler(handler, to);
         final JournalAccess journal =
                 new JournalAccess(List.of(member), driver.aeronDirectoryName(), network.ownHost());
         final JournalReader reader = new JournalReader(journal.readerContext(JournalPoint.ofSequence(from), last));

@@ -25,14 +25,14 @@ final class VerifyCommand extends BaseCommand implements LooksAtRunning {
     @Override
     public Integer call() {
         final PrintWriter out = out();
-        final MemberJournal.Stretch stretch = journal.read(new StateHashes(out));
+        final MemberJournal.Range range = journal.read(new StateHashes(out));
         out.printf(
                 "member %d sequence %d to %d position %d chainHash %s%n",
-                stretch.memberId(),
-                stretch.firstSequence(),
-                stretch.end().sequence(),
-                stretch.end().position(),
-                hex(stretch.end().chainHash()));
+                range.memberId(),
+                range.firstSequence(),
+                range.end().sequence(),
+                range.end().position(),
+                hex(range.end().chainHash()));
         out.flush();
         return 0;
     }

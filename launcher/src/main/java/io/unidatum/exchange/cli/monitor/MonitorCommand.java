@@ -66,22 +66,22 @@ public final class MonitorCommand extends ClusterCommand implements LooksAtRunni
         }
         final PrintWriter out = out();
         final List<MonitoredProcess> processes = processes();
-        StatusSample look = StatusSample.at(processes);
+        StatusSample status = StatusSample.at(processes);
         if (once) {
-            out.print(table(look.report(look)));
+            out.print(table(status.report(status)));
             out.flush();
-            return isWell(look) ? 0 : 1;
+            return isHealthy(status) ? 0 : 1;
         }
         final boolean isTerminal = System.console() != null;
         for (int i = 0; times == 0 || i < times; i++) {
             TimeUnit.SECONDS.sleep(seconds);
             final StatusSample next = StatusSample.at(processes);
-            out.print((isTerminal ? CLEAR : "") + text(next.report(look)));
+            out.print((isTerminal ? CLEAR : "") + text(next.report(status)));
             out.println();
             out.flush();
-            look = next;
+            status = next;
         }
-        return isWell(look) ? 0 : 1;
+        return isHealthy(status) ? 0 : 1;
     }
 
     static String text(final Map<String, Object> report) {
@@ -113,9 +113,9 @@ public final class MonitorCommand extends ClusterCommand implements LooksAtRunni
         return text.toString();
     }
 
-    private static boolean isWell(final StatusSample look) {
-        return look.facts().stream().allMatch(facts -> facts.health().ok())
-                && look.facts().stream()
+    private static boolean isHealthy(final StatusSample status) {
+        return status.facts().stream().allMatch(facts -> facts.health().ok())
+                && status.facts().stream()
                         .anyMatch(facts -> facts.health().text("role").equals("LEADER"));
     }
 

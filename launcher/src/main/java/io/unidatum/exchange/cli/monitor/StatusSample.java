@@ -35,7 +35,7 @@ public record StatusSample(long timeNs, List<Facts> facts) {
 
     /** Returns the highest sequence of any node, or NaN if no node responds. */
     public double sequence() {
-        return greatest("exchange_node_sequence");
+        return max("exchange_node_sequence");
     }
 
     /** Samples all processes in parallel. */
@@ -92,16 +92,16 @@ public record StatusSample(long timeNs, List<Facts> facts) {
 
     /** Returns the highest per-second rate of a counter among the processes, or NaN if none reports it. */
     public double rate(final StatusSample earlier, final String name) {
-        double most = Double.NaN;
+        double max = Double.NaN;
         for (int i = 0; i < facts.size(); i++) {
             final double rise = facts.get(i).metrics().sum(name)
                     - earlier.facts().get(i).metrics().sum(name);
             // Ignore a negative difference: a restarted node counts from 0.
-            if (rise >= 0 && !(rise <= most)) {
-                most = rise;
+            if (rise >= 0 && !(rise <= max)) {
+                max = rise;
             }
         }
-        return most / ((timeNs - earlier.timeNs()) / NS_PER_S);
+        return max / ((timeNs - earlier.timeNs()) / NS_PER_S);
     }
 
     /**
@@ -130,7 +130,7 @@ public record StatusSample(long timeNs, List<Facts> facts) {
     }
 
     /** Returns the maximum of a metric across processes, or NaN if none reports it. */
-    public double greatest(final String name) {
+    public double max(final String name) {
         return facts.stream()
                 .mapToDouble(fact -> fact.metrics().sum(name))
                 .filter(value -> !Double.isNaN(value))

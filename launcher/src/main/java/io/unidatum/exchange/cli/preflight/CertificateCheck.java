@@ -20,7 +20,7 @@ import javax.net.ssl.X509KeyManager;
  * Checks that a certificate is valid, matches its key and does not expire soon. It loads the files as the gateway does.
  */
 record CertificateCheck(Findings findings, Instant now) {
-    private static final Duration SOON = Duration.ofDays(21);
+    private static final Duration EXPIRY_WARNING = Duration.ofDays(21);
     private static final int CHALLENGE = 32;
 
     void run(final String setting, final Path certificate, final Path key) {
@@ -33,15 +33,15 @@ record CertificateCheck(Findings findings, Instant now) {
                     .getKeyManagers());
             final String alias = alias(manager);
             final X509Certificate first = manager.getCertificateChain(alias)[0];
-            if (!fits(first, manager.getPrivateKey(alias))) {
-                findings.wrong(
+            if (!matchesKey(first, manager.getPrivateKey(alias))) {
+                findings.fail(
                         setting,
                         "the key in " + key + " does not belong to the certificate: use the one it was made with");
                 return;
             }
             time(setting, first);
         } catch (final Exception ex) {
-            findings.wrong(setting, certificate + " and " + key + " cannot be used: " + ex.getMessage());
+            findings.fail(setting, certificate + " and " + key + " cannot be used: " + ex.getMessage());
         } finally {
             vertx.close();
         }
@@ -51,9 +51,9 @@ record CertificateCheck(Findings findings, Instant now) {
         final Instant end = certificate.getNotAfter().toInstant();
         final String names = "for " + names(certificate) + ", valid until " + end;
         if (now.isAfter(end) || now.isBefore(certificate.getNotBefore().toInstant())) {
-            findings.wrong(setting, "the certificate is not valid now: " + names + ": renew it");
-        } else if (now.plus(SOON).isAfter(end)) {
-            findings.advise(setting, names + ": renew it");
+            findings.fail(setting, "the certificate is not valid now: " + names + ": renew it");
+        } else if (now.plus(EXPIRY_WARNING).isAfter(end)) {
+            findings.warn(setting, names + ": renew it");
         } else {
             findings.ok(setting, names);
         }
@@ -85,7 +85,7 @@ record CertificateCheck(Findings findings, Instant now) {
         throw new IllegalStateException("no certificate for a server");
     }
 
-    private static boolean fits(final X509Certificate certificate, final PrivateKey key)
+    private static boolean matchesKey(final X509Certificate certificate, final PrivateKey key)
             throws GeneralSecurityException {
         if (!certificate.getPublicKey().getAlgorithm().equals(key.getAlgorithm())) {
             return false;

@@ -12,9 +12,9 @@ record DecoinCheck(Findings findings) {
 
     void run(final URI url) {
         try (DecoinNodeClient node = new DecoinNodeClient(url, TIMEOUT)) {
-            new NodeTrial(node, findings::tell).run();
+            new NodeTrial(node, findings::report).run();
         } catch (final CompletionException ex) {
-            findings.wrong("DeCoin", url + " does not answer: start the node, or correct DECOIN_NODE_URL");
+            findings.fail("DeCoin", url + " does not answer: start the node, or correct DECOIN_NODE_URL");
         }
     }
 }

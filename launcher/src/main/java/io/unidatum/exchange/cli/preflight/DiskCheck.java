@@ -14,7 +14,7 @@ record DiskCheck(Path folder, Findings findings) {
     private static final String DISK = "disk";
     private static final String SYNC = "sync";
     private static final long GIB = 1L << 30;
-    private static final long ENOUGH_GIB = 20;
+    private static final long MIN_FREE_GIB = 20;
     private static final int BLOCK = 4_096;
     private static final int SYNCS = 64;
     private static final long SLOW_US = 10_000;
@@ -22,7 +22,7 @@ record DiskCheck(Path folder, Findings findings) {
 
     void run(final boolean isNode, final int syncLevel) {
         if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
-            findings.wrong(
+            findings.fail(
                     DISK,
                     "DATA_DIR=" + folder
                             + " cannot be written by this user: create it, owned by the user that runs the exchange");
@@ -30,8 +30,8 @@ record DiskCheck(Path folder, Findings findings) {
         }
         try {
             final long free = Files.getFileStore(folder).getUsableSpace() / GIB;
-            if (free < ENOUGH_GIB) {
-                findings.advise(
+            if (free < MIN_FREE_GIB) {
+                findings.warn(
                         DISK,
                         folder + " has " + free
                                 + " GiB free: 'exchange manual sizing#what-an-order-costs' says what a node needs");
@@ -42,7 +42,7 @@ record DiskCheck(Path folder, Findings findings) {
                 sync(syncLevel);
             }
         } catch (final IOException ex) {
-            findings.wrong(DISK, folder + " cannot be used: " + ex.getMessage());
+            findings.fail(DISK, folder + " cannot be used: " + ex.getMessage());
         }
     }
 
@@ -50,14 +50,14 @@ record DiskCheck(Path folder, Findings findings) {
         final long medianUs = medianSyncUs();
         final String took = "writing 4 KiB to the disk takes " + medianUs + " µs";
         if (level == 0) {
-            findings.advise(
+            findings.warn(
                     SYNC,
                     "FILE_SYNC_LEVEL=0: a power failure of all nodes at once can lose acknowledged orders. Set 1; "
                             + took);
         } else if (medianUs > SLOW_US) {
-            findings.advise(SYNC, took + ", and each order waits for it: use a faster disk");
+            findings.warn(SYNC, took + ", and each order waits for it: use a faster disk");
         } else if (medianUs < TOO_QUICK_US) {
-            findings.advise(SYNC, took + ": too fast for a disk that keeps data through a power failure");
+            findings.warn(SYNC, took + ": too fast for a disk that keeps data through a power failure");
         } else {
             findings.ok(SYNC, took);
         }

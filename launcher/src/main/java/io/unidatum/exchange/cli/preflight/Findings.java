@@ -7,39 +7,39 @@ import java.io.PrintWriter;
 /** Prints check results as they arrive, and counts the failures and warnings. */
 final class Findings {
     private final PrintWriter out;
-    private int wrong;
-    private int advised;
+    private int failures;
+    private int warnings;
 
     Findings(final PrintWriter out) {
         this.out = out;
     }
 
     void ok(final String what, final String detail) {
-        tell(new Finding(Verdict.OK, what, detail));
+        report(new Finding(Verdict.OK, what, detail));
     }
 
     /** Reports a problem that does not prevent a start, but should be fixed before handling real funds. */
-    void advise(final String what, final String detail) {
-        tell(new Finding(Verdict.BEWARE, what, detail));
+    void warn(final String what, final String detail) {
+        report(new Finding(Verdict.BEWARE, what, detail));
     }
 
     /** Reports a problem that prevents a start or makes operation unsafe. The detail explains the fix. */
-    void wrong(final String what, final String detail) {
-        tell(new Finding(Verdict.FAILED, what, detail));
+    void fail(final String what, final String detail) {
+        report(new Finding(Verdict.FAILED, what, detail));
     }
 
-    void tell(final Finding finding) {
-        wrong += finding.verdict() == Verdict.FAILED ? 1 : 0;
-        advised += finding.verdict() == Verdict.BEWARE ? 1 : 0;
+    void report(final Finding finding) {
+        failures += finding.verdict() == Verdict.FAILED ? 1 : 0;
+        warnings += finding.verdict() == Verdict.BEWARE ? 1 : 0;
         out.println(finding);
         out.flush();
     }
 
-    int wrong() {
-        return wrong;
+    int failures() {
+        return failures;
     }
 
-    int advised() {
-        return advised;
+    int warnings() {
+        return warnings;
     }
 }

@@ -18,17 +18,17 @@ record MachineCheck(Set<Part> parts, Findings findings) {
     private static final String MEMORY = "memory";
     private static final String CLOCK = "clock";
     private static final long GIB = 1L << 30;
-    private static final long ENOUGH_FILES = 4_096;
+    private static final long MIN_OPEN_FILES = 4_096;
     private static final long PROGRAM_S = 5;
 
     void address(final String bindHost, final MemberEndpoints member) {
         if (!PortCheck.isOfThisMachine(bindHost)) {
-            findings.wrong(ADDRESS, "BIND_HOST=" + bindHost + " is not an address of this machine: correct it");
+            findings.fail(ADDRESS, "BIND_HOST=" + bindHost + " is not an address of this machine: correct it");
         } else {
             findings.ok(ADDRESS, bindHost + " is this machine's");
         }
         if (parts.contains(Part.NODE) && !PortCheck.isOfThisMachine(member.host())) {
-            findings.wrong(
+            findings.fail(
                     ADDRESS,
                     "CLUSTER_HOSTS has member " + member.memberId() + " at " + member.host()
                             + ", which is not this machine: correct CLUSTER_MEMBER_ID");
@@ -40,9 +40,9 @@ record MachineCheck(Set<Part> parts, Findings findings) {
                 ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getTotalMemorySize() / GIB;
         final int needed = parts.stream().mapToInt(Part::serverGib).sum();
         if (!serverProfile) {
-            findings.advise(MEMORY, "JVM_PROFILE=small is for trying things: set JVM_PROFILE=server in production");
+            findings.warn(MEMORY, "JVM_PROFILE=small is for trying things: set JVM_PROFILE=server in production");
         } else if (total < needed) {
-            findings.wrong(
+            findings.fail(
                     MEMORY,
                     "these processes take up to " + needed + " GiB, and the machine has " + total
                             + ": move one to another host, or set JVM_PROFILE=small");
@@ -53,40 +53,40 @@ record MachineCheck(Set<Part> parts, Findings findings) {
             final FileStore store = Files.getFileStore(shared);
             final long free = store.getUsableSpace() / GIB;
             if (free < 2L * parts.size()) {
-                findings.advise(
+                findings.warn(
                         "shared memory",
                         shared + " has " + free + " GiB free: give it 2 GiB a process (mount -o remount,size=...)");
             } else {
                 findings.ok("shared memory", free + " GiB free in " + shared);
             }
         } catch (final IOException ex) {
-            findings.wrong("shared memory", shared + " cannot be used: " + ex.getMessage());
+            findings.fail("shared memory", shared + " cannot be used: " + ex.getMessage());
         }
     }
 
     void files() {
         if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
-            final long most = unix.getMaxFileDescriptorCount();
-            if (most < ENOUGH_FILES) {
-                findings.wrong(
-                        "open files", "a process may open " + most + ": raise 'ulimit -n' (LimitNOFILE) to 65536");
+            final long max = unix.getMaxFileDescriptorCount();
+            if (max < MIN_OPEN_FILES) {
+                findings.fail(
+                        "open files", "a process may open " + max + ": raise 'ulimit -n' (LimitNOFILE) to 65536");
             } else {
-                findings.ok("open files", "a process may open " + most);
+                findings.ok("open files", "a process may open " + max);
             }
         }
     }
 
     /** Checks clock synchronisation. Every host needs it, because cluster time comes from the leader's clock. */
     void clock() {
-        final String synced = ask("timedatectl", "show", "--property=NTPSynchronized", "--value");
+        final String synced = outputOf("timedatectl", "show", "--property=NTPSynchronized", "--value");
         switch (synced) {
             case "yes" -> findings.ok(CLOCK, "it is synchronised");
-            case "no" -> findings.wrong(CLOCK, "it is not synchronised: install chrony");
-            default -> findings.advise(CLOCK, "timedatectl does not say whether it is synchronised: check it");
+            case "no" -> findings.fail(CLOCK, "it is not synchronised: install chrony");
+            default -> findings.warn(CLOCK, "timedatectl does not say whether it is synchronised: check it");
         }
     }
 
-    private static String ask(final String... command) {
+    private static String outputOf(final String... command) {
         try {
             final Process process = new ProcessBuilder(command)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)

@@ -9,15 +9,15 @@ import java.util.List;
 record NeighboursCheck(Findings findings) {
     void run(final String what, final List<String> endpoints) {
         for (final String endpoint : endpoints) {
-            final Health.Answer answer = Health.of(endpoint);
-            final String problem = answer.text("problem").isEmpty() ? answer.text("message") : answer.text("problem");
-            if (answer.code() == 0) {
-                findings.advise(what, endpoint + " does not answer: it is not running yet, or a firewall blocks it");
-            } else if (!answer.ok() || !problem.isEmpty()) {
-                findings.advise(
-                        what, endpoint + " is " + answer.text("status") + (problem.isEmpty() ? "" : ": " + problem));
+            final Health.Answer response = Health.of(endpoint);
+            final String problem = response.text("problem").isEmpty() ? response.text("message") : response.text("problem");
+            if (response.code() == 0) {
+                findings.warn(what, endpoint + " does not answer: it is not running yet, or a firewall blocks it");
+            } else if (!response.ok() || !problem.isEmpty()) {
+                findings.warn(
+                        what, endpoint + " is " + response.text("status") + (problem.isEmpty() ? "" : ": " + problem));
             } else {
-                findings.ok(what, endpoint + " is " + answer.text("status"));
+                findings.ok(what, endpoint + " is " + response.text("status"));
             }
         }
     }

@@ -17,7 +17,7 @@ record PortsCheck(Findings findings) {
             ports.run();
             findings.ok(what, "free");
         } catch (final UserError ex) {
-            findings.wrong(what, ex.getMessage());
+            findings.fail(what, ex.getMessage());
         }
     }
 }

@@ -13,9 +13,9 @@ import javax.sql.DataSource;
 final class PostgresCheck {
     private static final String POSTGRES = "PostgreSQL";
     private static final String CLOCK = "clock";
-    private static final int OLDEST = 15;
+    private static final int MIN_VERSION = 15;
     private static final int VERSION_UNIT = 10_000;
-    private static final Duration SKEW = Duration.ofMillis(500);
+    private static final Duration MAX_SKEW = Duration.ofMillis(500);
     private static final Set<String> COMMITS_ON_DISK = Set.of("on", "remote_write", "remote_apply");
 
     private final Findings findings;
@@ -39,7 +39,7 @@ final class PostgresCheck {
             encryption(statement);
             clock(statement);
         } catch (final SQLException ex) {
-            findings.wrong(
+            findings.fail(
                     POSTGRES,
                     address + " cannot be used: " + ex.getMessage()
                             + ". Check POSTGRES_HOST, the password, and pg_hba.conf for this host");
@@ -48,15 +48,15 @@ final class PostgresCheck {
 
     private void version(final Statement statement, final String address) throws SQLException {
         final int version = Integer.parseInt(text(statement, "SHOW server_version_num")) / VERSION_UNIT;
-        if (version < OLDEST) {
-            findings.wrong(POSTGRES, "version " + version + ": install " + OLDEST + " or later");
+        if (version < MIN_VERSION) {
+            findings.fail(POSTGRES, "version " + version + ": install " + MIN_VERSION + " or later");
         } else if (createsTables
                 && !"t"
                         .equals(text(
                                 statement,
                                 "SELECT has_database_privilege(current_user, current_database(), 'CREATE')"
                                         + " AND has_schema_privilege(current_user, 'public', 'CREATE')"))) {
-            findings.wrong(POSTGRES, "the user may not create tables: make it the database's owner");
+            findings.fail(POSTGRES, "the user may not create tables: make it the database's owner");
         } else {
             findings.ok(POSTGRES, "version " + version + " at " + address);
         }
@@ -65,17 +65,17 @@ final class PostgresCheck {
     private void durability(final Statement statement) throws SQLException {
         for (final String setting : new String[] {"fsync", "full_page_writes"}) {
             if (!"on".equals(text(statement, "SHOW " + setting))) {
-                findings.wrong(POSTGRES, setting + " is off: a power failure can destroy the database. Switch it on");
+                findings.fail(POSTGRES, setting + " is off: a power failure can destroy the database. Switch it on");
             }
         }
         final String commit = text(statement, "SHOW synchronous_commit");
         if (!COMMITS_ON_DISK.contains(commit)) {
-            findings.wrong(
+            findings.fail(
                     POSTGRES,
                     "synchronous_commit=" + commit + ": settlement could know more than the database. Set it to on");
         }
         if (text(statement, "SHOW synchronous_standby_names").isEmpty()) {
-            findings.advise(
+            findings.warn(
                     POSTGRES,
                     "no synchronous standby: if the server's disk fails, the ledger since the last backup is lost");
         }
@@ -83,7 +83,7 @@ final class PostgresCheck {
 
     private void encryption(final Statement statement) throws SQLException {
         if (!"t".equals(text(statement, "SELECT ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid()"))) {
-            findings.advise(
+            findings.warn(
                     POSTGRES, "the connection is in plaintext: switch on TLS and set POSTGRES_SSL_ROOT_CERT_FILE");
         }
     }
@@ -99,8 +99,8 @@ final class PostgresCheck {
         final Duration roundTrip = Duration.between(before, Instant.now());
         final long skewMs =
                 Duration.between(before.plus(roundTrip.dividedBy(2)), theirs).toMillis();
-        if (Math.abs(skewMs) > SKEW.plus(roundTrip).toMillis()) {
-            findings.wrong(CLOCK, "PostgreSQL's is " + skewMs + " ms ahead of this machine's: correct the wrong one");
+        if (Math.abs(skewMs) > MAX_SKEW.plus(roundTrip).toMillis()) {
+            findings.fail(CLOCK, "PostgreSQL's is " + skewMs + " ms ahead of this machine's: correct the wrong one");
         } else {
             findings.ok(CLOCK, "within " + Math.max(1, Math.abs(skewMs)) + " ms of PostgreSQL's");
         }

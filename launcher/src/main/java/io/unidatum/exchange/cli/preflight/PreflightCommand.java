@@ -126,7 +126,7 @@ public final class PreflightCommand extends ClusterCommand
             paramLabel = "PROCESS",
             arity = "1..*",
             description =
-                    "What is to run here: node, gateway, market-data, ledger, accounts, vault, decoin-gate, desk, "
+                    "Processes to check: node, gateway, market-data, ledger, accounts, vault, decoin-gate, desk, "
                             + "backups")
     private List<String> processes;
 
@@ -149,20 +149,20 @@ public final class PreflightCommand extends ClusterCommand
         rules(parts, findings);
         out().println();
         out().println(
-                        findings.wrong() == 0
-                                ? "This host is ready" + (findings.advised() == 0 ? "." : "; read what says BEWARE.")
-                                : "This host is not ready: " + findings.wrong() + " FAILED.");
-        return findings.wrong() == 0 ? 0 : 1;
+                        findings.failures() == 0
+                                ? "This host is ready" + (findings.warnings() == 0 ? "." : "; review the lines marked BEWARE.")
+                                : "This host is not ready: " + findings.failures() + " FAILED.");
+        return findings.failures() == 0 ? 0 : 1;
     }
 
     private void settings(final Set<Part> parts, final Findings findings) {
-        source.warnings().forEach(warning -> findings.advise("settings", warning));
+        source.warnings().forEach(warning -> findings.warn("settings", warning));
         final Map<String, String> options =
                 SettingCheck.options(spec.commandLine().getParseResult());
         for (final Part part : parts) {
             new SettingCheck(source)
                     .problem(spec.root().subcommands().get(part.command()), options)
-                    .ifPresent(problem -> findings.wrong("settings", part.command() + " would not start: " + problem));
+                    .ifPresent(problem -> findings.fail("settings", part.command() + " would not start: " + problem));
         }
     }
 
@@ -324,7 +324,7 @@ public final class PreflightCommand extends ClusterCommand
             if (decoin.isOn()) {
                 new DecoinCheck(findings).run(decoin.nodeUrl);
             }
-            networks.load(data).forEach(each -> new NetworkTrial(each, findings::tell).run());
+            networks.load(data).forEach(each -> new NetworkTrial(each, findings::report).run());
         }
         final NeighboursCheck neighbours = new NeighboursCheck(findings);
         neighbours.run(
@@ -341,7 +341,7 @@ public final class PreflightCommand extends ClusterCommand
             PostgresDump.run(postgres, data, "--schema-only", "--file=/dev/null");
             findings.ok("pg_dump", "can read the whole database");
         } catch (final IOException ex) {
-            findings.wrong(
+            findings.fail(
                     "pg_dump",
                     ex.getMessage() + ". It must be of the server's version or later, and POSTGRES_USER a member of "
                             + "every role that owns tables: GRANT gateway TO exchange");
@@ -354,14 +354,14 @@ public final class PreflightCommand extends ClusterCommand
     private void rules(final Set<Part> parts, final Findings findings) {
         if (parts.contains(Part.GATEWAY)) {
             if (gateway.ctx.testAccounts) {
-                findings.wrong("ENABLE_TEST_ACCOUNTS", "anybody can trade without a key: set it to false");
+                findings.fail("ENABLE_TEST_ACCOUNTS", "anybody can trade without a key: set it to false");
             }
             if (gateway.ctx.maxOrdersPerSecondPerAccount == 0) {
-                findings.advise("MAX_ORDERS_PER_SECOND_PER_ACCOUNT", "not set: one client can use up this gateway");
+                findings.warn("MAX_ORDERS_PER_SECOND_PER_ACCOUNT", "not set: one client can use up this gateway");
             }
         }
         if (parts.contains(Part.LEDGER) && ledger.settlement.developmentFunding) {
-            findings.wrong("DECOIN_DEVELOPMENT_FUNDING", "DEC would be made from nothing: set it to false");
+            findings.fail("DECOIN_DEVELOPMENT_FUNDING", "unbacked DEC would be minted: set it to false");
         }
     }
 

@@ -20,14 +20,14 @@ record RedisCheck(Findings findings) {
         try (StatefulRedisConnection<String, String> connection = client.connect()) {
             final RedisCommands<String, String> redis = connection.sync();
             if (!redis.info("replication").contains("role:master")) {
-                findings.wrong(REDIS, address + " is a replica: name the master, or the sentinels in REDIS_SENTINELS");
+                findings.fail(REDIS, address + " is a replica: name the master, or the sentinels in REDIS_SENTINELS");
                 return;
             }
             findings.ok(REDIS, address.toString());
             policy(redis);
         } catch (final RedisException ex) {
             final Throwable cause = ex.getCause() == null ? ex : ex.getCause();
-            findings.wrong(
+            findings.fail(
                     REDIS, address + " cannot be used: " + cause.getMessage() + ". Check REDIS_HOST and the password");
         } finally {
             client.shutdown(Duration.ZERO, TIMEOUT);
@@ -38,10 +38,10 @@ record RedisCheck(Findings findings) {
         try {
             final String policy = redis.configGet(POLICY).getOrDefault(POLICY, "");
             if (!policy.equals("noeviction")) {
-                findings.advise(REDIS, POLICY + " is " + policy + ": set it to noeviction");
+                findings.warn(REDIS, POLICY + " is " + policy + ": set it to noeviction");
             }
         } catch (final RedisCommandExecutionException ex) {
-            findings.advise(REDIS, "it does not show its " + POLICY + ": it should be noeviction");
+            findings.warn(REDIS, "it does not show its " + POLICY + ": it should be noeviction");
         }
     }
 }

@@ -26,23 +26,23 @@ final class SecretsCheck {
 
     /** Checks an Ed25519 key. */
     void key(final Path file, final String setting) {
-        if (isKept(file, setting)) {
+        if (isProtected(file, setting)) {
             try {
                 findings.ok(setting, "public key " + KeyFile.load(file, setting).publicKeyHex());
             } catch (final UserError ex) {
-                findings.wrong(setting, ex.getMessage());
+                findings.fail(setting, ex.getMessage());
             }
         }
     }
 
     /** Checks a password, seed or shared secret. */
     void text(final Path file, final String setting) {
-        if (isKept(file, setting)) {
+        if (isProtected(file, setting)) {
             try {
                 SecretFile.read(file, setting);
                 findings.ok(setting, file.toString());
             } catch (final UserError ex) {
-                findings.wrong(setting, ex.getMessage());
+                findings.fail(setting, ex.getMessage());
             }
         }
     }
@@ -63,35 +63,35 @@ final class SecretsCheck {
                 final String advice =
                         file + " is not needed here, and anyone who breaks into this host would get it: remove it";
                 if (what.equals("operator.key")) {
-                    findings.wrong(what, advice);
+                    findings.fail(what, advice);
                 } else {
-                    findings.advise(what, advice);
+                    findings.warn(what, advice);
                 }
             });
         } catch (final IOException ex) {
-            findings.wrong("secrets", folder + " cannot be read by this user");
+            findings.fail("secrets", folder + " cannot be read by this user");
         }
     }
 
-    private boolean isKept(final Path file, final String setting) {
+    private boolean isProtected(final Path file, final String setting) {
         needed.add(file);
         if (!Files.exists(file)) {
-            findings.wrong(
+            findings.fail(
                     setting,
                     "there is no file " + file + ": 'exchange manual security#secrets' says where it comes from");
             return false;
         }
         if (!Files.isReadable(file)) {
-            findings.wrong(setting, file + " cannot be read by this user: it must own it");
+            findings.fail(setting, file + " cannot be read by this user: it must own it");
             return false;
         }
         try {
             if (!OWNER.containsAll(Files.getPosixFilePermissions(file))) {
-                findings.wrong(setting, "others can read " + file + ": chmod 600 " + file);
+                findings.fail(setting, "others can read " + file + ": chmod 600 " + file);
                 return false;
             }
         } catch (final IOException | UnsupportedOperationException ex) {
-            findings.advise(setting, "this file system does not say who can read " + file);
+            findings.warn(setting, "this file system does not say who can read " + file);
         }
         return true;
     }

@@ -81,11 +81,11 @@ public final class HealthCommand extends DataCommand implements LooksAtRunning {
                     case ProcessNames.ACCOUNTS -> host + ":" + accounts.get().port;
                     default -> throw new UserError(process + " must be gateway, node, market-data, ledger or accounts");
                 };
-        final Health.Answer answer = Health.of(endpoint);
-        if (answer.code() == 0) {
+        final Health.Answer response = Health.of(endpoint);
+        if (response.code() == 0) {
             throw new UserError("http://" + endpoint + "/health does not answer");
         }
-        out().println(answer.body().toPrettyString());
-        return answer.ok() ? 0 : 1;
+        out().println(response.body().toPrettyString());
+        return response.ok() ? 0 : 1;
     }
 }

@@ -15,17 +15,17 @@ import java.util.Map;
 
 /** Checks before a start that all ports are free, and names the setting of one that is not. */
 public final class PortCheck {
-    private final List<Need> needs = new ArrayList<>();
+    private final List<RequiredPort> needs = new ArrayList<>();
 
-    private record Need(String host, int port, boolean udp, String setting) {}
+    private record RequiredPort(String host, int port, boolean udp, String setting) {}
 
     public PortCheck tcp(final String host, final int port, final String setting) {
-        needs.add(new Need(host, port, false, setting));
+        needs.add(new RequiredPort(host, port, false, setting));
         return this;
     }
 
     public PortCheck udp(final String host, final int port, final String setting) {
-        needs.add(new Need(host, port, true, setting));
+        needs.add(new RequiredPort(host, port, true, setting));
         return this;
     }
 
@@ -44,7 +44,7 @@ public final class PortCheck {
      */
     public void run() {
         final Map<String, String> settings = new HashMap<>();
-        for (final Need need : needs) {
+        for (final RequiredPort need : needs) {
             final String key = (need.udp ? "udp " : "tcp ") + need.port;
             final String other = settings.putIfAbsent(key, need.setting);
             if (other != null) {
@@ -71,7 +71,7 @@ public final class PortCheck {
         }
     }
 
-    private static void bind(final Need need) {
+    private static void bind(final RequiredPort need) {
         final InetSocketAddress address = new InetSocketAddress(need.host, need.port);
         if (address.isUnresolved()) {
             throw new UserError("BIND_HOST=" + need.host + " is not known on this machine");

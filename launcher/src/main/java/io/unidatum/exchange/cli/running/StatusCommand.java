@@ -98,7 +98,7 @@ public final class StatusCommand extends ClusterCommand implements LooksAtRunnin
         lines.addAll(ProcessNames.MARKET_DATA, gateway.marketDataStatus.all());
         lines.addAll(ProcessNames.LEDGER, gateway.ledgerStatus.all());
         lines.addAll(ProcessNames.ACCOUNTS, gateway.accounts());
-        if (!lines.anyAnswers()) {
+        if (!lines.anyResponds()) {
             out.println("No exchange runs in DATA_DIR=" + folder.root() + ", and none answers at "
                     + String.join(
                             ", ",
@@ -150,8 +150,8 @@ public final class StatusCommand extends ClusterCommand implements LooksAtRunnin
         };
     }
 
-    private static String status(final Health.Answer answer) {
-        final String status = answer.text("status");
+    private static String status(final Health.Answer response) {
+        final String status = response.text("status");
         return status.isEmpty() ? "DOWN" : status;
     }
 

@@ -13,7 +13,7 @@ final class StatusLines {
 
     private final List<Line> lines = new ArrayList<>();
 
-    private record Line(String name, String endpoint, Health.Answer answer) {
+    private record Line(String name, String endpoint, Health.Answer response) {
         boolean isNode() {
             return name.startsWith("node-");
         }
@@ -30,28 +30,28 @@ final class StatusLines {
         }
     }
 
-    boolean anyAnswers() {
-        return lines.stream().anyMatch(line -> line.answer().code() != 0);
+    boolean anyResponds() {
+        return lines.stream().anyMatch(line -> line.response().code() != 0);
     }
 
     /** Prints the table, and returns whether all processes are healthy and the cluster has a leader. */
     boolean print(final PrintWriter out) {
         out.printf(LINE, "PROCESS", "ADDRESS", "STATUS", "");
         for (final Line line : lines) {
-            final Health.Answer answer = line.answer();
-            final String status = answer.text("status");
+            final Health.Answer response = line.response();
+            final String status = response.text("status");
             out.printf(
                     LINE,
                     line.name(),
                     line.endpoint(),
                     status.isEmpty() ? "DOWN" : status,
-                    answer.code() == 0 || line.isNode() ? ofNode(answer) : of(answer.body()));
+                    response.code() == 0 || line.isNode() ? ofNode(response) : of(response.body()));
         }
-        final boolean isWell = lines.stream().allMatch(line -> line.answer().ok())
-                && lines.stream().anyMatch(line -> line.answer().text("role").equals("LEADER"));
+        final boolean isHealthy = lines.stream().allMatch(line -> line.response().ok())
+                && lines.stream().anyMatch(line -> line.response().text("role").equals("LEADER"));
         out.println();
-        out.println("The exchange is " + (isWell ? "healthy." : "not healthy."));
-        return isWell;
+        out.println("The exchange is " + (isHealthy ? "healthy." : "not healthy."));
+        return isHealthy;
     }
 
     /** Summarises a node's health, including the build and encoding version that a rolling upgrade depends on. */

@@ -72,7 +72,7 @@ public record ContainerSetting(String name, String defaultText, String descripti
             of(
                     "POSTGRES_MAX_SLOT_WAL",
                     "4GB",
-                    "WAL that the primary keeps for a standby that is away; one that lacks more starts from "
+                    "WAL that the primary keeps for a disconnected standby; one further behind starts from "
                             + "a new copy; `prod`: 16GB"),
             of("REDIS_MEMORY", "512m", "Memory limit of each Redis"),
             of("REDIS_MAXMEMORY", "256mb", "Redis' maxmemory"));

@@ -38,7 +38,7 @@ public final class LeaseSettings extends SettingGroup {
     public void check() {
         Checks.check(
                 !isSet() || standbys != null && witness.all().size() == 1,
-                "WITNESS is one host and port, and needs STANDBYS: or its loss would stop the exchange");
+                "WITNESS is one host and port, and needs STANDBYS: otherwise its loss would stop the exchange");
     }
 
     /** Starts acquiring the lease for a process other than a node. Returns empty if no witness is configured. */

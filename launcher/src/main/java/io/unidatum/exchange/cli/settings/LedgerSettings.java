@@ -19,7 +19,7 @@ public final class LedgerSettings extends SettingGroup {
 
     @Setting(
             name = "CUSTODY_SEED_FILE",
-            text = "Seed from which the keys of all wallets are derived. Back it up: whoever has it has the DEC")
+            text = "Seed from which the keys of all wallets are derived. Back it up: it controls all the DEC")
     public Path custodySeedFile = Path.of("DATA_DIR/secrets/custody.seed");
 
     @Setting(

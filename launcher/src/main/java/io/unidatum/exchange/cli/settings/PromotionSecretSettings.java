@@ -12,7 +12,7 @@ public final class PromotionSecretSettings extends SettingGroup {
 
     @Setting(
             name = "PROMOTION_SECRET_FILE",
-            text = "File with the secret that `exchange promote` shows to standbys and witness; at least 16 characters")
+            text = "File with the secret that `exchange promote` sends to standbys and witness; at least 16 characters")
     private Path file = Path.of("DATA_DIR/secrets/promotion.secret");
 
     public String secret(final DataSettings data) {

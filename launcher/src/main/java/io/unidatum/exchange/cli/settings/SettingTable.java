@@ -86,7 +86,7 @@ public final class SettingTable {
             SettingSource.settingOf(option).ifPresent(setting -> {
                 final Entry entry = entries.computeIfAbsent(
                         setting.name(), any -> new Entry(setting, new ArrayList<>(), new ArrayList<>()));
-                final List<String> commands = looksOnly(command) ? entry.observers() : entry.users();
+                final List<String> commands = isObserver(command) ? entry.observers() : entry.users();
                 final String user = path.isEmpty() ? command.getCommandName() : path;
                 if (!commands.contains(user)) {
                     commands.add(user);
@@ -98,7 +98,7 @@ public final class SettingTable {
         }
     }
 
-    private static boolean looksOnly(final CommandLine command) {
+    private static boolean isObserver(final CommandLine command) {
         return command.getCommandSpec().userObject() instanceof LooksAtRunning;
     }
 

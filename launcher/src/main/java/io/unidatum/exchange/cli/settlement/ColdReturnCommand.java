@@ -42,7 +42,7 @@ public final class ColdReturnCommand extends DataCommand implements LooksAtRunni
     @Parameters(index = "0", paramLabel = "NETWORK", description = "Its name in NETWORKS_FILE")
     private String name;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "ASSET", description = "What is to come back")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "ASSET", description = "Asset to return")
     private String assetName;
 
     @Parameters(index = "2", arity = "0..1", paramLabel = "AMOUNT", description = "How much, such as 2.5")

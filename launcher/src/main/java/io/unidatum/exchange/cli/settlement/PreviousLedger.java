@@ -34,7 +34,7 @@ public final class PreviousLedger {
      * @throws SQLException on a database error.
      */
     public LastIds lastIds() throws SQLException {
-        return ask(LAST_IDS, row -> new LastIds(row.getLong(1), row.getLong(2), row.getLong(3)))
+        return query(LAST_IDS, row -> new LastIds(row.getLong(1), row.getLong(2), row.getLong(3)))
                 .orElse(LastIds.NONE);
     }
 
@@ -44,7 +44,7 @@ public final class PreviousLedger {
      * @throws SQLException on a database error.
      */
     public Optional<Long> accountOf(final LostPayment payment) throws SQLException {
-        return ask(ACCOUNT, row -> row.getLong(1), payment.withdrawalId(), payment.address(), payment.amount());
+        return query(ACCOUNT, row -> row.getLong(1), payment.withdrawalId(), payment.address(), payment.amount());
     }
 
     /**
@@ -55,7 +55,7 @@ public final class PreviousLedger {
      * @throws SQLException on a database error.
      */
     public void skipAccounts(final DataSource restored) throws SQLException {
-        final long last = ask(
+        final long last = query(
                         "SELECT coalesce(max(account_id), 0) FROM accounts WHERE account_id < "
                                 + ReservedAccounts.FIRST_SUB_ACCOUNT,
                         row -> row.getLong(1))
@@ -67,9 +67,9 @@ public final class PreviousLedger {
         }
     }
 
-    private <T> Optional<T> ask(final String sql, final Sql.Row<T> answer, final Object... values) throws SQLException {
+    private <T> Optional<T> query(final String sql, final Sql.Row<T> mapper, final Object... values) throws SQLException {
         try (Connection connection = database.getConnection()) {
-            return Optional.ofNullable(Sql.find(connection, sql, answer, values));
+            return Optional.ofNullable(Sql.find(connection, sql, mapper, values));
         } catch (final SQLException ex) {
             if (NO_SUCH_DATABASE.equals(ex.getSQLState())) {
                 return Optional.empty();

@@ -53,21 +53,21 @@ public final class ProveSettlementCommand extends BaseCommand implements LooksAt
     public Integer call() throws JsonProcessingException {
         final String host = network.bindHost.equals("0.0.0.0") ? "127.0.0.1" : network.bindHost;
         final String url = "http://" + host + ":" + ledger.adapter.statusPort + PATH + tradeId;
-        final Health.Answer answer = Health.get(url);
-        if (answer.code() == 0 || answer.code() == 503) {
+        final Health.Answer response = Health.get(url);
+        if (response.code() == 0 || response.code() == 503) {
             spec.commandLine().getErr().println("exchange: the ledger adapter does not answer at " + url);
             return SettlementVerdict.UNREACHABLE;
         }
-        if (!answer.ok()) {
-            throw new UserError(answer.body().path("error").path("message").asText("HTTP " + answer.code()));
+        if (!response.ok()) {
+            throw new UserError(response.body().path("error").path("message").asText("HTTP " + response.code()));
         }
-        out().println(answer.body().toPrettyString());
+        out().println(response.body().toPrettyString());
         if (!verify) {
             return SettlementVerdict.PROVEN;
         }
         final String node = decoin.nodeUrl.toString().replaceAll("/$", "");
         final SettlementVerdict verdict = SettlementVerdict.of(
-                MAPPER.treeToValue(answer.body(), TradeProof.class), path -> Health.get(node + path));
+                MAPPER.treeToValue(response.body(), TradeProof.class), path -> Health.get(node + path));
         verdict.lines().forEach(out()::println);
         out().println(
                         switch (verdict.code()) {

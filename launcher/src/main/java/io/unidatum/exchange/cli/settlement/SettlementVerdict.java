@@ -48,7 +48,7 @@ record SettlementVerdict(int code, List<String> lines) {
         boolean found = false;
         for (final TradeProof.ProvenTransfer transfer : proof.transfers()) {
             if ("failed".equals(transfer.state())) {
-                lines.add(transfer.transactionId() + " failed and was made good by a later batch");
+                lines.add(transfer.transactionId() + " failed and was replaced by a later batch");
                 continue;
             }
             final int one = check(proof, transfer, node.apply("/transaction/" + transfer.transactionId()), lines);
@@ -61,22 +61,22 @@ record SettlementVerdict(int code, List<String> lines) {
     private static int check(
             final TradeProof proof,
             final TradeProof.ProvenTransfer transfer,
-            final Health.Answer answer,
+            final Health.Answer response,
             final List<String> lines) {
         final String id = transfer.transactionId();
-        if (answer.code() == NOT_FOUND && "prepared".equals(transfer.state())) {
+        if (response.code() == NOT_FOUND && "prepared".equals(transfer.state())) {
             lines.add(id + " is not posted yet");
             return NOT_YET;
         }
-        if (answer.code() == NOT_FOUND) {
+        if (response.code() == NOT_FOUND) {
             lines.add("REFUTED: the node does not know " + id);
             return REFUTED;
         }
-        if (answer.code() != OK) {
-            lines.add("the node does not answer about " + id + " (HTTP " + answer.code() + ")");
+        if (response.code() != OK) {
+            lines.add("the node does not answer about " + id + " (HTTP " + response.code() + ")");
             return UNREACHABLE;
         }
-        final JsonNode metadata = answer.body().path("metadata");
+        final JsonNode metadata = response.body().path("metadata");
         if (!proof.merkleRoot().equals(metadata.path("root").asText())
                 || !proof.batchId().equals(metadata.path("batch").asText())) {
             lines.add("REFUTED: on chain " + id + " names batch "
@@ -84,16 +84,16 @@ record SettlementVerdict(int code, List<String> lines) {
                     + metadata.path("root").asText("none"));
             return REFUTED;
         }
-        if (!transfer.sender().equals(answer.text("sender"))
-                || !transfer.recipient().equals(answer.text("recipient"))
+        if (!transfer.sender().equals(response.text("sender"))
+                || !transfer.recipient().equals(response.text("recipient"))
                 || !transfer.amount()
-                        .equals(Decimal8.format(answer.body().path("amount").longValue()))) {
-            lines.add("REFUTED: on chain " + id + " is another transfer: " + answer.body());
+                        .equals(Decimal8.format(response.body().path("amount").longValue()))) {
+            lines.add("REFUTED: on chain " + id + " is another transfer: " + response.body());
             return REFUTED;
         }
-        final boolean confirmed = "confirmed".equals(answer.text("status"));
+        final boolean confirmed = "confirmed".equals(response.text("status"));
         lines.add(id + " " + transfer.amount() + " DEC " + transfer.sender() + " -> " + transfer.recipient() + " "
-                + (confirmed ? "in block " + answer.text("block_height") : "pending"));
+                + (confirmed ? "in block " + response.text("block_height") : "pending"));
         return confirmed ? PROVEN : NOT_YET;
     }
 

@@ -69,7 +69,7 @@ final class RedisShell implements AutoCloseable {
                 return good;
             }
             try {
-                print(out, answer(words), "");
+                print(out, execute(words), "");
             } catch (final RedisCommandExecutionException ex) {
                 out.println("(error) " + ex.getMessage());
                 good = false;
@@ -97,14 +97,14 @@ final class RedisShell implements AutoCloseable {
         return words;
     }
 
-    private Object answer(final List<String> words) {
+    private Object execute(final List<String> words) {
         final CommandArgs<String, String> arguments = new CommandArgs<>(StringCodec.UTF8);
         words.subList(1, words.size()).forEach(arguments::add);
-        return connection.sync().dispatch(new Keyword(words.get(0)), new AnyAnswer(), arguments);
+        return connection.sync().dispatch(new Keyword(words.get(0)), new AnyReply(), arguments);
     }
 
-    private static void print(final PrintWriter out, final Object answer, final String indent) {
-        if (answer instanceof List<?> list) {
+    private static void print(final PrintWriter out, final Object reply, final String indent) {
+        if (reply instanceof List<?> list) {
             if (list.isEmpty()) {
                 out.println(indent + "(empty)");
             }
@@ -117,16 +117,16 @@ final class RedisShell implements AutoCloseable {
                     out.println(list.get(i));
                 }
             }
-        } else if (answer instanceof Map<?, ?> map) {
+        } else if (reply instanceof Map<?, ?> map) {
             map.forEach((key, value) -> out.println(indent + key + " = " + value));
         } else {
-            out.println(indent + (answer == null ? "(nil)" : answer));
+            out.println(indent + (reply == null ? "(nil)" : reply));
         }
     }
 
     /** Preserves scalar replies. The library's default output treats every reply as a list. */
-    private static final class AnyAnswer extends ObjectOutput<String, String> {
-        private AnyAnswer() {
+    private static final class AnyReply extends ObjectOutput<String, String> {
+        private AnyReply() {
             super(StringCodec.UTF8);
             output = null;
         }

@@ -20,14 +20,14 @@ class BackupsTest {
     @Test
     void shouldTryAgainAfterAFailureAndTellOfIt() throws Exception {
         final AtomicInteger tries = new AtomicInteger();
-        final Backups.Taking taking = () -> {
+        final Backups.BackupTask task = () -> {
             switch (tries.incrementAndGet()) {
                 case 1 -> throw new IOException("no room");
                 case 2 -> throw new UserError("postgres.password cannot be read");
                 default -> {}
             }
         };
-        try (Backups backups = new Backups(taking, INTERVAL, null, CLOCK).start()) {
+        try (Backups backups = new Backups(task, INTERVAL, null, CLOCK).start()) {
             await().until(() -> tries.get() > 3);
 
             assertThat(backups.facts())
@@ -40,10 +40,10 @@ class BackupsTest {
 
     @Test
     void shouldTellTheAgeOfTheNewestGoodOneWhileNoneCanBeTaken() throws Exception {
-        final Backups.Taking taking = () -> {
+        final Backups.BackupTask task = () -> {
             throw new IOException("no room");
         };
-        try (Backups backups = new Backups(taking, INTERVAL, NOW.minusSeconds(7200), CLOCK).start()) {
+        try (Backups backups = new Backups(task, INTERVAL, NOW.minusSeconds(7200), CLOCK).start()) {
             await().until(() -> "DEGRADED".equals(backups.facts().get("status")));
 
             assertThat(backups.facts()).containsEntry("ageSeconds", 7200L).containsEntry("problem", "no room");

@@ -84,8 +84,8 @@ class EncryptedCopiesTest {
 
     private void restic(final String... arguments) throws IOException, InterruptedException {
         final Process process = start(arguments);
-        final String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(said).isZero();
+        final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
     }
 
     private Process start(final String... arguments) throws IOException {

@@ -42,10 +42,10 @@ class AlarmsTest {
     @Test
     void shouldSoundWhatHoldsForLongEnough() {
         final Alarms alarms = new Alarms(null);
-        assertThat(alarms.look(look(0, 503, "exchange_node_disk_scarce 1")).alarms())
+        assertThat(alarms.evaluate(look(0, 503, "exchange_node_disk_scarce 1")).alarms())
                 .extracting(Alarms.Alarm::name)
                 .doesNotContain("DiskScarce");
-        assertThat(alarms.look(look(61, 503, "exchange_node_disk_scarce 1")).alarms())
+        assertThat(alarms.evaluate(look(61, 503, "exchange_node_disk_scarce 1")).alarms())
                 .filteredOn(alarm -> alarm.name().equals("DiskScarce"))
                 .singleElement()
                 .satisfies(alarm -> {
@@ -58,11 +58,11 @@ class AlarmsTest {
     void shouldJudgeAllProcessesTogetherWhereTheRuleDoes() {
         final Alarms alarms = new Alarms(null);
         final String leader = "exchange_node_role{component=\"node\",state=\"LEADER\"} 1\nexchange_node_up 1";
-        alarms.look(look(0, 0, ""));
-        assertThat(alarms.look(look(70, 0, "")).alarms())
+        alarms.evaluate(look(0, 0, ""));
+        assertThat(alarms.evaluate(look(70, 0, "")).alarms())
                 .extracting(Alarms.Alarm::name)
                 .contains("NoLeader", "NodeDown");
-        assertThat(alarms.look(look(80, 200, leader)).alarms())
+        assertThat(alarms.evaluate(look(80, 200, leader)).alarms())
                 .extracting(Alarms.Alarm::name)
                 .doesNotContain("NoLeader", "NodeDown");
     }
@@ -71,11 +71,11 @@ class AlarmsTest {
     void shouldWakeNobodyWhileAGatewayServes() {
         final Alarms alarms = new Alarms(null);
         final String refuses = "exchange_gateway_accepting_orders 0";
-        alarms.look(look(0, 503, refuses));
-        assertThat(alarms.look(look(31, 503, refuses)).alarms())
+        alarms.evaluate(look(0, 503, refuses));
+        assertThat(alarms.evaluate(look(31, 503, refuses)).alarms())
                 .extracting(Alarms.Alarm::name)
                 .contains("OrdersRefused");
-        assertThat(alarms.look(look(32, 200, refuses + "\nexchange_gateway_serving 1"))
+        assertThat(alarms.evaluate(look(32, 200, refuses + "\nexchange_gateway_serving 1"))
                         .alarms())
                 .extracting(Alarms.Alarm::name)
                 .doesNotContain("OrdersRefused");

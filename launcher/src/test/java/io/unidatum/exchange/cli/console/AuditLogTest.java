@@ -20,9 +20,9 @@ class AuditLogTest {
         try (AuditLog log = new AuditLog(folder.resolve("audit.jsonl"), () -> now)) {
             for (int minute = 0; minute <= 60; minute += 20) {
                 now = Instant.EPOCH.plus(Duration.ofMinutes(minute));
-                log.noteLook("ana", "1001");
-                log.noteLook("ana", "1002");
-                log.noteLook("ben", "1001");
+                log.noteAccess("ana", "1001");
+                log.noteAccess("ana", "1002");
+                log.noteAccess("ben", "1001");
             }
 
             assertThat(log.newest())

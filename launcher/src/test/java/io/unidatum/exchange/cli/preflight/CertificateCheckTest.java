@@ -38,7 +38,7 @@ class CertificateCheckTest {
         check(Instant.now(), "one", "one");
         check(Instant.now(), "other", "other");
 
-        assertThat(findings.wrong() + findings.advised()).isZero();
+        assertThat(findings.failures() + findings.warnings()).isZero();
         assertThat(printed.toString()).contains("OK      TLS_CERT_FILE: for one.example, valid until ");
     }
 
@@ -48,14 +48,14 @@ class CertificateCheckTest {
         assertThat(printed.toString()).startsWith("BEWARE").contains("renew it");
 
         check(Instant.now().plus(Duration.ofDays(DAYS + 1)), "one", "one");
-        assertThat(findings.wrong()).isOne();
+        assertThat(findings.failures()).isOne();
     }
 
     @Test
     void shouldFindAKeyOfAnotherCertificate() {
         check(Instant.now(), "one", "other");
 
-        assertThat(findings.wrong()).isOne();
+        assertThat(findings.failures()).isOne();
     }
 
     @Test
@@ -65,7 +65,7 @@ class CertificateCheckTest {
 
         check(Instant.now(), "empty", "empty");
 
-        assertThat(findings.wrong()).isOne();
+        assertThat(findings.failures()).isOne();
         assertThat(printed.toString()).contains(folder.resolve("empty.pem") + " and ");
     }
 

@@ -39,7 +39,7 @@ class SecretsCheckTest {
 
         check.text(file, "POSTGRES_PASSWORD_FILE");
 
-        assertThat(findings.wrong()).isOne();
+        assertThat(findings.failures()).isOne();
         assertThat(printed.toString()).contains("chmod 600 " + file).doesNotContain("secret of the database");
     }
 
@@ -55,7 +55,7 @@ class SecretsCheckTest {
                 .contains("FAILED  CUSTODY_SEED_FILE: there is no file")
                 .contains("FAILED  operator.key")
                 .contains("BEWARE  gateway.key");
-        assertThat(findings.wrong()).isEqualTo(2);
-        assertThat(findings.advised()).isOne();
+        assertThat(findings.failures()).isEqualTo(2);
+        assertThat(findings.warnings()).isOne();
     }
 }

@@ -10,11 +10,11 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class WaitingRequestsTest {
-    private static final ApprovalService.Wish WISH = new ApprovalService.Wish(
+class PendingApprovalsTest {
+    private static final ApprovalService.ActionRequest WISH = new ApprovalService.ActionRequest(
             "adjust", Map.of("ACCOUNT", "1000", "AMOUNT", "5"), "booked \"twice\", über Nacht");
-    private static final ApprovalService.Shown SHOWN =
-            new ApprovalService.Shown("exchange admin adjust", "adds 5 USD", "it moves USD");
+    private static final ApprovalService.Preview SHOWN =
+            new ApprovalService.Preview("exchange admin adjust", "adds 5 USD", "it moves USD");
 
     @TempDir
     private Path folder;
@@ -23,12 +23,12 @@ class WaitingRequestsTest {
 
     @Test
     void shouldWaitOverARestartAndGoByNumbersThatAreNeverGivenAgain() {
-        final WaitingRequests requests = open();
+        final PendingApprovals requests = open();
         final long first = requests.add("ana", Role.TREASURY, WISH, SHOWN);
         final long second = requests.add("ana", Role.TREASURY, WISH, SHOWN);
         requests.take(second);
 
-        final WaitingRequests restarted = open();
+        final PendingApprovals restarted = open();
         assertThat(restarted.all()).isEqualTo(requests.all()).hasSize(1);
         assertThat(restarted.find(first).wish()).isEqualTo(WISH);
         assertThat(restarted.add("ben", Role.OWNER, WISH, SHOWN)).isGreaterThan(second);
@@ -38,7 +38,7 @@ class WaitingRequestsTest {
 
     @Test
     void shouldWaitForADay() {
-        final WaitingRequests requests = open();
+        final PendingApprovals requests = open();
         final long id = requests.add("ana", Role.TREASURY, WISH, SHOWN);
         now = now.plus(Duration.ofDays(1));
         assertThat(requests.find(id)).isNotNull();
@@ -47,7 +47,7 @@ class WaitingRequestsTest {
         assertThatThrownBy(() -> requests.find(id)).hasMessageContaining("is no longer waiting");
     }
 
-    private WaitingRequests open() {
-        return new WaitingRequests(folder.resolve("waiting.json"), () -> now);
+    private PendingApprovals open() {
+        return new PendingApprovals(folder.resolve("waiting.json"), () -> now);
     }
 }

@@ -7,7 +7,7 @@ import io.unidatum.exchange.cli.settings.NetworkSettings;
 import picocli.CommandLine.Mixin;
 
 /** Base class of the commands that run a cluster client with multiple instances. */
-abstract class CopyCommand extends DataCommand {
+abstract class InstanceCommand extends DataCommand {
     @Mixin
     NetworkSettings network;
 

@@ -17,12 +17,12 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
 /** A training workload in which two test accounts trade over REST while a WebSocket client receives the trades. */
-final class FirstTrade implements WebSocket.Listener {
+final class TrainingWorkload implements WebSocket.Listener {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final long RETRY_MS = 100;
     private static final int CREATED = 201;
     private static final int CONNECTIONS = 48;
-    private static final int MAX_ANSWER = 16 * 1024;
+    private static final int READ_BUFFER_BYTES = 16 * 1024;
     private static final int MAX_RESPONSE_BYTES = 1024 * 1024;
     private static final String TRADES = "{\"type\":\"subscribe\",\"channel\":\"trades\",\"symbol\":\"DEC/USD\"}";
     private static final String ORDER =
@@ -32,7 +32,7 @@ final class FirstTrade implements WebSocket.Listener {
     private final CountDownLatch messages = new CountDownLatch(4);
     private final String rest;
 
-    FirstTrade(final String rest) {
+    TrainingWorkload(final String rest) {
         this.rest = rest;
     }
 
@@ -72,7 +72,7 @@ final class FirstTrade implements WebSocket.Listener {
                 sockets.add(new Socket(address.getHost(), address.getPort()));
                 sockets.get(i).setSoTimeout((int) TIMEOUT.toMillis());
             }
-            final byte[] answer = new byte[MAX_ANSWER];
+            final byte[] response = new byte[READ_BUFFER_BYTES];
             final long endNs = System.nanoTime() + time.toNanos();
             for (int round = 0; System.nanoTime() - endNs < 0; round++) {
                 // The two accounts of each pair alternate as buyer and seller, so neither runs out of funds.
@@ -84,7 +84,7 @@ final class FirstTrade implements WebSocket.Listener {
                     sockets.get(i).getOutputStream().write((request + order).getBytes(StandardCharsets.US_ASCII));
                 }
                 for (final Socket socket : sockets) {
-                    socket.getInputStream().read(answer);
+                    socket.getInputStream().read(response);
                 }
             }
         } finally {

@@ -26,7 +26,7 @@ import javax.net.ssl.SSLException;
  * <p>To prevent server-side request forgery, the host is resolved once per delivery and every address must be public.
  * The connection then uses a checked address directly, so DNS rebinding cannot redirect it. Thread safe.
  */
-final class Courier {
+final class DeliveryClient {
     /** The body is read only so that the connection can be used again. */
     static final int MAX_RESPONSE_BYTES = 16 * 1024;
 
@@ -41,7 +41,7 @@ final class Courier {
         Future<Status> send(RequestOptions request, String body, Duration timeout);
     }
 
-    Courier(final SenderContext ctx, final Transport transport) {
+    DeliveryClient(final SenderContext ctx, final Transport transport) {
         this.ctx = ctx;
         this.transport = transport;
     }
@@ -57,25 +57,25 @@ final class Courier {
     }
 
     /** Delivers a message, and throws unless the server responds with 2xx. */
-    void post(final String address, final Map<String, String> headers, final String body) throws Undelivered {
+    void post(final String address, final Map<String, String> headers, final String body) throws DeliveryException {
         final long deadlineNs = System.nanoTime() + ctx.timeout.toNanos();
         final WebhookUrl url;
         try {
             url = WebhookUrl.parse(address, ctx.allowsLocalhost);
         } catch (final IllegalArgumentException ex) {
-            throw new Undelivered(ex.getMessage());
+            throw new DeliveryException(ex.getMessage());
         }
         final Status response = send(url, headers, body, deadlineNs);
         final int status = response.code();
         if (status / 100 != 2) {
-            throw new Undelivered(
+            throw new DeliveryException(
                     "HTTP " + status + (status / 100 == 3 ? ": redirects are not followed" : ""),
                     status,
                     RetryAfter.seconds(response.retryAfter(), Instant.now()));
         }
     }
 
-    private List<InetAddress> checkedAddresses(final String host) throws Undelivered {
+    private List<InetAddress> checkedAddresses(final String host) throws DeliveryException {
         final List<InetAddress> addresses = new ArrayList<>();
         try {
             for (final InetAddress found : ctx.resolver.resolve(host)) {
@@ -87,7 +87,7 @@ final class Courier {
         }
         if (addresses.isEmpty() || !addresses.stream().allMatch(address -> isAllowed(host, address))) {
             // Use the same message for both cases, so that customers cannot discover internal host names.
-            throw new Undelivered(host + " does not resolve, or has an address that is not public");
+            throw new DeliveryException(host + " does not resolve, or has an address that is not public");
         }
         return addresses.subList(0, Math.min(addresses.size(), MAX_ADDRESSES));
     }
@@ -102,7 +102,7 @@ final class Courier {
 
     private Status send(
             final WebhookUrl url, final Map<String, String> headers, final String body, final long deadlineNs)
-            throws Undelivered {
+            throws DeliveryException {
         final List<InetAddress> addresses = checkedAddresses(url.host());
         for (int i = 0; i < addresses.size(); i++) {
             final long shareMs = millisUntil(deadlineNs) / (addresses.size() - i);
@@ -120,15 +120,15 @@ final class Courier {
                     throw timedOut();
                 }
                 if (!(ex instanceof NotSentException)) {
-                    throw new Undelivered("the connection ended without a valid HTTP response");
+                    throw new DeliveryException("the connection ended without a valid HTTP response");
                 }
                 if (ex.getCause() instanceof SSLException) {
-                    throw new Undelivered("the TLS handshake failed: the server needs a valid certificate for "
+                    throw new DeliveryException("the TLS handshake failed: the server needs a valid certificate for "
                             + url.host() + ", with its chain, from a public authority");
                 }
             }
         }
-        throw new Undelivered("no connection to " + url.host() + ":" + url.port());
+        throw new DeliveryException("no connection to " + url.host() + ":" + url.port());
     }
 
     /**
@@ -146,8 +146,8 @@ final class Courier {
                 .putHeader("User-Agent", "exchange-webhooks");
     }
 
-    private Undelivered timedOut() {
-        return new Undelivered("no complete response within " + ctx.timeout.toSeconds() + " s");
+    private DeliveryException timedOut() {
+        return new DeliveryException("no complete response within " + ctx.timeout.toSeconds() + " s");
     }
 
     private static long millisUntil(final long deadlineNs) {

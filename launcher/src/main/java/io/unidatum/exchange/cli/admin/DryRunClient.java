@@ -9,11 +9,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  * A stand-in for the cluster session that captures an action's first command and then aborts the action. Not thread
  * safe.
  */
-final class Rehearsal extends OperatorClient {
+final class DryRunClient extends OperatorClient {
     private DirectBuffer command;
     private String proposal;
 
-    Rehearsal() {
+    DryRunClient() {
         super(null, null);
     }
 
@@ -22,7 +22,7 @@ final class Rehearsal extends OperatorClient {
         private static final long serialVersionUID = 1L;
 
         Ended() {
-            super("a rehearsal sends nothing", null, false, false);
+            super("a dry run sends nothing", null, false, false);
         }
     }
 

@@ -11,9 +11,9 @@ import com.fasterxml.jackson.databind.JsonNode;
  * @param device the token that identifies the client's device, or null.
  * @param id the id in the request path, or 0.
  */
-record Question(JsonNode body, String token, KeyTerms key, String address, String device, String agent, long id) {
-    private static final int LONGEST = 400;
-    static final int LABEL_LENGTH = 60;
+record AccountsRequest(JsonNode body, String token, KeyTerms key, String address, String device, String agent, long id) {
+    private static final int MAX_TEXT_LENGTH = 400;
+    static final int MAX_LABEL_LENGTH = 60;
 
     /** Returns a required string field. */
     String text(final String field) {
@@ -27,8 +27,8 @@ record Question(JsonNode body, String token, KeyTerms key, String address, Strin
     /** Returns the user's label for a key, passkey or address. */
     String label() {
         final String label = text("label").strip();
-        if (label.isEmpty() || label.length() > LABEL_LENGTH) {
-            throw Refusal.invalid("label", "a label must have 1 to " + LABEL_LENGTH + " characters");
+        if (label.isEmpty() || label.length() > MAX_LABEL_LENGTH) {
+            throw Refusal.invalid("label", "a label must have 1 to " + MAX_LABEL_LENGTH + " characters");
         }
         return label;
     }
@@ -43,9 +43,9 @@ record Question(JsonNode body, String token, KeyTerms key, String address, Strin
         }
         // PostgreSQL cannot store NUL in text.
         if (!value.isTextual()
-                || value.textValue().length() > LONGEST
+                || value.textValue().length() > MAX_TEXT_LENGTH
                 || value.textValue().indexOf('\0') >= 0) {
-            throw Refusal.invalid(field, field + " must be a string of at most " + LONGEST + " characters, none NUL");
+            throw Refusal.invalid(field, field + " must be a string of at most " + MAX_TEXT_LENGTH + " characters, none NUL");
         }
         return value.textValue();
     }

@@ -8,18 +8,18 @@ import java.time.Instant;
  * Issues the e-mail verification links for sign-up, password reset and change of address. A password can only be set
  * through such a link, which proves control of the mailbox. Thread safe.
  */
-record Invitations(AccountsContext context, Database database, Attempts attempts, MailQueue mails) {
-    private static final Duration LIFE = Duration.ofHours(2);
-    private static final Duration LIFE_OF_MOVE = Duration.ofDays(7);
-    private static final int MESSAGES_TO_ONE = 5;
-    private static final int MESSAGES_FROM_ONE = 20;
-    private static final Duration SPAN = Duration.ofHours(1);
+record VerificationLinks(AccountsContext context, Database database, AttemptLimiter attempts, MailQueue mails) {
+    private static final Duration LIFETIME = Duration.ofHours(2);
+    private static final Duration EMAIL_CHANGE_LIFETIME = Duration.ofDays(7);
+    private static final int MAX_PER_RECIPIENT = 5;
+    private static final int MAX_PER_CLIENT = 20;
+    private static final Duration LIMIT_WINDOW = Duration.ofHours(1);
     private static final String FROM = "mail-from ";
     /**
      * Selects a valid link. A database restore invalidates change-of-address links, because the owner may have
      * cancelled the change after the backup.
      */
-    private static final String GOOD = """
+    private static final String FIND_VALID = """
         SELECT email, person_id FROM link WHERE token_hash = ? AND expires_at > now() AND (person_id IS NULL OR EXISTS (
           SELECT FROM support_request r WHERE r.person_id = link.person_id AND kind = 'email'
             AND told_in = this_database()))
@@ -33,8 +33,8 @@ record Invitations(AccountsContext context, Database database, Attempts attempts
      * text in development mode, otherwise null.
      */
     String invite(final String email, final String address, final boolean isReset) {
-        attempts.take(FROM + address, MESSAGES_FROM_ONE, SPAN);
-        attempts.take("mail-to " + Person.keyOf(email), MESSAGES_TO_ONE, SPAN);
+        attempts.take(FROM + address, MAX_PER_CLIENT, LIMIT_WINDOW);
+        attempts.take("mail-to " + Person.keyOf(email), MAX_PER_RECIPIENT, LIMIT_WINDOW);
         final String token = Tokens.random();
         return database.run(connection -> {
             final boolean isKnown = Person.find(connection, email) != null;
@@ -48,18 +48,18 @@ record Invitations(AccountsContext context, Database database, Attempts attempts
                     Tokens.hash(token),
                     email,
                     Person.keyOf(email),
-                    Instant.now().plus(LIFE));
+                    Instant.now().plus(LIFETIME));
             final String text = (isKnown
                             ? "Choose a new password. This ends all your sessions and API keys"
                             : "Choose a password and open your new account")
                     + ":\n\n" + context.publicUrl() + "/#choose-password=" + token + "\n\nThe link works for "
-                    + LIFE.toHours() + " hours. If you did not ask for it, ignore this e-mail.\n";
-            return mails.put(
+                    + LIFETIME.toHours() + " hours. If you did not ask for it, ignore this e-mail.\n";
+            return mails.enqueue(
                     connection,
                     email,
                     isKnown ? "Reset your password" : "Open your account at the exchange",
                     text,
-                    LIFE);
+                    LIFETIME);
         });
     }
 
@@ -74,22 +74,22 @@ record Invitations(AccountsContext context, Database database, Attempts attempts
                     Tokens.hash(token),
                     email,
                     Person.keyOf(email),
-                    Instant.now().plus(LIFE_OF_MOVE),
+                    Instant.now().plus(EMAIL_CHANGE_LIFETIME),
                     person.id());
-            return mails.put(
+            return mails.enqueue(
                     connection,
                     email,
                     "Confirm your new e-mail address",
                     "Choose a password to use this address for your account at the exchange. This ends all your"
                             + " sessions and API keys:\n\n" + context.publicUrl() + "/#choose-password=" + token
-                            + "\n\nThe link works for " + LIFE_OF_MOVE.toDays() + " days.\n",
-                    LIFE_OF_MOVE);
+                            + "\n\nThe link works for " + EMAIL_CHANGE_LIFETIME.toDays() + " days.\n",
+                    EMAIL_CHANGE_LIFETIME);
         });
     }
 
     /** Looks up a link by its token, and throws if it has been used or has expired. */
     Link find(final String token) {
-        final Link link = database.find(GOOD, row -> new Link(row.getString(1), row.getLong(2)), Tokens.hash(token));
+        final Link link = database.find(FIND_VALID, row -> new Link(row.getString(1), row.getLong(2)), Tokens.hash(token));
         if (link == null) {
             throw new Refusal(410, "LINK_EXPIRED", "this link has been used or has expired: ask for another one");
         }
@@ -100,7 +100,7 @@ record Invitations(AccountsContext context, Database database, Attempts attempts
      * Invalidates all links for the address once a password has been set, and refunds the client's attempt. It also
      * cancels any change of address requested from a session, because that session may have been an attacker's.
      */
-    void useUp(final Person person, final String email, final String address) {
+    void consume(final Person person, final String email, final String address) {
         database.run(connection -> {
             Sql.change(
                     connection,
@@ -114,6 +114,6 @@ record Invitations(AccountsContext context, Database database, Attempts attempts
                     email,
                     person.id());
         });
-        attempts.giveBack(FROM + address);
+        attempts.refund(FROM + address);
     }
 }

@@ -5,11 +5,11 @@ import java.util.concurrent.CompletableFuture;
 import org.agrona.CloseHelper;
 
 /** Replaces a standby component with the active component within the same process. Thread safe. */
-final class Succession implements AutoCloseable {
+final class StandbyHandover implements AutoCloseable {
     private AutoCloseable running;
 
     /** Closes {@code first} and launches {@code second} when {@code due} completes. Any error fails the process. */
-    Succession(
+    StandbyHandover(
             final Serving serving,
             final AutoCloseable first,
             final CompletableFuture<Void> due,

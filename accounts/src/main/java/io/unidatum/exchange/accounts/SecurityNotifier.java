@@ -12,12 +12,12 @@ import org.slf4j.LoggerFactory;
  * Notifies users of security-sensitive changes, such as a new withdrawal address or credential. If the change is
  * reversible, the e-mail contains a link that undoes it without a login. Thread safe.
  */
-record Warnings(AccountsContext context, Database database, MailQueue mails) {
-    private static final int MESSAGES = 60;
-    private static final Duration SPAN = Duration.ofHours(1);
-    private static final Duration LIFE = Duration.ofDays(3);
-    private static final Logger LOGGER = LoggerFactory.getLogger(Warnings.class);
-    private static final String WHOSE = Person.COLUMNS + """
+record SecurityNotifier(AccountsContext context, Database database, MailQueue mails) {
+    private static final int MAX_MESSAGES = 60;
+    private static final Duration LIMIT_WINDOW = Duration.ofHours(1);
+    private static final Duration LIFETIME = Duration.ofDays(3);
+    private static final Logger LOGGER = LoggerFactory.getLogger(SecurityNotifier.class);
+    private static final String FIND_OWNER = Person.COLUMNS + """
             FROM person WHERE person_id IN (
               SELECT person_id FROM withdrawal_address WHERE stop_hash = ?
               UNION SELECT person_id FROM address_book WHERE stop_hash = ?
@@ -44,21 +44,21 @@ record Warnings(AccountsContext context, Database database, MailQueue mails) {
      *
      * @return the e-mail text in development mode, otherwise null.
      */
-    String tell(
+    String notifyWithUndo(
             final Connection connection,
             final Person person,
             final String subject,
             final String what,
             final String token)
             throws SQLException {
-        Attempts.take(connection, "warnings " + person.id(), MESSAGES, SPAN);
-        return mails.put(
+        AttemptLimiter.take(connection, "warnings " + person.id(), MAX_MESSAGES, LIMIT_WINDOW);
+        return mails.enqueue(
                 connection,
                 person.email(),
                 subject,
                 what + "\n\nIf this was not you, undo it. This also ends all your sessions and API keys:\n\n"
                         + context.publicUrl() + "/#stop=" + token + "\n",
-                LIFE);
+                LIFETIME);
     }
 
     /**
@@ -70,7 +70,7 @@ record Warnings(AccountsContext context, Database database, MailQueue mails) {
         final String text = what + "\n\nIf this was not you, contact support and reset your password, which ends all"
                 + " your sessions and API keys:\n\n" + context.publicUrl() + "/#reset-password\n";
         try {
-            if (mails.put(connection, person.email(), subject, text, LIFE) != null) {
+            if (mails.enqueue(connection, person.email(), subject, text, LIFETIME) != null) {
                 LOGGER.info("event=mail_shown text=\"{}\"", what.replace('\n', ' '));
             }
         } catch (final Refusal ex) {
@@ -88,9 +88,9 @@ record Warnings(AccountsContext context, Database database, MailQueue mails) {
     }
 
     /** Returns the user to whom an undo token belongs, and throws if the token is no longer valid. */
-    Person whose(final String token) {
+    Person ownerOf(final String token) {
         final byte[] hash = Tokens.hash(token);
-        final Person person = database.find(WHOSE, Person::read, hash, hash, hash, hash, hash);
+        final Person person = database.find(FIND_OWNER, Person::read, hash, hash, hash, hash, hash);
         if (person == null) {
             throw new Refusal(
                     410,

@@ -7,7 +7,7 @@ import java.util.List;
 import javax.sql.DataSource;
 
 /** Tracks withdrawals that were paid on chain but lost in a restore, and have not yet been debited again. */
-public record ForgottenPayments(DataSource database) {
+public record LostNetworkPayments(DataSource database) {
     private static final String OPEN = """
             SELECT transaction_id, withdrawal_id, account_id, asset_id, asset, amount
             FROM network_forgotten JOIN assets ON name = asset
@@ -15,19 +15,19 @@ public record ForgottenPayments(DataSource database) {
     private static final int DIGITS_IN_REASON = 16;
 
     /** A lost payment, with its amount in units of 10<sup>-8</sup>. */
-    public record Forgotten(String transaction, long withdrawal, long account, int assetId, String asset, long amount) {
+    public record Payment(String transaction, long withdrawal, long account, int assetId, String asset, long amount) {
         /** Returns the reason text of the balance adjustment, which also identifies it in a repeated run. */
         public String reason() {
             return "withdrawal " + withdrawal + ", paid by " + transaction.substring(0, DIGITS_IN_REASON);
         }
     }
 
-    public List<Forgotten> list() throws SQLException {
+    public List<Payment> list() throws SQLException {
         try (Connection connection = database.getConnection()) {
             return Sql.list(
                     connection,
                     OPEN,
-                    row -> new Forgotten(
+                    row -> new Payment(
                             row.getString(1),
                             row.getLong(2),
                             row.getLong(3),
@@ -37,7 +37,7 @@ public record ForgottenPayments(DataSource database) {
         }
     }
 
-    public void tookOff(final Forgotten payment) throws SQLException {
+    public void tookOff(final Payment payment) throws SQLException {
         try (Connection connection = database.getConnection()) {
             Sql.change(
                     connection,

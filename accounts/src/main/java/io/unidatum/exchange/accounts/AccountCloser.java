@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
  * tombstones are recorded in the journal, so they identify the users to erase again after PostgreSQL is restored from a
  * backup. Thread safe.
  */
-record Closing(Database database, KeyCommands commands, Firms firms, MailQueue mails) {
-    private static final Logger LOGGER = LoggerFactory.getLogger(Closing.class);
+record AccountCloser(Database database, KeyCommands commands, Firms firms, MailQueue mails) {
+    private static final Logger LOGGER = LoggerFactory.getLogger(AccountCloser.class);
     private static final String KEYS = """
         SELECT id, max(generation) FROM (SELECT key_id AS id, generation FROM market_key
           WHERE person_id = ? AND account = ?
@@ -45,27 +45,27 @@ record Closing(Database database, KeyCommands commands, Firms firms, MailQueue m
     /** Closes the account. All keys and sessions are revoked before the user is erased, so that no access remains. */
     void close(final Person person) {
         requireEmpty(person);
-        MarketKeys.forgetTokens(database, person);
+        UserKeys.clearSessionTokens(database, person);
         final List<Long> accounts = new ArrayList<>(firms.subAccounts(person));
         // The master account comes last, because its tombstoned keys mark the user for erasure.
         accounts.add(person.account());
-        accounts.forEach(account -> bury(person, account));
+        accounts.forEach(account -> tombstone(person, account));
         erase(person);
-        mails.tell(
+        mails.notifyUser(
                 person,
                 "Your account is closed",
                 "Your account " + person.account() + " is closed. Your e-mail address and log-in data are erased."
                         + " Send nothing to its deposit addresses any more.\n");
     }
 
-    private void bury(final Person person, final long account) {
+    private void tombstone(final Person person, final long account) {
         final List<long[]> keys =
                 database.list(KEYS, row -> new long[] {row.getLong(1), row.getLong(2)}, person.id(), account, account);
-        keys.forEach(key -> commands.bury(account, key[0], key[1]));
+        keys.forEach(key -> commands.tombstone(account, key[0], key[1]));
     }
 
     /** Erases the owners of closed accounts again if a database restore has brought them back. */
-    void repeat() {
+    void eraseClosedAccounts() {
         final boolean hasLedger = database.is("SELECT to_regclass('public.api_keys') IS NOT NULL");
         if (hasLedger) {
             database.list(CLOSED, Person::read).forEach(this::erase);

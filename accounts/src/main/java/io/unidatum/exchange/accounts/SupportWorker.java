@@ -19,11 +19,11 @@ import org.slf4j.LoggerFactory;
  * <p>The owner is notified first and can cancel the request during the same waiting period that applies to a new
  * withdrawal address. All state is in the database, so any instance can continue a request. Thread safe.
  */
-final class Support implements AutoCloseable {
-    private static final Logger LOGGER = LoggerFactory.getLogger(Support.class);
-    private static final long LOOK_S = 1;
-    private static final int NEW_ADDRESSES = 5;
-    private static final Duration SPAN = Duration.ofDays(1);
+final class SupportWorker implements AutoCloseable {
+    private static final Logger LOGGER = LoggerFactory.getLogger(SupportWorker.class);
+    private static final long POLL_S = 1;
+    private static final int MAX_EMAIL_CHANGES = 5;
+    private static final Duration LIMIT_WINDOW = Duration.ofDays(1);
     private static final long REPEAT_NS = TimeUnit.MINUTES.toNanos(10);
     private static final String READ = "SELECT request_id, person_id, kind, email FROM support_request WHERE ";
     /**
@@ -45,12 +45,12 @@ final class Support implements AutoCloseable {
 
     private final AccountsContext context;
     private final Database database;
-    private final Attempts attempts;
-    private final Warnings warnings;
-    private final MarketKeys keys;
+    private final AttemptLimiter attempts;
+    private final SecurityNotifier notifier;
+    private final UserKeys keys;
     private final SecondFactors factors;
-    private final Invitations invitations;
-    private final Closing closing;
+    private final VerificationLinks links;
+    private final AccountCloser closer;
     private final MailQueue mails;
     private final ScheduledExecutorService worker =
             Executors.newSingleThreadScheduledExecutor(Daemons.named("accounts-support"));
@@ -59,34 +59,34 @@ final class Support implements AutoCloseable {
 
     private record Case(long id, long person, Kind kind, String email) {}
 
-    Support(
+    SupportWorker(
             final AccountsContext context,
             final Database database,
-            final Attempts attempts,
-            final Warnings warnings,
-            final MarketKeys keys,
+            final AttemptLimiter attempts,
+            final SecurityNotifier notifier,
+            final UserKeys keys,
             final SecondFactors factors,
-            final Invitations invitations,
-            final Closing closing,
+            final VerificationLinks links,
+            final AccountCloser closer,
             final MailQueue mails) {
         this.context = context;
         this.database = database;
         this.attempts = attempts;
-        this.warnings = warnings;
+        this.notifier = notifier;
         this.keys = keys;
         this.factors = factors;
-        this.invitations = invitations;
-        this.closing = closing;
+        this.links = links;
+        this.closer = closer;
         this.mails = mails;
     }
 
     /** Starts processing requests. Withdrawal and webhook notifications run on the same thread. */
-    Support start(final WithdrawalMail withdrawals) {
-        repeat(withdrawals::queueNext);
-        repeat(new DisabledWebhooks(context, database, mails)::queueNext);
-        repeat(() -> database.run(this::announce));
-        repeat(this::carryOut);
-        repeat(this::eraseAgain);
+    SupportWorker start(final WithdrawalMail withdrawals) {
+        schedule(withdrawals::queueNext);
+        schedule(new DisabledWebhooks(context, database, mails)::queueNext);
+        schedule(() -> database.run(this::announce));
+        schedule(this::executeNext);
+        schedule(this::eraseAgain);
         return this;
     }
 
@@ -101,29 +101,29 @@ final class Support implements AutoCloseable {
     }
 
     /** Schedules a periodic task. Each run calls it until it reports that no work remains. */
-    private void repeat(final BooleanSupplier work) {
+    private void schedule(final BooleanSupplier work) {
         final Runnable all = () -> {
             while (database.isReady() && work.getAsBoolean()) {
                 // Continue with the next item.
             }
         };
-        worker.scheduleWithFixedDelay(() -> quietly(all), LOOK_S, LOOK_S, TimeUnit.SECONDS);
+        worker.scheduleWithFixedDelay(() -> quietly(all), POLL_S, POLL_S, TimeUnit.SECONDS);
     }
 
     /** Erases the owners of closed accounts again every ten minutes. A failure is retried on the next poll. */
     private boolean eraseAgain() {
         if (System.nanoTime() - eraseNs >= 0) {
-            closing.repeat();
+            closer.eraseClosedAccounts();
             eraseNs = System.nanoTime() + REPEAT_NS;
         }
         return false;
     }
 
     /** Submits a request from an authenticated owner. Returns the e-mail text in development mode, otherwise null. */
-    String ask(final Person person, final Kind kind, final String email) {
+    String submit(final Person person, final Kind kind, final String email) {
         if (email != null) {
             // Rate limited: the response reveals whether an address is registered, and a third party may get e-mail.
-            attempts.take("new address " + person.id(), NEW_ADDRESSES, SPAN);
+            attempts.take("new address " + person.id(), MAX_EMAIL_CHANGES, LIMIT_WINDOW);
         }
         return database.run(connection -> {
             if (email != null) {
@@ -143,7 +143,7 @@ final class Support implements AutoCloseable {
     }
 
     private boolean announce(final Connection connection) throws SQLException {
-        final Case next = Sql.find(connection, APPROVED, Support::read);
+        final Case next = Sql.find(connection, APPROVED, SupportWorker::read);
         if (next == null) {
             return false;
         }
@@ -177,17 +177,17 @@ final class Support implements AutoCloseable {
                     case CLOSE ->
                         "If it has no money by then, your account will be closed and your log-in data erased ";
                 };
-        return warnings.tell(
+        return notifier.notifyWithUndo(
                 connection,
                 person,
                 "Your account is about to change",
-                what + context.whenNewCounts() + ". All your sessions and API keys will end. You can stop this until "
+                what + context.describeWaitingPeriod() + ". All your sessions and API keys will end. You can stop this until "
                         + (it.kind() == Kind.EMAIL ? "the new address is confirmed." : "then."),
                 token);
     }
 
-    private boolean carryOut() {
-        final Case due = database.find(DUE, Support::read);
+    private boolean executeNext() {
+        final Case due = database.find(DUE, SupportWorker::read);
         if (due == null) {
             return false;
         }
@@ -196,21 +196,21 @@ final class Support implements AutoCloseable {
         try {
             switch (due.kind()) {
                 case SECOND_FACTOR -> {
-                    keys.endAll(person);
+                    keys.revokeAll(person);
                     factors.removeAll(person);
                 }
                 case EMAIL -> {
-                    show(invitations.move(person, due.email()));
+                    show(links.move(person, due.email()));
                     result = "a link was sent to the new address";
                 }
-                case CLOSE -> closing.close(person);
+                case CLOSE -> closer.close(person);
             }
         } catch (final Refusal ex) {
             if (ex.status() >= 500) {
                 throw ex;
             }
             result = ex.getMessage();
-            mails.tell(person, "Your account", "What you asked for was not done: " + result + ".\n");
+            mails.notifyUser(person, "Your account", "What you asked for was not done: " + result + ".\n");
         }
         final String outcome = result;
         database.change(

@@ -5,13 +5,13 @@ import io.unidatum.exchange.client.journal.JournalPoint;
 import org.agrona.DirectBuffer;
 
 /** Forwards the journal up to the end of the frame that contains a given sequence, and tracks the point reached. */
-final class LastPoint implements JournalHandler {
+final class BoundedJournalHandler implements JournalHandler {
     private final JournalHandler next;
     private final long until;
     private JournalPoint point = JournalPoint.START;
     private boolean isReached;
 
-    LastPoint(final JournalHandler next, final long until) {
+    BoundedJournalHandler(final JournalHandler next, final long until) {
         this.next = next;
         this.until = until;
     }

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 /** What people are warned of by e-mail. */
-class WarningsTest {
+class SecurityNotifierTest {
     @Test
     void shouldMakeNoLinkOfALabel() {
-        assertThat(Warnings.quote("Zoë's bot-2")).isEqualTo("\"Zoë s bot-2\"");
-        assertThat(Warnings.quote("x.\n\nUndo it: https://evil.example/#stop"))
+        assertThat(SecurityNotifier.quote("Zoë's bot-2")).isEqualTo("\"Zoë s bot-2\"");
+        assertThat(SecurityNotifier.quote("x.\n\nUndo it: https://evil.example/#stop"))
                 .isEqualTo("\"x Undo it https evil example stop\"");
     }
 }

@@ -7,43 +7,43 @@ import java.util.Map;
  * A response to a gateway: the status and body for the client, plus any key details from which the gateway derives a
  * secret. This service cannot derive secrets itself.
  */
-final class Answer {
+final class AccountsResponse {
     private final Map<String, Object> envelope = new LinkedHashMap<>();
 
-    private Answer(final int status, final Map<String, ?> body) {
+    private AccountsResponse(final int status, final Map<String, ?> body) {
         envelope.put("status", status);
         envelope.put("body", body);
     }
 
-    static Answer of(final Map<String, ?> body) {
-        return new Answer(200, body);
+    static AccountsResponse of(final Map<String, ?> body) {
+        return new AccountsResponse(200, body);
     }
 
     /** Creates a success response that includes the e-mail text, which is null outside development mode. */
-    static Answer told(final String message) {
+    static AccountsResponse withMail(final String message) {
         return of(message == null ? Map.of() : Map.of("message", message));
     }
 
-    static Answer of(final Refusal refusal) {
-        return new Answer(
+    static AccountsResponse of(final Refusal refusal) {
+        return new AccountsResponse(
                 refusal.status(), Map.of("error", Map.of("code", refusal.code(), "message", refusal.getMessage())));
     }
 
     /** Adds a session for the gateway to issue to the client. */
-    Answer with(final People.Begun session) {
+    AccountsResponse with(final People.NewSession session) {
         put(session.key());
         envelope.put("token", session.token());
         return this;
     }
 
     /** Adds the token that identifies the client's device at later logins. */
-    Answer withDevice(final String token) {
+    AccountsResponse withDevice(final String token) {
         envelope.put("device", token);
         return this;
     }
 
     /** Adds an API key whose secret the gateway derives and returns to the client. */
-    Answer with(final KeyTerms key) {
+    AccountsResponse with(final KeyTerms key) {
         put(key);
         return this;
     }

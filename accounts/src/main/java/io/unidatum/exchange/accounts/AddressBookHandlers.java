@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Handles requests that read or change the user's withdrawal address book. Thread safe. */
-record OwnAddresses(People people, AddressBook book, MarketKeys keys, FactorCheck factors, Warnings warnings) {
+record AddressBookHandlers(People people, AddressBook book, UserKeys keys, FactorCheck factors, SecurityNotifier notifier) {
     void addTo(final PeopleEndpoint endpoint) {
         endpoint.with("GET addresses", this::list)
                 .with("POST addresses", this::add)
@@ -15,16 +15,16 @@ record OwnAddresses(People people, AddressBook book, MarketKeys keys, FactorChec
                 .with("POST stop", this::stop);
     }
 
-    private Answer list(final Question question) {
-        final Person person = people.of(question.token());
+    private AccountsResponse list(final AccountsRequest request) {
+        final Person person = people.of(request.token());
         final AddressBook.State state = book.state(person);
         final List<Map<String, Object>> entries =
-                book.list(person).stream().map(OwnAddresses::describe).toList();
+                book.list(person).stream().map(AddressBookHandlers::describe).toList();
         final Map<String, Object> body = new LinkedHashMap<>();
         body.put("on", state.isOn());
         body.put("ends_at", state.endsAt() == null ? null : state.endsAt().toString());
         body.put("addresses", entries);
-        return Answer.of(body);
+        return AccountsResponse.of(body);
     }
 
     private static Map<String, Object> describe(final AddressBook.Entry entry) {
@@ -37,48 +37,48 @@ record OwnAddresses(People people, AddressBook book, MarketKeys keys, FactorChec
         return description;
     }
 
-    private Answer add(final Question question) {
-        final Person person = people.of(question.token());
-        final String asset = question.text("asset").strip().toUpperCase(Locale.ROOT);
+    private AccountsResponse add(final AccountsRequest request) {
+        final Person person = people.of(request.token());
+        final String asset = request.text("asset").strip().toUpperCase(Locale.ROOT);
         if (!asset.matches("[A-Z0-9]{1,16}")) {
             throw Refusal.invalid("asset", "asset must be a name such as BTC");
         }
-        final String address = question.text("address").strip();
+        final String address = request.text("address").strip();
         if (!address.matches("[A-Za-z0-9]{1,64}")) {
             throw Refusal.invalid("address", "address must be 1 to 64 letters and digits");
         }
-        final String label = question.label();
-        factors.require(person, question);
-        return Answer.told(book.add(person, label, asset, address));
+        final String label = request.label();
+        factors.require(person, request);
+        return AccountsResponse.withMail(book.add(person, label, asset, address));
     }
 
-    private Answer change(final Question question) {
-        final Person person = people.of(question.token());
-        if (!question.body().has("on")) {
+    private AccountsResponse change(final AccountsRequest request) {
+        final Person person = people.of(request.token());
+        if (!request.body().has("on")) {
             throw Refusal.invalid("on", "on is missing: true or false");
         }
-        factors.require(person, question);
-        if (question.flag("on")) {
+        factors.require(person, request);
+        if (request.flag("on")) {
             book.switchOn(person);
-            return Answer.of(Map.of());
+            return AccountsResponse.of(Map.of());
         }
-        return Answer.told(book.switchOff(person));
+        return AccountsResponse.withMail(book.switchOff(person));
     }
 
     /** Removes an address. This only restricts withdrawals, so it is allowed even if the second factor was stolen. */
-    private Answer remove(final Question question) {
-        book.remove(people.of(question.token()), question.id());
-        return Answer.of(Map.of());
+    private AccountsResponse remove(final AccountsRequest request) {
+        book.remove(people.of(request.token()), request.id());
+        return AccountsResponse.of(Map.of());
     }
 
     /**
      * Handles the undo link of a security notification. The attacker has a session and may have created keys, so all
      * are revoked first. If that fails, the link remains usable.
      */
-    private Answer stop(final Question question) {
-        final String token = question.text("token");
-        keys.endAll(warnings.whose(token));
-        warnings.undo(token);
-        return Answer.of(Map.of());
+    private AccountsResponse stop(final AccountsRequest request) {
+        final String token = request.text("token");
+        keys.revokeAll(notifier.ownerOf(token));
+        notifier.undo(token);
+        return AccountsResponse.of(Map.of());
     }
 }

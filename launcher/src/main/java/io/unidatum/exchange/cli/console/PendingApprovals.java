@@ -12,42 +12,42 @@ import java.util.List;
  * Stores the requests that await a second operator's approval. They survive restarts and expire after a day. Thread
  * safe.
  */
-final class WaitingRequests {
-    private static final int MOST = 200;
-    private static final Duration LIFE = Duration.ofDays(1);
+final class PendingApprovals {
+    private static final int MAX_REQUESTS = 200;
+    private static final Duration LIFETIME = Duration.ofDays(1);
 
-    private final JsonFile<Kept> file;
+    private final JsonFile<State> file;
     private final InstantSource clock;
-    private Kept kept;
+    private State state;
 
-    WaitingRequests(final Path path, final InstantSource clock) {
+    PendingApprovals(final Path path, final InstantSource clock) {
         this.clock = clock;
-        file = new JsonFile<>(path, Kept.class);
-        kept = file.read().orElse(new Kept(0, List.of()));
+        file = new JsonFile<>(path, State.class);
+        state = file.read().orElse(new State(0, List.of()));
     }
 
     record Request(
-            long id, String person, long time, Role role, ApprovalService.Wish wish, ApprovalService.Shown shown) {}
+            long id, String person, long time, Role role, ApprovalService.ActionRequest wish, ApprovalService.Preview shown) {}
 
     /** The persisted state. Ids are never reused, because an operator's page may still show an old request. */
-    record Kept(long lastId, List<Request> requests) {}
+    record State(long lastId, List<Request> requests) {}
 
     /** Stores a request and returns its id. */
     synchronized long add(
-            final String person, final Role role, final ApprovalService.Wish wish, final ApprovalService.Shown shown) {
+            final String person, final Role role, final ApprovalService.ActionRequest wish, final ApprovalService.Preview shown) {
         final List<Request> requests = all();
-        if (requests.size() >= MOST) {
+        if (requests.size() >= MAX_REQUESTS) {
             throw new UserError("too many requests are waiting for approval: approve or reject some first");
         }
-        final long id = kept.lastId + 1;
+        final long id = state.lastId + 1;
         requests.add(new Request(id, person, clock.millis(), role, wish, shown));
-        keep(new Kept(id, requests));
+        save(new State(id, requests));
         return id;
     }
 
     synchronized List<Request> all() {
-        final List<Request> requests = new ArrayList<>(kept.requests);
-        requests.removeIf(request -> clock.millis() - request.time > LIFE.toMillis());
+        final List<Request> requests = new ArrayList<>(state.requests);
+        requests.removeIf(request -> clock.millis() - request.time > LIFETIME.toMillis());
         return requests;
     }
 
@@ -63,11 +63,11 @@ final class WaitingRequests {
         final Request taken = find(id);
         final List<Request> requests = all();
         requests.remove(taken);
-        keep(new Kept(kept.lastId, requests));
+        save(new State(state.lastId, requests));
     }
 
-    private void keep(final Kept next) {
+    private void save(final State next) {
         file.write(next);
-        kept = next;
+        state = next;
     }
 }

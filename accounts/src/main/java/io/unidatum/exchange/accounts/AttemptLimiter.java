@@ -10,7 +10,7 @@ import java.time.Instant;
  * Limits the number of attempts per time window. The counters are stored in PostgreSQL, so they are shared by all
  * instances and survive restarts. Thread safe.
  */
-record Attempts(Database database) {
+record AttemptLimiter(Database database) {
     private static final String TAKE = """
         INSERT INTO attempt AS a (subject, attempts, until) VALUES (?, 1, ?)
         ON CONFLICT (subject) DO UPDATE SET
@@ -20,33 +20,33 @@ record Attempts(Database database) {
         """;
 
     /** Counts an attempt before it is made, so that concurrent attempts cannot exceed the limit. */
-    void take(final String subject, final int most, final Duration span) {
+    void take(final String subject, final int maxAttempts, final Duration window) {
         database.run(connection -> {
-            take(connection, subject, most, span);
+            take(connection, subject, maxAttempts, window);
             return null;
         });
     }
 
     /** Counts an attempt within the caller's transaction. */
-    static void take(final Connection connection, final String subject, final int most, final Duration span)
+    static void take(final Connection connection, final String subject, final int maxAttempts, final Duration window)
             throws SQLException {
         Sql.change(connection, "DELETE FROM attempt WHERE until < now() - interval '1 day'");
         final int attempts = Sql.find(
-                connection, TAKE, row -> row.getInt(1), subject, Instant.now().plus(span));
-        if (attempts > most) {
+                connection, TAKE, row -> row.getInt(1), subject, Instant.now().plus(window));
+        if (attempts > maxAttempts) {
             throw new Refusal(
                     429,
                     "TOO_MANY_ATTEMPTS",
-                    "too many attempts: wait " + span.toMinutes() + " minutes, then try again");
+                    "too many attempts: wait " + window.toMinutes() + " minutes, then try again");
         }
     }
 
     /** Refunds an attempt that succeeded, so that only failures count towards the limit. */
-    void giveBack(final String subject) {
+    void refund(final String subject) {
         database.change("UPDATE attempt SET attempts = attempts - 1 WHERE subject = ? AND attempts > 0", subject);
     }
 
-    void forget(final String subject) {
+    void reset(final String subject) {
         database.change("DELETE FROM attempt WHERE subject = ?", subject);
     }
 }

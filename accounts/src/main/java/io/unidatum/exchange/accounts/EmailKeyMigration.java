@@ -11,7 +11,7 @@ import org.flywaydb.core.api.migration.JavaMigration;
  * Recomputes the lookup key ({@link Person#keyOf}) of users whose e-mail address contains non-ASCII characters. This is
  * a Java migration because SQL cannot convert a domain name to Punycode.
  */
-final class AddressKeys implements JavaMigration {
+final class EmailKeyMigration implements JavaMigration {
     private record Stored(long id, String email) {}
 
     @Override

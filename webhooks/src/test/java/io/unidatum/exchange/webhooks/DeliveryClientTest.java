@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The transport records the address that it is asked for, and always connects to this test's own server instead. */
-class CourierTest {
+class DeliveryClientTest {
     private static final String HOST = "hooks.example.test";
     private static final String PUBLIC = "11.0.0.1";
     private static final String UNREACHABLE = "11.0.0.2";
@@ -72,11 +72,11 @@ class CourierTest {
                 .listen(0, "127.0.0.1")
                 .await()
                 .actualPort();
-        trusting = open(Courier.options(new SenderContext()).setTrustOptions(certificate));
+        trusting = open(DeliveryClient.options(new SenderContext()).setTrustOptions(certificate));
     }
 
     private static BoundedVertxClient open(final HttpClientOptions options) {
-        return new BoundedVertxClient(vertx, options, new PoolOptions(), Courier.MAX_RESPONSE_BYTES);
+        return new BoundedVertxClient(vertx, options, new PoolOptions(), DeliveryClient.MAX_RESPONSE_BYTES);
     }
 
     private static void answer(final HttpServerRequest request, final String body) {
@@ -115,7 +115,7 @@ class CourierTest {
     }
 
     @Test
-    void shouldDialTheCheckedAddressAndNameTheHost() throws Undelivered {
+    void shouldDialTheCheckedAddressAndNameTheHost() throws DeliveryException {
         post(HOST + "/in?token=1");
 
         assertThat(dialled).containsExactly(PUBLIC + ":443");
@@ -123,7 +123,7 @@ class CourierTest {
     }
 
     @Test
-    void shouldCheckAgainForEachMessageThoughAConnectionIsOpen() throws Undelivered {
+    void shouldCheckAgainForEachMessageThoughAConnectionIsOpen() throws DeliveryException {
         post(HOST);
         resolveTo("10.0.0.1");
 
@@ -157,7 +157,7 @@ class CourierTest {
     }
 
     @Test
-    void shouldTryTheNextAddress() throws Undelivered {
+    void shouldTryTheNextAddress() throws DeliveryException {
         resolveTo(UNREACHABLE, PUBLIC);
 
         post(HOST + ":8443");
@@ -168,7 +168,7 @@ class CourierTest {
     @Test
     void shouldSendNothingToACertificateOfAnotherNameOrAuthority() {
         assertThatThrownBy(() -> post("other.example.test")).hasMessageContaining("TLS handshake failed");
-        client = open(Courier.options(ctx));
+        client = open(DeliveryClient.options(ctx));
         assertThatThrownBy(() -> post(HOST)).hasMessageContaining("TLS handshake failed");
         assertThat(RECEIVED).isEmpty();
     }
@@ -180,7 +180,7 @@ class CourierTest {
     }
 
     @Test
-    void shouldHangUpOnAResponseThatIsTooLong() throws Undelivered {
+    void shouldHangUpOnAResponseThatIsTooLong() throws DeliveryException {
         post(HOST + "/endless");
 
         await().until(() -> HUNG_UP.contains("/endless"));
@@ -218,8 +218,8 @@ class CourierTest {
         };
     }
 
-    private void post(final String address) throws Undelivered {
-        new Courier(ctx, (options, body, timeout) -> {
+    private void post(final String address) throws DeliveryException {
+        new DeliveryClient(ctx, (options, body, timeout) -> {
                     final SocketAddress server = (SocketAddress) options.getServer();
                     dialled.add(server.host() + ":" + server.port());
                     return server.host().equals(UNREACHABLE)

@@ -9,28 +9,28 @@ import java.util.List;
 import java.util.Map;
 
 /** Handles requests that add or remove passkeys, and supplies the WebAuthn options for browsers. Thread safe. */
-record OwnPasskeys(People people, Passkeys passkeys, SecondFactors factors, FactorCheck check, Attempts attempts) {
-    private static final int CHALLENGES = 100;
-    private static final Duration SPAN = Duration.ofMinutes(15);
+record PasskeyHandlers(People people, Passkeys passkeys, SecondFactors factors, FactorCheck check, AttemptLimiter attempts) {
+    private static final int MAX_CHALLENGES = 100;
+    private static final Duration LIMIT_WINDOW = Duration.ofMinutes(15);
     private static final String TYPE = "public-key";
 
     void addTo(final PeopleEndpoint endpoint) {
-        endpoint.with("POST passkeys/request", this::request)
-                .with("POST passkeys/creation", this::creation)
+        endpoint.with("POST passkeys/request", this::requestOptions)
+                .with("POST passkeys/creation", this::creationOptions)
                 .with("POST passkeys", this::add)
                 .with("POST passkeys/end", this::end);
     }
 
     /** Returns the options for {@code navigator.credentials.get}, which allow any passkey of this site. */
-    private Answer request(final Question question) {
-        attempts.take("passkey from " + question.address(), CHALLENGES, SPAN);
-        return Answer.of(
+    private AccountsResponse requestOptions(final AccountsRequest request) {
+        attempts.take("passkey from " + request.address(), MAX_CHALLENGES, LIMIT_WINDOW);
+        return AccountsResponse.of(
                 Map.of("challenge", passkeys.challenge(), "rpId", passkeys.site(), "userVerification", "required"));
     }
 
     /** Returns the options for {@code navigator.credentials.create}. */
-    private Answer creation(final Question question) {
-        final Person person = people.of(question.token());
+    private AccountsResponse creationOptions(final AccountsRequest request) {
+        final Person person = people.of(request.token());
         final Base64.Encoder encoder = Base64.getUrlEncoder().withoutPadding();
         final byte[] id = ByteBuffer.allocate(Long.BYTES).putLong(person.id()).array();
         final Map<String, Object> options = new LinkedHashMap<>();
@@ -50,18 +50,18 @@ record OwnPasskeys(People people, Passkeys passkeys, SecondFactors factors, Fact
                         .map(known -> Map.of("type", TYPE, "id", encoder.encodeToString(known.credentialId())))
                         .toList());
         options.put("authenticatorSelection", Map.of("residentKey", "required", "userVerification", "required"));
-        return Answer.of(options);
+        return AccountsResponse.of(options);
     }
 
-    private Answer add(final Question question) {
-        final Person person = people.of(question.token());
-        final String label = question.label();
-        final JsonNode made = question.body().path("credential");
-        if (!made.isObject()) {
+    private AccountsResponse add(final AccountsRequest request) {
+        final Person person = people.of(request.token());
+        final String label = request.label();
+        final JsonNode credential = request.body().path("credential");
+        if (!credential.isObject()) {
             throw Refusal.invalid("credential", "credential must be the one that the device created");
         }
-        check.require(person, question);
-        final String message = passkeys.add(person, label, made);
+        check.require(person, request);
+        final String message = passkeys.add(person, label, credential);
         final Map<String, Object> body = new LinkedHashMap<>();
         // Password logins now require a second factor, so the user needs a fallback if the device is lost.
         final List<String> codes = factors.firstRecoveryCodes(person);
@@ -71,14 +71,14 @@ record OwnPasskeys(People people, Passkeys passkeys, SecondFactors factors, Fact
         if (message != null) {
             body.put("message", message);
         }
-        return Answer.of(body);
+        return AccountsResponse.of(body);
     }
 
-    private Answer end(final Question question) {
-        final Person person = people.of(question.token());
-        final String id = question.text("id");
-        check.require(person, question);
+    private AccountsResponse end(final AccountsRequest request) {
+        final Person person = people.of(request.token());
+        final String id = request.text("id");
+        check.require(person, request);
         passkeys.remove(person, id);
-        return Answer.of(Map.of());
+        return AccountsResponse.of(Map.of());
     }
 }

@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
  * Manages users' login sessions and API keys, both of which are API keys in the cluster's state. The id of a revoked or
  * expired key is reused with a new generation, so that the state does not grow with every login. Thread safe.
  */
-final class MarketKeys {
-    private static final int MOST = 50;
+final class UserKeys {
+    private static final int MAX_KEYS = 50;
     private static final String ENDED =
             "(ended_at IS NOT NULL OR coalesce(expires_at < now() - interval '1 minute', false))";
     private static final String LIVE = " WHERE person_id = ? AND NOT " + ENDED;
@@ -35,12 +35,12 @@ final class MarketKeys {
             "SELECT key_id, account, generation, may_trade, may_withdraw, expires_at, networks,"
                     + " label, created_at, is_session FROM market_key";
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(MarketKeys.class);
+    private static final Logger LOGGER = LoggerFactory.getLogger(UserKeys.class);
 
     private final SecureRandom random = new SecureRandom();
     private final Database database;
     private final KeyCommands commands;
-    private final Warnings warnings;
+    private final SecurityNotifier notifier;
 
     /** A session or API key with the details that are shown to its owner. */
     record Listed(KeyTerms terms, String label, Instant createdAt, boolean isSession) {}
@@ -53,7 +53,7 @@ final class MarketKeys {
      * @param networks the networks from which it is accepted; empty allows all.
      * @param expiresAt the expiry time, or null if it never expires.
      */
-    record Wish(
+    record KeyRequest(
             long account,
             String token,
             String label,
@@ -62,19 +62,19 @@ final class MarketKeys {
             String networks,
             Instant expiresAt) {}
 
-    MarketKeys(final Database database, final KeyCommands commands, final Warnings warnings) {
+    UserKeys(final Database database, final KeyCommands commands, final SecurityNotifier notifier) {
         this.database = database;
         this.commands = commands;
-        this.warnings = warnings;
+        this.notifier = notifier;
     }
 
     /** A newly created key. The message is the notification text in development mode, otherwise null. */
-    record Made(KeyTerms terms, String message) {}
+    record CreatedKey(KeyTerms terms, String message) {}
 
     /** Starts a session. At the session limit the oldest is revoked, so abandoned sessions never prevent a login. */
-    KeyTerms begin(final Person person, final Wish wish) {
-        list(person).stream().filter(Listed::isSession).skip(MOST - 1).forEach(session -> end(session.terms()));
-        return create(person, wish, null);
+    KeyTerms begin(final Person person, final KeyRequest request) {
+        list(person).stream().filter(Listed::isSession).skip(MAX_KEYS - 1).forEach(session -> revoke(session.terms()));
+        return create(person, request, null);
     }
 
     /** Replaces a session with one for another of the user's accounts, keeping the expiry time. */
@@ -83,7 +83,7 @@ final class MarketKeys {
         final boolean isMaster = account == person.account();
         final KeyTerms moved = create(
                 person,
-                new Wish(
+                new KeyRequest(
                         account,
                         newToken,
                         old.label(),
@@ -94,9 +94,9 @@ final class MarketKeys {
                 null);
         try {
             // Look up the old session again: a concurrent revocation of all keys may have missed the new one.
-            end(session(token).terms());
+            revoke(session(token).terms());
         } catch (final Refusal ex) {
-            end(moved);
+            revoke(moved);
             throw ex;
         }
         return moved;
@@ -104,7 +104,7 @@ final class MarketKeys {
 
     private Listed session(final String token) {
         final Listed session =
-                database.find(READ + " WHERE token_hash = ? AND NOT " + ENDED, MarketKeys::read, Tokens.hash(token));
+                database.find(READ + " WHERE token_hash = ? AND NOT " + ENDED, UserKeys::read, Tokens.hash(token));
         if (session == null) {
             throw new Refusal(401, "NOT_LOGGED_IN", "log in first");
         }
@@ -112,29 +112,29 @@ final class MarketKeys {
     }
 
     /** Creates an API key and notifies its owner. */
-    Made make(final Person person, final Wish wish, final List<SpendingLimit> limits) {
+    CreatedKey createApiKey(final Person person, final KeyRequest request, final List<SpendingLimit> limits) {
         final String token = Tokens.random();
-        final KeyTerms key = create(person, wish, token);
+        final KeyTerms key = create(person, request, token);
         try {
             // The secret is not disclosed until all limits are in place.
             limits.forEach(limit -> commands.limit(key, limit));
-            final String may = wish.mayWithdraw() ? " It can withdraw." : wish.mayTrade() ? " It can trade." : "";
+            final String may = request.mayWithdraw() ? " It can withdraw." : request.mayTrade() ? " It can trade." : "";
             final String whose = key.account() == person.account() ? "account" : "sub-account " + key.account();
-            final String message = database.run(connection -> warnings.tell(
+            final String message = database.run(connection -> notifier.notifyWithUndo(
                     connection,
                     person,
                     "New API key",
-                    "An API key was created for your " + whose + ": " + Warnings.quote(wish.label()) + "." + may,
+                    "An API key was created for your " + whose + ": " + SecurityNotifier.quote(request.label()) + "." + may,
                     token));
-            return new Made(key, message);
+            return new CreatedKey(key, message);
         } catch (final Refusal ex) {
-            end(key);
+            revoke(key);
             throw ex;
         }
     }
 
     /** Creates a key in the database first, so that every key in the cluster can be listed and revoked. */
-    private KeyTerms create(final Person person, final Wish wish, final String stopToken) {
+    private KeyTerms create(final Person person, final KeyRequest request, final String stopToken) {
         final KeyTerms key = database.run(connection -> {
             // Lock the user's row, so that concurrent requests cannot exceed the key limit.
             Sql.change(connection, "UPDATE person SET email = email WHERE person_id = ?", person.id());
@@ -143,28 +143,28 @@ final class MarketKeys {
                     "SELECT count(*) FROM market_key" + LIVE + " AND NOT is_session AND account = ?",
                     row -> row.getInt(1),
                     person.id(),
-                    wish.account());
-            if (wish.token() == null && live >= MOST) {
-                throw new Refusal(409, "TOO_MANY_KEYS", "this account has " + MOST + " API keys: revoke some first");
+                    request.account());
+            if (request.token() == null && live >= MAX_KEYS) {
+                throw new Refusal(409, "TOO_MANY_KEYS", "this account has " + MAX_KEYS + " API keys: revoke some first");
             }
             final long[] free = Sql.find(
-                    connection, FREE, row -> new long[] {row.getLong(1), row.getLong(2)}, person.id(), wish.account());
+                    connection, FREE, row -> new long[] {row.getLong(1), row.getLong(2)}, person.id(), request.account());
             final long now = Instant.now().getEpochSecond();
             final KeyTerms terms = new KeyTerms(
                     free == null ? random.nextLong(1, Long.MAX_VALUE) : free[0],
-                    wish.account(),
+                    request.account(),
                     free == null ? now : Math.max(now, free[1] + 1),
-                    wish.mayTrade(),
-                    wish.mayWithdraw(),
-                    wish.expiresAt(),
-                    wish.networks());
-            put(connection, person, wish, terms, stopToken);
+                    request.mayTrade(),
+                    request.mayWithdraw(),
+                    request.expiresAt(),
+                    request.networks());
+            put(connection, person, request, terms, stopToken);
             return terms;
         });
         try {
             commands.set(key, true);
         } catch (final Refusal ex) {
-            end(key);
+            revoke(key);
             throw ex;
         }
         return key;
@@ -173,7 +173,7 @@ final class MarketKeys {
     private static void put(
             final Connection connection,
             final Person person,
-            final Wish wish,
+            final KeyRequest request,
             final KeyTerms terms,
             final String stopToken)
             throws SQLException {
@@ -184,9 +184,9 @@ final class MarketKeys {
                 person.id(),
                 terms.account(),
                 terms.generation(),
-                wish.token() != null,
-                wish.token() == null ? null : Tokens.hash(wish.token()),
-                wish.label(),
+                request.token() != null,
+                request.token() == null ? null : Tokens.hash(request.token()),
+                request.label(),
                 terms.mayTrade(),
                 terms.mayWithdraw(),
                 terms.networks(),
@@ -196,7 +196,7 @@ final class MarketKeys {
 
     /** Returns the user's active sessions and API keys, newest first. */
     List<Listed> list(final Person person) {
-        return database.list(READ + LIVE + " ORDER BY created_at DESC", MarketKeys::read, person.id());
+        return database.list(READ + LIVE + " ORDER BY created_at DESC", UserKeys::read, person.id());
     }
 
     private static Listed read(final ResultSet row) throws SQLException {
@@ -217,7 +217,7 @@ final class MarketKeys {
      * Revokes a key. The cluster is updated first, which propagates the revocation to all gateways, so this works even
      * if the database is unavailable.
      */
-    void end(final KeyTerms key) {
+    void revoke(final KeyTerms key) {
         commands.set(key, false);
         try {
             database.change(
@@ -231,16 +231,16 @@ final class MarketKeys {
     }
 
     /** Revokes one of the user's sessions or API keys by its id. */
-    void end(final Person person, final long id) {
+    void revoke(final Person person, final long id) {
         final Listed ended = list(person).stream()
                 .filter(key -> key.terms().id() == id)
                 .findFirst()
                 .orElseThrow(() -> new Refusal(404, "UNKNOWN_KEY", "you have no such session or key"));
-        end(ended.terms());
+        revoke(ended.terms());
         if (!ended.isSession()) {
-            final String what = "An API key was revoked: " + Warnings.quote(ended.label()) + ".";
+            final String what = "An API key was revoked: " + SecurityNotifier.quote(ended.label()) + ".";
             database.run(connection -> {
-                warnings.inform(connection, person, "API key revoked", what);
+                notifier.inform(connection, person, "API key revoked", what);
                 return null;
             });
         }
@@ -250,13 +250,13 @@ final class MarketKeys {
      * Clears the user's session tokens. Call this before revoking all keys, so that no session can escape by switching
      * accounts.
      */
-    static void forgetTokens(final Database database, final Person person) {
+    static void clearSessionTokens(final Database database, final Person person) {
         database.change("UPDATE market_key SET token_hash = NULL WHERE person_id = ?", person.id());
     }
 
     /** Revokes all of the user's sessions and API keys, including those of sub-accounts. */
-    void endAll(final Person person) {
-        forgetTokens(database, person);
-        list(person).forEach(key -> end(key.terms()));
+    void revokeAll(final Person person) {
+        clearSessionTokens(database, person);
+        list(person).forEach(key -> revoke(key.terms()));
     }
 }
