@@ -12,8 +12,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /**
- * A PostgreSQL of a benchmark's own, durable and with the settings of a server, in a new folder below {@code FOLDER},
- * which goes with it. Any thread.
+ * A durable PostgreSQL server with server-profile settings, private to one benchmark. It runs in a new folder under
+ * {@code FOLDER}, which is deleted on close. Thread safe.
  */
 public final class BenchmarkPostgres implements AutoCloseable {
     private static final String MAINTENANCE = "postgres";
@@ -33,9 +33,9 @@ public final class BenchmarkPostgres implements AutoCloseable {
     }
 
     /**
-     * Starts one, and prints what it is.
+     * Starts a server and prints its version and settings.
      *
-     * @param settings with {@code FOLDER}, where its data shall lie; by default where the system has such files.
+     * @param settings {@code FOLDER} is the parent of the data folder; the default is the system's temporary folder.
      */
     public static BenchmarkPostgres start(final Settings settings) throws IOException, SQLException {
         final BenchmarkPostgres postgres =
@@ -45,7 +45,7 @@ public final class BenchmarkPostgres implements AutoCloseable {
         return postgres;
     }
 
-    /** {@return where it listens on 127.0.0.1} */
+    /** Returns the server's port on 127.0.0.1. */
     public int port() {
         return server.getPort();
     }
@@ -55,26 +55,19 @@ public final class BenchmarkPostgres implements AutoCloseable {
         return folder;
     }
 
-    /** {@return its data} */
     public Path dataFolder() {
         return folder.resolve("data");
     }
 
-    /** Makes an empty database. */
     public void createDatabase(final String name) throws SQLException {
         execute(MAINTENANCE, "CREATE DATABASE " + name);
     }
 
-    /**
-     * Connects.
-     *
-     * @return a connection, to be closed.
-     */
+    /** Opens a connection, which the caller must close. */
     public Connection connect(final String database) throws SQLException {
         return DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port() + "/" + database, "postgres", "");
     }
 
-    /** Carries out a statement. */
     public void execute(final String database, final String sql) throws SQLException {
         try (Connection connection = connect(database);
                 Statement statement = connection.createStatement()) {
@@ -82,11 +75,7 @@ public final class BenchmarkPostgres implements AutoCloseable {
         }
     }
 
-    /**
-     * Asks for one value.
-     *
-     * @return the first row's first column as text; {@code "null"} for null.
-     */
+    /** Runs a query and returns the first column of its first row as text, or {@code "null"} for SQL NULL. */
     public String one(final String database, final String sql) throws SQLException {
         try (Connection connection = connect(database);
                 Statement statement = connection.createStatement();

@@ -12,8 +12,8 @@ import java.util.Deque;
 import java.util.stream.Stream;
 
 /**
- * Processes and files that must not outlive a benchmark: ended and deleted, the last first, when this is closed, and
- * also when the benchmark is asked to end in its midst. Thread safe.
+ * Tracks the processes and files that must not outlive a benchmark. They are released in reverse order on close, or by
+ * a shutdown hook if the benchmark is interrupted. Thread safe.
  */
 public final class Cleanup implements AutoCloseable {
     private final Deque<AutoCloseable> all = new ArrayDeque<>();
@@ -23,16 +23,16 @@ public final class Cleanup implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(atExit);
     }
 
-    /** Takes something over, and returns it. */
+    /** Registers a resource for cleanup and returns it. */
     public synchronized <T extends AutoCloseable> T add(final T belonging) {
         all.push(belonging);
         return belonging;
     }
 
     /**
-     * Makes a folder.
+     * Creates a temporary folder that is deleted on close.
      *
-     * @param settings with {@code FOLDER}, below which it lies; by default where the system has such files.
+     * @param settings {@code FOLDER} is its parent; the default is the system's temporary folder.
      */
     public Path folder(final Settings settings, final String name) throws IOException {
         final Path folder = Files.createTempDirectory(parent(settings), name);
@@ -40,7 +40,7 @@ public final class Cleanup implements AutoCloseable {
         return folder;
     }
 
-    /** Where a benchmark's folders lie; made if need be. */
+    /** Returns the parent of all benchmark folders, creating it if necessary. */
     static Path parent(final Settings settings) throws IOException {
         final Path parent = Path.of(settings.word("FOLDER", System.getProperty("java.io.tmpdir")));
         return Files.isDirectory(parent) ? parent : Files.createDirectories(parent);
@@ -52,13 +52,13 @@ public final class Cleanup implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
         } catch (final IllegalStateException ex) {
-            // The process is ending already, and the hook finds nothing more to do.
+            // The JVM is already shutting down, and the hook has nothing left to close.
             return;
         }
     }
 
     private void interrupted() {
-        // What is measured while everything ends means nothing.
+        // Suppress further output: measurements taken during shutdown are meaningless.
         System.setOut(new PrintStream(OutputStream.nullOutputStream()));
         System.setErr(System.out);
         closeAll();

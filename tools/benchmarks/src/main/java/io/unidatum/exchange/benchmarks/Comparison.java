@@ -3,7 +3,10 @@ package io.unidatum.exchange.benchmarks;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** One measurement of the exchange beside the same of a peer, and of the exchange at level 1, over all turns. */
+/**
+ * Compares one measurement, accumulated over all turns, between the exchange, a baseline (the peer) and the exchange at
+ * {@code FILE_SYNC_LEVEL=1}.
+ */
 public final class Comparison {
     private static final double[] PERCENTILES = {50, 90, 99, 99.9, 100};
     private static final String[] NAMES = {"p50", "p90", "p99", "p99.9", "most"};
@@ -19,9 +22,9 @@ public final class Comparison {
     private double flushMicros;
 
     /**
-     * Constructs an empty one.
+     * Creates an empty comparison.
      *
-     * @param isThroughput whether the ratio is that of answers a second, not of the median latencies.
+     * @param isThroughput true to compare responses per second, false to compare median latencies.
      */
     public Comparison(final String name, final String title, final String peerName, final boolean isThroughput) {
         this.name = name;
@@ -30,13 +33,13 @@ public final class Comparison {
         this.isThroughput = isThroughput;
     }
 
-    /** Takes what was seen in a turn, and prints it in a line. */
+    /** Adds the sample of one turn and prints a one-line summary. */
     public void add(final boolean isExchange, final Sample sample) {
         (isExchange ? exchange : peer).add(sample);
         printTurn(isExchange ? "exchange" : peerName, sample);
     }
 
-    /** Takes what was seen in a turn at {@code FILE_SYNC_LEVEL=1}, on a disk whose flush takes so many µs. */
+    /** Adds the sample of a turn at {@code FILE_SYNC_LEVEL=1}; {@code flush} is the disk's flush time in µs. */
     public void addDurable(final Sample sample, final double flush) {
         durable.add(sample);
         flushMicros = flush;
@@ -74,7 +77,7 @@ public final class Comparison {
                 exchange.failures());
     }
 
-    /** Prints what programs read. */
+    /** Prints the machine-readable {@code FIGURE} lines. */
     public void printFigures() {
         if (exchange.perSecond() > 0) {
             Figures.print(name + "_per_second", exchange.perSecond(), "1/s");
@@ -96,7 +99,7 @@ public final class Comparison {
         }
     }
 
-    /** Whether everything was answered, and next to nothing was rejected. */
+    /** Returns true if every request got a response and the exchange rejected at most 2 % of them. */
     public boolean isSound() {
         return exchange.failures() + peer.failures() + durable.failures() == 0
                 && exchange.rejects() <= MOST_REJECTS * exchange.answers();

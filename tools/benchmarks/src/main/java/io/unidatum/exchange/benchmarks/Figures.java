@@ -2,7 +2,7 @@ package io.unidatum.exchange.benchmarks;
 
 import java.util.Locale;
 
-/** Prints figures, one a line, as programs read them: {@code FIGURE name value unit}. */
+/** Prints machine-readable results, one per line: {@code FIGURE name value unit}. */
 public final class Figures {
     private Figures() {}
 

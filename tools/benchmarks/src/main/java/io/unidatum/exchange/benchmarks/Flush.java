@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 
-/** What the disk takes for one {@code fdatasync}: the least that an order costs more at level 1. */
+/** Measures the duration of one {@code fdatasync}, the minimum latency that sync level 1 adds to an order. */
 public final class Flush {
-    /** The settings of an exchange that waits for its disks. */
+    /** Settings that make the exchange flush its writes to disk. */
     public static final Map<String, String> DURABLE = Map.of("FILE_SYNC_LEVEL", "1");
 
     private static final int WRITES = 500;
@@ -17,12 +17,15 @@ public final class Flush {
 
     private Flush() {}
 
-    /** Whether a benchmark is to take turns at level 1, too. */
+    /** Returns whether the benchmark should run additional turns at sync level 1. */
     public static boolean isWanted(final Settings settings) {
         return !settings.word("DURABLE", "yes").equals("no") && settings.count("FILE_SYNC_LEVEL", 0, 0) == 0;
     }
 
-    /** Writes as the archive does, one order after the other into a sparse file, and returns the median in µs. */
+    /**
+     * Returns the median time in µs to write and flush one order. Like the archive, it writes sequentially to a sparse
+     * file.
+     */
     public static double medianMicros(final Path folder) throws IOException {
         final Path path = folder.resolve("flushes");
         final Sample sample = new Sample();

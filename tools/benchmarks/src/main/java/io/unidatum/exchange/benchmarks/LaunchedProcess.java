@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A program of a benchmark in a JVM of its own, with the options that the distribution's launcher gives one of the
- * exchange's components. The program ends when its standard input does, so it never outlives the benchmark.
+ * Runs a benchmark program in a separate JVM, with the options that the launcher script gives to an exchange component.
+ * The program exits when its standard input closes, so it never outlives the benchmark.
  */
 public final class LaunchedProcess implements AutoCloseable {
     private static final long CLOSE_TIMEOUT_S = 10;
@@ -19,10 +19,10 @@ public final class LaunchedProcess implements AutoCloseable {
     private final Path output;
 
     /**
-     * Starts it.
+     * Starts the process.
      *
-     * @param component whose options it gets: node or gateway.
-     * @param program with a {@code main} method, which finds its settings in the environment.
+     * @param component the component whose JVM options to use: node or gateway.
+     * @param program the main class, which reads its settings from the environment.
      */
     public LaunchedProcess(
             final String component, final Class<?> program, final Map<String, String> settings, final Path output)
@@ -35,7 +35,7 @@ public final class LaunchedProcess implements AutoCloseable {
         final Map<String, String> environment = builder.environment();
         environment.putAll(settings);
         if (home != null) {
-            // Java takes the first word that is no option for the program: so the launcher's own is not reached.
+            // Java treats the first non-option argument as the main class, so ours overrides the launcher's.
             environment.put("CLASSPATH", System.getProperty("java.class.path"));
             environment.merge("EXCHANGE_JAVA_OPTS", program.getName(), (given, ours) -> given + " " + ours);
         }
@@ -45,9 +45,9 @@ public final class LaunchedProcess implements AutoCloseable {
     }
 
     /**
-     * Fails if the process has ended.
+     * Checks that the process is still running.
      *
-     * @throws IllegalStateException with what it said.
+     * @throws IllegalStateException if it has exited; the message contains its output.
      */
     public void check() throws IOException {
         if (!process.isAlive()) {
@@ -55,17 +55,16 @@ public final class LaunchedProcess implements AutoCloseable {
         }
     }
 
-    /** {@return its pid} */
     public long pid() {
         return process.pid();
     }
 
-    /** Asks it to end. */
+    /** Requests termination without waiting for it. */
     public void stop() {
         process.destroy();
     }
 
-    /** Ends it and returns when it is gone. */
+    /** Terminates the process and waits for it to exit. */
     @Override
     public void close() {
         stop();
@@ -79,7 +78,7 @@ public final class LaunchedProcess implements AutoCloseable {
         }
     }
 
-    /** For tests, which run without a distribution. */
+    /** Builds a plain {@code java} command for tests, which run without a distribution. */
     private static List<String> javaAlone(final Class<?> program) {
         return List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -8,7 +8,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Sends requests over lines, on each of which one is under way at a time, and measures how long they take. */
+/** Generates load and measures request latency. Each {@link Line} has at most one request in flight. */
 public final class Load {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long PARK_NS = TimeUnit.MICROSECONDS.toNanos(20);
@@ -19,29 +19,32 @@ public final class Load {
     private final long startNs = System.nanoTime();
     private final long durationNs;
 
-    /** With a queue of free lines if requests have fixed times; without one each line sends as soon as it can. */
+    /** {@code free} queues the idle lines of a fixed-rate load; if it is null, each line sends back to back. */
     private Load(final int awaited, final long durationNs, final BlockingQueue<Line> free) {
         finished = new CountDownLatch(awaited);
         this.durationNs = durationNs;
         this.free = free;
     }
 
-    /** One way to the exchange. Answers may come on any thread, those to one request in turn. */
+    /**
+     * A request channel to the exchange. Responses may arrive on any thread, but those to one request must not be
+     * concurrent.
+     */
     public abstract static class Line {
         private final int commands;
         private Load load;
         private long sinceNs;
         private int open;
 
-        /** Constructs with how many commands each request has. */
+        /** Creates a line whose requests each contain the given number of commands. */
         protected Line(final int commands) {
             this.commands = commands;
         }
 
-        /** Sends the next request; returns false if nobody takes it just now. */
+        /** Sends the next request; returns false on back pressure. */
         protected abstract boolean send();
 
-        /** One of the request's commands was answered. */
+        /** Records the response to one command of the current request. */
         protected final void answered(final boolean isAccepted) {
             synchronized (load) {
                 load.sample.answered(isAccepted);
@@ -49,7 +52,7 @@ public final class Load {
             end();
         }
 
-        /** One of the request's commands will never be answered. */
+        /** Records that one command of the current request failed without a response. */
         protected final void failed() {
             synchronized (load) {
                 load.sample.failed();
@@ -76,7 +79,7 @@ public final class Load {
         }
     }
 
-    /** Begins to send one request after the other on each line, for a while. */
+    /** Starts a closed-loop load: each line sends requests back to back for the given duration. */
     public static Load start(final Collection<? extends Line> lines, final long durationNs) {
         final Load load = new Load(lines.size(), durationNs, null);
         for (final Line line : lines) {
@@ -85,7 +88,7 @@ public final class Load {
         return load;
     }
 
-    /** Waits until everything is answered, and returns what was seen. */
+    /** Waits for all requests to complete and returns the measurements. */
     public Sample await() throws InterruptedException {
         if (!finished.await(durationNs + TIMEOUT_NS, TimeUnit.NANOSECONDS)) {
             throw new IllegalStateException("no answer within a minute");
@@ -93,7 +96,7 @@ public final class Load {
         return sample;
     }
 
-    /** Sends one request after each of some pauses. */
+    /** Sends {@code times} requests, pausing before each. */
     public static Sample paused(final Line line, final long pauseMs, final long times) throws InterruptedException {
         final Sample sample = new Sample();
         for (long i = 0; i < times; i++) {
@@ -104,7 +107,9 @@ public final class Load {
         return sample;
     }
 
-    /** Sends requests at fixed times. One for which no line is free is sent late, and takes that much longer. */
+    /**
+     * Runs an open-loop load at a fixed rate. Time spent waiting for a free line counts towards a request's latency.
+     */
     public static Sample open(final Collection<? extends Line> lines, final long intervalNs, final long durationNs)
             throws InterruptedException {
         final int count = (int) Math.max(1, durationNs / intervalNs);

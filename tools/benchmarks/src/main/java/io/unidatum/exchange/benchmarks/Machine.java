@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
-/** Describes where a benchmark runs: no figure means anything without it. */
+/** Describes the machine that a benchmark runs on, so that its results can be interpreted. */
 public final class Machine {
     private Machine() {}
 
-    /** Lines on the processor, its cores and load, the JVM and its options. */
+    /** Returns lines that describe the CPU, the load average, the operating system, the JVM and its options. */
     public static List<String> description() {
         final Runtime runtime = Runtime.getRuntime();
         final String load = String.format(
@@ -28,7 +28,6 @@ public final class Machine {
                         + String.join(" ", ManagementFactory.getRuntimeMXBean().getInputArguments()));
     }
 
-    /** Prints the description. */
     public static void print() {
         description().forEach(System.out::println);
     }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What processes and their threads have used of the processors, as the kernel counts it, in steps of 10 ms. */
+/** A snapshot of the CPU time used by processes and their threads, read from the kernel at 10 ms resolution. */
 public final class ProcessorTimes {
     private static final double MICROS_A_TICK = 10_000;
     private static final int USER = 11;
@@ -24,10 +24,9 @@ public final class ProcessorTimes {
     private ProcessorTimes() {}
 
     /**
-     * Reads them.
+     * Reads the CPU time that each process has used since it started.
      *
-     * @param pids by the processes' names; PostgreSQL's own processes are counted with it.
-     * @return the times since each process began.
+     * @param pids process ids by name; PostgreSQL's child processes are included in its total.
      */
     public static ProcessorTimes read(final Map<String, Long> pids) {
         final ProcessorTimes times = new ProcessorTimes();
@@ -42,20 +41,17 @@ public final class ProcessorTimes {
         return times;
     }
 
-    /**
-     * Prints the processor time that an order has cost since an earlier reading, and returns the sum over all
-     * processes, in microseconds.
-     */
+    /** Prints the CPU time per order since an earlier snapshot, and returns the total of all processes in µs. */
     public double printAnOrder(final ProcessorTimes before, final long orders) {
         return print(before, "processor time an order, µs: ", MICROS_A_TICK / Math.max(1, orders), "%s %,.1f");
     }
 
-    /** The processor time that one process has used for an order since an earlier reading, in microseconds. */
+    /** Returns one process's CPU time per order since an earlier snapshot, in µs. */
     public double anOrder(final ProcessorTimes before, final long orders, final String process) {
         return since(byProcess, before.byProcess).getOrDefault(process, 0L) * MICROS_A_TICK / Math.max(1, orders);
     }
 
-    /** Prints the processors in use since an earlier reading, and returns the sum over all processes. */
+    /** Prints the average number of cores in use since an earlier snapshot, and returns the total. */
     public double printShares(final ProcessorTimes before) {
         return print(before, "processors in use: ", MICROS_A_TICK * 1e3 / (timeNs - before.timeNs), "%s %.3f");
     }
@@ -92,7 +88,7 @@ public final class ProcessorTimes {
         try (Stream<Path> threads = Files.list(folder.resolve("task"))) {
             threads.forEach(thread -> addStat(thread.resolve("stat"), process, byThread, true));
         } catch (final IOException ex) {
-            // It has ended.
+            // The process has exited.
             return;
         }
     }
@@ -103,7 +99,7 @@ public final class ProcessorTimes {
         try {
             stat = Files.readString(file);
         } catch (final IOException ex) {
-            // It has ended.
+            // The process or thread has exited.
             return;
         }
         final int nameEnd = stat.lastIndexOf(')');
@@ -115,7 +111,7 @@ public final class ProcessorTimes {
                 Long::sum);
     }
 
-    /** Aeron names the media driver's thread by its folder first. */
+    /** Shortens the name of Aeron's media driver thread, which starts with the driver's directory. */
     private static String threadName(final String name) {
         return name.startsWith("/") ? "media-driver" : name.replace(' ', '-');
     }

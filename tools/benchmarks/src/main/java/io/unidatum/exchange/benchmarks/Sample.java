@@ -3,7 +3,7 @@ package io.unidatum.exchange.benchmarks;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
-/** What was seen of some requests: how many, and how long each took. Not thread safe. */
+/** The counts and the latency histogram of a series of requests. Not thread safe. */
 public final class Sample {
     private static final long MOST_NS = TimeUnit.MINUTES.toNanos(1);
 
@@ -13,29 +13,29 @@ public final class Sample {
     private long failed;
     private long durationNs;
 
-    /** Counts an answer. */
+    /** Counts a response. */
     public void answered(final boolean isAccepted) {
         answered++;
         rejected += isAccepted ? 0 : 1;
     }
 
-    /** Counts a request that was never answered: it took as long as can be. */
+    /** Counts a request that got no response, and records the maximum latency for it. */
     public void failed() {
         failed++;
         latency.recordValue(MOST_NS);
     }
 
-    /** Notes how long something took, ns. */
+    /** Records a latency in ns. */
     public void latency(final long ns) {
         latency.recordValue(Math.max(0, Math.min(ns, MOST_NS)));
     }
 
-    /** Notes how long all of it took, ns; 0 if it was not about how many there are. */
+    /** Sets the total duration in ns; 0 if the sample does not measure throughput. */
     public void duration(final long ns) {
         durationNs = ns;
     }
 
-    /** Takes in what was seen right after this. */
+    /** Merges a later sample into this one; the durations are added. */
     public void add(final Sample next) {
         latency.add(next.latency);
         answered += next.answered;
@@ -49,22 +49,21 @@ public final class Sample {
         return latency.getValueAtPercentile(percentile) / 1e3;
     }
 
-    /** The number of answers a second; 0 if the sample was not about that. */
+    /** Returns responses per second, or 0 if the sample does not measure throughput. */
     public double perSecond() {
         return durationNs == 0 ? 0 : answered * 1e9 / durationNs;
     }
 
-    /** Requests that were answered. */
+    /** Returns the number of responses, including rejections. */
     public long answers() {
         return answered;
     }
 
-    /** Requests that were answered with a rejection. */
     public long rejects() {
         return rejected;
     }
 
-    /** Requests that were never answered. */
+    /** Returns the number of requests that got no response. */
     public long failures() {
         return failed;
     }

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Numbers and words that a benchmark reads from the environment, each with a default. */
+/** Benchmark settings, read from environment variables with defaults. */
 public final class Settings {
     private final Map<String, String> values;
 
@@ -19,10 +19,9 @@ public final class Settings {
     }
 
     /**
-     * A number.
+     * Returns an integer setting, or the default if it is not set.
      *
-     * @param standard if it is not set.
-     * @throws IllegalArgumentException if it is no number, or less.
+     * @throws IllegalArgumentException if the value is not an integer or is below the minimum.
      */
     public long number(final String name, final long standard, final long least) {
         final String value = values.get(name);
@@ -41,10 +40,9 @@ public final class Settings {
     }
 
     /**
-     * A number that fits an {@code int}.
+     * Returns an {@code int} setting, or the default if it is not set.
      *
-     * @param standard if it is not set.
-     * @throws IllegalArgumentException if it is no number, or less, or too large.
+     * @throws IllegalArgumentException if the value is not an integer or is out of range.
      */
     public int count(final String name, final int standard, final int least) {
         final long number = number(name, standard, least);
@@ -54,30 +52,21 @@ public final class Settings {
         return (int) number;
     }
 
-    /**
-     * A word.
-     *
-     * @param standard if it is not set.
-     */
+    /** Returns a text setting, or the default if it is not set. */
     public String word(final String name, final String standard) {
         final String value = values.get(name);
         return value == null || value.isBlank() ? standard : value.trim();
     }
 
-    /**
-     * Several words with commas between them.
-     *
-     * @param standard if it is not set.
-     */
+    /** Splits a comma-separated setting, or the default if it is not set. */
     public List<String> words(final String name, final String standard) {
         return Stream.of(word(name, standard).split(",")).map(String::strip).toList();
     }
 
     /**
-     * The parts of a benchmark that {@code PART} names in lower case, with commas between them.
+     * Returns the parts selected by {@code PART}, a comma-separated list of lower-case names; all parts by default.
      *
-     * @return those to run; all if it is not set.
-     * @throws IllegalArgumentException if there is none of a name.
+     * @throws IllegalArgumentException if a name is unknown.
      */
     public <E extends Enum<E>> List<E> parts(final List<E> parts) {
         final List<String> names = words("PART", "all");

@@ -1,6 +1,6 @@
 /**
- * What all benchmarks share: settings from the environment, the description of
- * the machine, and the way figures are printed. Each benchmark has a package of its own.
+ * Code shared by all benchmarks: settings, the machine description and result output. Each benchmark has its own
+ * package.
  *
  * <p>Start with {@link io.unidatum.exchange.benchmarks.catalogue.Benchmarks}.
  */

@@ -6,13 +6,16 @@ import io.unidatum.exchange.network.NodeException;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 
-/** Gives benchmarks the ledger's block reader without the cluster that credits need. Not thread safe. */
+/**
+ * Exposes the ledger's block scanner to benchmarks. There is no cluster, so deposits are recorded but not credited. Not
+ * thread safe.
+ */
 public final class ScannedNetwork {
     private final Nodes nodes;
     private final BlockScanner scanner;
     private final CustodyContext context = new CustodyContext();
 
-    /** Begins behind the newest block, with the deposit address of one account. */
+    /** Creates a scanner that starts after the newest block and watches one account's deposit address. */
     public ScannedNetwork(final NetworkSettings settings, final DataSource dataSource, final int account)
             throws SQLException, NodeException {
         final Troubles troubles = new Troubles(settings.name());
@@ -29,7 +32,7 @@ public final class ScannedNetwork {
         return scanner.nextHeight() - 1;
     }
 
-    /** How long after the start of the last step the ledger would begin the next, in ms. */
+    /** Returns the ledger's interval between the start of the last step and the start of the next, in ms. */
     public long intervalMs() {
         return scanner.isUpToDate() ? NetworkWatch.POLLS_AT_REST * context.pollMs : 0;
     }

@@ -12,12 +12,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A journal in memory outside the heap, read as the archives' is. One thread appends, one reads, from the beginning or
- * from where it was closed; frames can be held back.
+ * An off-heap, in-memory journal with the same read interface as the archive. One thread appends and one reads, from
+ * the start or from a previous position. Frames can be withheld from the reader.
  */
 public final class FrameStore implements JournalSource, JournalSink {
     private static final int CHUNK_LENGTH = 1 << 26;
-    /** Length, sequence, position, hash after it. */
+    /** The size of a frame's prefix: its length, and the sequence, position and chain hash after the frame. */
     private static final int PREFIX = 4 + 3 * Long.BYTES + 4;
 
     private static final int FRAMES_A_POLL = 32;
@@ -28,12 +28,12 @@ public final class FrameStore implements JournalSource, JournalSink {
     private long appended;
     private volatile long visible;
 
-    /** Live frames are shown to the reader at once, others by {@link #show}. */
+    /** If {@code isLive} is true, frames are visible to the reader immediately; otherwise only after {@link #show}. */
     public FrameStore(final boolean isLive) {
         this.isLive = isLive;
     }
 
-    /** Starts an adapter that reads it. */
+    /** Starts a ledger adapter that reads from this store. */
     public LedgerAdapter launch(final LedgerContext context, final StepTimes steps) {
         return LedgerAdapter.launch(context, this, steps);
     }
@@ -72,11 +72,7 @@ public final class FrameStore implements JournalSource, JournalSink {
         return appended;
     }
 
-    /**
-     * Lets the reader see frames. Any thread may call this.
-     *
-     * @param frames how many, from the first on.
-     */
+    /** Makes the first {@code frames} frames visible to the reader. May be called from any thread. */
     public void show(final long frames) {
         visible = frames;
     }

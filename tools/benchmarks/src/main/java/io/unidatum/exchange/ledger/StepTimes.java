@@ -5,13 +5,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
 
-/** How long the writer has been between its steps. */
+/** Accumulates the time that the ledger writer takes to reach each write step. */
 public final class StepTimes implements WriteStep.Listener {
     private final Map<WriteStep, Long> nanos = new EnumMap<>(WriteStep.class);
     private long lastNs = System.nanoTime();
 
-    /** Begins to measure. */
-    /** Begins again. */
+    /** Clears the measurements. */
     public synchronized void reset() {
         nanos.clear();
         lastNs = System.nanoTime();
@@ -24,7 +23,7 @@ public final class StepTimes implements WriteStep.Listener {
         lastNs = nowNs;
     }
 
-    /** Share of the time before each step. */
+    /** Formats the percentage of time spent before each step. */
     @Override
     public synchronized String toString() {
         final double all = nanos.values().stream().mapToLong(Long::longValue).sum();

@@ -10,32 +10,32 @@ import java.nio.file.Path;
 import java.util.Collections;
 
 /**
- * A node in a process of its own, as the launcher runs it, with the exchange's service or an echo in its place. Ends
- * when its standard input does: so it never outlives the benchmark that started it.
+ * Runs a node process as the launcher does, with either the exchange's service or an echo service. It exits when its
+ * standard input closes, so it never outlives the benchmark.
  */
 public final class BenchmarkNode {
-    /** Setting: which service, {@link #EXCHANGE} or {@link #ECHO}. */
+    /** The setting that selects the service: {@link #EXCHANGE} or {@link #ECHO}. */
     public static final String SERVICE = "BENCH_NODE_SERVICE";
 
-    /** Setting: place among the members. */
+    /** The setting for this node's member id. */
     public static final String MEMBER = "BENCH_NODE_MEMBER";
 
-    /** Setting: how many members there are. */
+    /** The setting for the cluster size. */
     public static final String MEMBERS = "BENCH_NODE_MEMBERS";
 
-    /** Setting: first port of the first member. */
+    /** The setting for the first member's first port. */
     public static final String BASE_PORT = "BENCH_NODE_BASE_PORT";
 
-    /** Setting: folder for everything it keeps. */
+    /** The setting for the node's data folder. */
     public static final String FOLDER = "BENCH_NODE_FOLDER";
 
-    /** Setting: bytes that the echo has recorded for each command. */
+    /** The setting for the number of bytes that the echo service records per command. */
     public static final String FRAME_LENGTH = "BENCH_NODE_FRAME_LENGTH";
 
     /** The exchange's own service. */
     public static final String EXCHANGE = "exchange";
 
-    /** A service that answers and records, and does nothing else. */
+    /** A service that only responds to commands and records frames. */
     public static final String ECHO = "echo";
 
     private BenchmarkNode() {}
@@ -60,7 +60,7 @@ public final class BenchmarkNode {
         ctx.dataDir = Path.of(settings.word(FOLDER, ""));
         ctx.idleStrategy = IdleStrategies.of(settings.word("IDLE_STRATEGY", IdleStrategies.ADAPTIVE.name()));
         ctx.fileSyncLevel = settings.count("FILE_SYNC_LEVEL", 0, 0);
-        // A snapshot in the midst of a turn would be the exchange's alone.
+        // Disable snapshots, which would slow the exchange but not the echo service.
         ctx.housekeeping.snapshotLogBytes = 0;
         ctx.housekeeping.snapshotIntervalNs = 0;
         if (settings.word(SERVICE, EXCHANGE).equals(ECHO)) {

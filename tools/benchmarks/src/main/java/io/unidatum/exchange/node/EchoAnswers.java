@@ -12,7 +12,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Says yes to every command, in the form that the cluster client expects. */
+/** Encodes a successful outcome for every command, in the format that the cluster client expects. */
 final class EchoAnswers {
     private static final int MAX_COMMANDS = 64;
     private static final int OUTCOME_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + CommandOutcomeEncoder.BLOCK_LENGTH;
@@ -26,9 +26,9 @@ final class EchoAnswers {
     private int count;
 
     /**
-     * Answers one message of the log.
+     * Encodes the response to one log message.
      *
-     * @return length of the answer in {@link #buffer()}: of a batch, of all its outcomes.
+     * @return the length of the response in {@link #buffer()}, which for a batch includes all outcomes.
      */
     int answer(final long timestamp, final DirectBuffer message, final int offset, final int length) {
         count = 0;
@@ -50,7 +50,7 @@ final class EchoAnswers {
         return count * OUTCOME_LENGTH;
     }
 
-    /** The number of commands in the last message; 0 if it was a question. */
+    /** Returns the number of commands in the last message, or 0 if it was a time query. */
     int count() {
         return count;
     }

@@ -19,10 +19,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What a node costs without an exchange in it: answers each command with an outcome of the same length, and has as many
- * bytes a command recorded where the event journal would be. Knows no accounts and no orders.
+ * A baseline service that measures the cost of a node without exchange logic. For each command it sends an outcome and
+ * records a journal frame, both of the same size as the exchange's.
  *
- * <p>For measurements alone: it has no state, takes no snapshot and does not start on an old recording.
+ * <p>For benchmarks only: it has no state, takes no snapshots and cannot start from an existing recording.
  */
 final class EchoService implements ClusteredService {
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);

@@ -3,13 +3,13 @@ package io.unidatum.exchange.benchmarks.book;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 
-/** What our book allocates once it has been as deep as it will be: nothing. */
+/** Measures the order book's heap allocation in steady state, which should be zero. */
 final class Allocation {
     private static final int ROUNDS = 4;
 
     private Allocation() {}
 
-    /** Bytes of the last of some rounds of one flow through one book, which is emptied after each. */
+    /** Runs a flow several times, emptying the book in between, and returns the bytes allocated in the last run. */
     static long ofSteadyState(final Flow flow) {
         final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         final PooledEngine engine = new PooledEngine();

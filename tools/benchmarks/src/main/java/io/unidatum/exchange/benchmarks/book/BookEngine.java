@@ -1,13 +1,16 @@
 package io.unidatum.exchange.benchmarks.book;
 
-/** A book that takes the messages of a flow. Each has a loop of its own, so that no engine pays for another. */
+/**
+ * An order book under test. Each implementation has its own message loop, so that one engine's JIT profile does not
+ * slow another.
+ */
 interface BookEngine {
-    /** Name in the table. */
+    /** Returns the name shown in the results table. */
     String name();
 
-    /** Takes messages of a flow, and reports what comes of them. */
+    /** Processes a range of the flow's messages and reports the resulting events. */
     void run(Flow flow, int from, int to, Reports reports);
 
-    /** Sells or buys all that is open, so that the digest of trades tells the whole book. */
+    /** Trades against all resting orders of one side, so that the trade digest also covers the final book. */
     void sweep(boolean sell, long orderId, Reports reports);
 }

@@ -16,7 +16,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Single calls of the library's book, each leaving it as it was: 1,000 orders on each side, one a price. */
+/** JMH benchmarks of single order book operations. The book stays at about 1,000 orders per side, one per price. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -46,7 +46,7 @@ public class BookJmh {
         book.submitLimit(moved, BookSide.BUY, MIDDLE - 500, 10, TimeInForce.GTC, 1);
     }
 
-    /** A new order in the middle of its side, and its cancel. */
+    /** Adds an order deep in the book and cancels it. */
     @Benchmark
     public long addAndCancel() {
         final long id = nextId++;
@@ -55,7 +55,7 @@ public class BookJmh {
         return id;
     }
 
-    /** A new best order, and one that takes it. */
+    /** Adds an order at a new best price and fills it with an IOC order. */
     @Benchmark
     public long addAndTake() {
         book.submitLimit(nextId++, BookSide.SELL, MIDDLE, 10, TimeInForce.GTC, 2);
@@ -64,7 +64,7 @@ public class BookJmh {
         return id;
     }
 
-    /** An iceberg of ten parts, and a fill-or-kill order that takes them all. */
+    /** Adds an iceberg order of ten slices and fills it with one fill-or-kill order. */
     @Benchmark
     public long takeIceberg() {
         book.submit(terms.limit(nextId++, BookSide.SELL, MIDDLE, 10).display(1).owner(2));
@@ -75,7 +75,7 @@ public class BookJmh {
         return id;
     }
 
-    /** One order to the next price and back. */
+    /** Moves one order back and forth between two nearby prices. */
     @Benchmark
     public long move() {
         step = -step;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import org.HdrHistogram.Histogram;
 
-/** Runs in the benchmark's own JVM. */
+/** Entry point of the {@code book} benchmark, which runs in its own JVM. */
 public final class BookProgram {
     private static final int WARM_UPS = 3;
     private static final double P999 = 99.9;

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Engines that take turns at one flow. Each turn has a new book, filled before the clock starts; the clock is the CPU
- * time of the thread. After it, what is left in the book is sold and bought up, so that the digest of all trades tells
- * whether the engines had the same orders in the same order, too.
+ * Runs one flow through several engines in alternating turns, measuring thread CPU time. Each turn uses a new book that
+ * is filled before timing starts. Both sides are swept afterwards, so equal trade digests also show that the engines
+ * held the same orders in the same priority.
  */
 final class Contest {
-    /** Ours first. */
+    /** The engines to compare; this project's engine comes first. */
     static final List<Supplier<BookEngine>> ENGINES = List.of(PooledEngine::new, ExchangeCoreEngine::new);
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -28,10 +28,9 @@ final class Contest {
     }
 
     /**
-     * Runs it.
+     * Runs all turns and returns one result per engine, in engine order.
      *
-     * @return one result an engine, in their order.
-     * @throws IllegalStateException if their trades differ.
+     * @throws IllegalStateException if the engines' trades differ.
      */
     List<Result> run(final Flow flow, final Reports reports) {
         final List<Result> results = new ArrayList<>();
@@ -40,7 +39,7 @@ final class Contest {
         }
         for (int turn = -warmUps; turn < turns; turn++) {
             for (int i = 0; i < engines.size(); i++) {
-                // Who is first changes from turn to turn.
+                // Reverse the order of the engines on every other turn.
                 final int engine = (turn & 1) == 0 ? i : engines.size() - 1 - i;
                 final Result result = results.get(engine);
                 final double nanos = turn(engines.get(engine).get(), flow, reports, result);
@@ -88,7 +87,7 @@ final class Contest {
         }
     }
 
-    /** What an engine did. */
+    /** The measurements of one engine. */
     static final class Result {
         private final String name;
         private final List<Double> turns = new ArrayList<>();
@@ -117,7 +116,7 @@ final class Contest {
             return tradesPerMessage;
         }
 
-        /** CPU time a message of the median turn, in nanoseconds. */
+        /** Returns the CPU time per message in the median turn, in ns. */
         double median() {
             return Contest.median(turns);
         }

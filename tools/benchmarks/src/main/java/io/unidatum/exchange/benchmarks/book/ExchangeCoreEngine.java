@@ -16,9 +16,8 @@ import exchange.core2.core.orderbook.OrderBookDirectImpl;
 import exchange.core2.core.orderbook.OrderBookEventsHelper;
 
 /**
- * exchange-core's direct order book, set up as its own performance tests set it up: a futures symbol, the default test
- * pool, events that are not pooled (that version has no other kind), one command object that is filled anew for each
- * message.
+ * exchange-core's direct order book, configured as in its own performance tests: a futures symbol, the default test
+ * pool, unpooled events (the only kind in this version) and a single reused command object.
  */
 final class ExchangeCoreEngine implements BookEngine {
     private static final int SYMBOL = 5991;
@@ -82,7 +81,7 @@ final class ExchangeCoreEngine implements BookEngine {
         place(OrderType.IOC, sell, reports);
     }
 
-    /** It cannot make an order larger, so this is a cancel and a new order. */
+    /** Replaces an order by cancelling it and placing a new one, because exchange-core cannot increase its size. */
     private void replace(final boolean sell, final Reports reports) {
         if (book.cancelOrder(command) == CommandResultCode.SUCCESS) {
             command.matcherEvent = null;

@@ -1,19 +1,19 @@
 package io.unidatum.exchange.benchmarks.book;
 
 /**
- * Messages to a book, four words each: kind, side and user; order id; price; quantity. The first ones fill the book and
- * are not measured.
+ * A sequence of order book messages, each encoded as four longs: header (kind, side and user), order id, price and
+ * quantity. The first {@code fill} messages populate the book and are not measured.
  */
 record Flow(String name, long[] words, int fill, int messages) {
     static final int STRIDE = 4;
     static final int NEW_GTC = 0;
     static final int NEW_IOC = 1;
     static final int CANCEL = 2;
-    /** Its price is the quantity that is left, its quantity the one that is taken off. */
+    /** Reduces an order. The price field holds the remaining quantity, and the quantity field the reduction. */
     static final int REDUCE = 3;
-    /** Its quantity is what the order has left. */
+    /** Changes an order's price. The quantity field holds its remaining quantity. */
     static final int MOVE = 4;
-    /** To the back of the queue, with a new price and quantity. */
+    /** Gives an order a new price and quantity, and moves it to the back of the queue. */
     static final int REPLACE = 5;
 
     private static final int KIND_MASK = 7;

@@ -7,8 +7,8 @@ import io.unidatum.exchange.book.TimeInForce;
 import java.util.Random;
 
 /**
- * Writes a flow. It plays every message to a book of its own, so that it knows which orders are open and what they have
- * left; nobody trades with itself, since buyers and sellers are different users.
+ * Builds a flow. Each message is also applied to a private book, to track the open orders and their remaining
+ * quantities. Buyers and sellers are different users, so there are no self-trades.
  */
 final class FlowBuilder {
     private static final int USERS = 500;
@@ -34,7 +34,7 @@ final class FlowBuilder {
         return writer.messages();
     }
 
-    /** Best price of a side, or the other value if it is empty. */
+    /** Returns the best price of a side, or {@code otherwise} if the side is empty. */
     long best(final BookSide side, final long otherwise) {
         final BookLevel level = book.best(side);
         return level == null ? otherwise : level.price();
@@ -53,7 +53,7 @@ final class FlowBuilder {
         book.cancel(id);
     }
 
-    /** Takes some of it off, or cancels it if there is but one left. */
+    /** Reduces an order by a random amount, or cancels it if only one lot remains. */
     void reduceSome(final int id) {
         final long leaves = open.leaves(id);
         if (leaves == 1) {
@@ -71,7 +71,7 @@ final class FlowBuilder {
         book.replace(id, Math.max(1, price), leaves);
     }
 
-    /** What comes from now on is measured. */
+    /** Ends the set-up phase; subsequent messages are measured. */
     void measureFromHere() {
         fill = writer.messages();
     }

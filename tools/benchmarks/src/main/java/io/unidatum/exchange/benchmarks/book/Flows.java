@@ -13,7 +13,6 @@ final class Flows {
 
     private Flows() {}
 
-    /** A flow by its name. */
     static Flow generate(final String name, final int messages, final long seed) {
         return switch (name) {
             case "touch" -> touch(messages, seed);
@@ -25,7 +24,7 @@ final class Flows {
         };
     }
 
-    /** The mix of exchange-core's own performance tests: 1,000 orders that are moved about most of the time. */
+    /** Generates the mix of exchange-core's performance tests: 1,000 resting orders, with mostly price moves. */
     private static Flow touch(final int messages, final long seed) {
         final int target = 1_000;
         final FlowBuilder flow = new FlowBuilder(seed);
@@ -36,7 +35,7 @@ final class Flows {
             if (kind < 13) {
                 final BookSide side = scarcer(flow);
                 final long touch = flow.best(side.opposite(), MIDDLE);
-                // Too many are open: this one takes one away.
+                // If too many orders are open, price this one to cross.
                 final long distance = flow.open().count() > target ? 0 : 1 + near(random, 200);
                 flow.add(side, away(side, touch, distance), quantity(random));
             } else if (kind < 15) {
@@ -56,7 +55,7 @@ final class Flows {
         return flow.build("touch");
     }
 
-    /** Towards the touch by a tenth of the way, or by a tick either way; hardly ever across it. */
+    /** Picks a new price a tenth closer to the touch, plus or minus one tick. It rarely crosses. */
     private static long moved(final FlowBuilder flow, final int id) {
         final BookSide side = flow.open().isSell(id) ? BookSide.SELL : BookSide.BUY;
         final long distance = Math.abs(flow.open().price(id) - flow.best(side.opposite(), MIDDLE));
@@ -67,7 +66,7 @@ final class Flows {
                 side, flow.best(side.opposite(), MIDDLE), Math.max(least, moved == distance ? distance + 1 : moved));
     }
 
-    /** Adds and cancels anywhere in a book of many orders at 100,000 prices. */
+    /** Generates adds and cancels spread uniformly over a deep book of 100,000 prices. */
     static Flow deep(final int messages, final int orders, final long seed) {
         final FlowBuilder flow = new FlowBuilder(seed);
         final Random random = flow.random;
@@ -90,7 +89,7 @@ final class Flows {
         flow.add(side, away(side, MIDDLE, 1 + flow.random.nextInt(50_000)), quantity(flow.random));
     }
 
-    /** The price rises by 40 % and comes back, and the orders with it. */
+    /** Generates a flow whose orders follow a price that rises by 40 % and falls back. */
     private static Flow swing(final int messages, final long seed) {
         final int target = 10_000;
         final FlowBuilder flow = new FlowBuilder(seed);
@@ -102,7 +101,7 @@ final class Flows {
             final int kind = random.nextInt(PERCENT);
             if (kind < 40) {
                 final BookSide side = scarcer(flow);
-                // At the new middle: it takes what is left behind there.
+                // Priced around the new mid, the order trades against stale orders.
                 flow.add(side, away(side, middle, 1 + near(random, 2_000)), quantity(random));
             } else if (kind < 50) {
                 final BookSide side = random.nextBoolean() ? BookSide.BUY : BookSide.SELL;
@@ -118,7 +117,9 @@ final class Flows {
         return flow.build("swing");
     }
 
-    /** Again and again: a full book, sweeps of thousands of fills, mass cancels, a thin book, and it fills again. */
+    /**
+     * Generates repeated crashes: a full book is swept with thousands of fills, thinned by mass cancels and refilled.
+     */
     private static Flow crash(final int messages, final long seed) {
         final int full = 20_000;
         final FlowBuilder flow = new FlowBuilder(seed);
@@ -128,7 +129,7 @@ final class Flows {
         while (flow.messages() < end) {
             final BookSide side = random.nextBoolean() ? BookSide.BUY : BookSide.SELL;
             for (int sweep = 0; sweep < 3 && flow.messages() < end; sweep++) {
-                // About half of 100 lots each: some 3,000 fills.
+                // Resting orders average 50 lots, so this causes about 3,000 fills.
                 flow.immediate(side, side == BookSide.BUY ? MIDDLE * 2 : 1, 3_000L * LARGEST / 2);
             }
             for (int i = 0; i < 8_000 && flow.messages() < end && flow.open().count() > 100; i++) {
@@ -156,9 +157,9 @@ final class Flows {
     }
 
     /**
-     * A steady flow near the touch: 45 % new, 40 % cancel, 10 % moves and reductions, 5 % immediate.
+     * Generates a steady flow near the touch: 45 % new orders, 40 % cancels, 10 % moves and reductions, 5 % IOC.
      *
-     * @param asleep  orders behind them that never do.
+     * @param dormant the number of additional orders deep in the book that are never touched.
      */
     static Flow mixed(final int messages, final int resting, final int asleep, final int scale, final long seed) {
         final FlowBuilder flow = new FlowBuilder(seed);
@@ -184,7 +185,7 @@ final class Flows {
                 final BookSide side = scarcer(flow);
                 flow.add(side, away(side, middle, (1L + near(random, 1_000)) * scale), quantity(random));
             } else {
-                // Not one of those asleep: they came first, and never leave.
+                // Skip the dormant orders, which occupy the first slots and are never removed.
                 final int id = flow.open().at(first + random.nextInt(flow.open().count() - first));
                 final BookSide side = flow.open().isSell(id) ? BookSide.SELL : BookSide.BUY;
                 if (kind < 90) {
@@ -215,12 +216,12 @@ final class Flows {
                 : buys < sells ? BookSide.BUY : BookSide.SELL;
     }
 
-    /** Ticks from the touch outwards on a side. */
+    /** Returns the price that is {@code distance} ticks less aggressive than {@code from}. */
     private static long away(final BookSide side, final long from, final long distance) {
         return side == BookSide.BUY ? from - distance : from + distance;
     }
 
-    /** From 0 to less than the range, small values far more often. */
+    /** Returns a random value in [0, range), strongly biased towards 0. */
     private static int near(final Random random, final int range) {
         final double part = random.nextDouble();
         return (int) (part * part * part * range);

@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Plays the {@link PublicFlow}s, in the benchmark's own JVM. An engine is rated by its worst flow. */
+/** Runs the {@link PublicFlow}s in the benchmark's own JVM. An engine is rated by its slowest flow. */
 public final class FlowsProgram {
     private static final int WARM_UPS = 2;
 

@@ -5,11 +5,11 @@ import io.unidatum.exchange.book.OrderBook;
 import io.unidatum.exchange.book.TimeInForce;
 import org.openjdk.jol.info.GraphLayout;
 
-/** Memory of our book a resting order, measured with JOL: order, index of ids, levels and what finds them. */
+/** Uses JOL to measure the book's memory per resting order, including price levels and all indexes. */
 final class Footprint {
     private Footprint() {}
 
-    /** Bytes an order, if so many rest at so many prices. */
+    /** Returns the bytes per order for the given numbers of resting orders and price levels. */
     static double bytesPerOrder(final int orders, final int prices) {
         final OrderBook book = new PooledEngine().book();
         for (int i = 0; i < orders; i++) {

@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The public benchmark's own harness, in a folder where the user has built it and some engines' adapters. */
+/** Runs the public benchmark's harness from a folder in which the user has built it and the engine adapters. */
 final class Harness {
     private static final String ADAPTER = "_adapter.so";
     private static final Pattern VALID_RUN = Pattern.compile("(?s)Throughput: +([\\d.]+) M.*Verdict: VALID");
@@ -33,7 +33,7 @@ final class Harness {
         }
     }
 
-    /** Messages a second in the median turn, by engine and flow. The engines take turns. */
+    /** Returns the median messages per second, by engine and flow. The engines run alternately. */
     Map<String, List<Double>> rates(final List<PublicFlow> flows, final int turns)
             throws IOException, InterruptedException {
         final Map<String, List<Double>> rates = new TreeMap<>();

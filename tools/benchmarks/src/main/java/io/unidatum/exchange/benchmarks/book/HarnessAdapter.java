@@ -13,10 +13,10 @@ final class HarnessAdapter {
     private PooledEngine engine;
 
     /**
-     * Has the JIT compile the book, as the benchmark's adapters for Java do: on short flows of other seeds, in books
-     * that are thrown away.
+     * Warms up the JIT compiler as the benchmark's own Java adapters do, using short flows with other seeds and
+     * throwaway books.
      *
-     * @param messages where the caller puts each batch, laid out as in a {@link Flow}.
+     * @param messages the array that the caller fills with each batch, laid out as in a {@link Flow}.
      */
     HarnessAdapter(final long[] messages, final int warmUps) {
         batch = new Flow("batch", messages, 0, messages.length / Flow.STRIDE);
@@ -35,7 +35,7 @@ final class HarnessAdapter {
         System.gc();
     }
 
-    /** Plays the first messages of the batch, and returns how many reports answer them. */
+    /** Processes the first {@code count} messages of the batch and returns the number of reports. */
     int play(final int count) {
         log.clear();
         engine.run(batch, 0, count, log);

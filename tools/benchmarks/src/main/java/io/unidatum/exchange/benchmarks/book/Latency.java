@@ -2,13 +2,16 @@ package io.unidatum.exchange.benchmarks.book;
 
 import org.HdrHistogram.Histogram;
 
-/** Times every message of a flow by the wall clock, in a pass of its own so that the clock does not spoil CPU time. */
+/**
+ * Measures the wall-clock latency of each message. This is a separate pass, because reading the clock would distort the
+ * CPU time measurement.
+ */
 final class Latency {
     private static final long HIGHEST_NS = 10_000_000_000L;
 
     private Latency() {}
 
-    /** Nanoseconds a message. */
+    /** Returns a histogram of per-message latency in ns. */
     static Histogram of(final BookEngine engine, final Flow flow) {
         final Histogram histogram = new Histogram(HIGHEST_NS, 3);
         final Reports reports = new Reports();

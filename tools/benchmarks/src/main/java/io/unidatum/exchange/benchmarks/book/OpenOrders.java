@@ -5,7 +5,7 @@ import io.unidatum.exchange.book.OrderBookListener;
 import java.util.Arrays;
 import java.util.Random;
 
-/** Which orders are open in the generator's book, to pick one at random. Ids count from 1. */
+/** Tracks the open orders in the generator's book, so that one can be picked at random. Ids start at 1. */
 final class OpenOrders implements OrderBookListener {
     private static final int NOWHERE = -1;
 

@@ -5,7 +5,7 @@ import io.unidatum.exchange.book.OrderBookListener;
 import io.unidatum.exchange.book.PooledOrderBook;
 import io.unidatum.exchange.book.TimeInForce;
 
-/** The exchange's book behind the library's index of ids. */
+/** Adapts {@link PooledOrderBook}, the exchange's book with an order id index, to the benchmark. */
 final class PooledEngine implements BookEngine {
     private final Events events = new Events();
     private final PooledOrderBook book = new PooledOrderBook(events);
@@ -15,7 +15,6 @@ final class PooledEngine implements BookEngine {
         return "PooledOrderBook";
     }
 
-    /** The book itself, to be measured. */
     PooledOrderBook book() {
         return book;
     }

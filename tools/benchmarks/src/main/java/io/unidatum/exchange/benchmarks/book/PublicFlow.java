@@ -33,12 +33,12 @@ enum PublicFlow {
         this.hash = hash;
     }
 
-    /** As the benchmark spells it. */
+    /** Returns the flow's name in the public benchmark. */
     String scenario() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Of the reports that answer {@link #published}. */
+    /** Returns the expected hash of the reports for {@link #published}. */
     String hash() {
         return hash;
     }
@@ -75,7 +75,7 @@ enum PublicFlow {
         return flow.build(scenario(), 0);
     }
 
-    /** Cumulative, by ticks from the middle: a power law with a hump eight ticks out. */
+    /** Returns cumulative weights by distance from the mid price: a power law with a peak eight ticks out. */
     private static double[] depthWeights() {
         final double[] weights = new double[DEPTHS];
         double sum = 0;
@@ -87,7 +87,7 @@ enum PublicFlow {
     }
 
     private record Order(int id, boolean sell, long price, int quantity) {
-        /** The benchmark's clock waits for each message: all of an order's come before the next order. */
+        /** Writes all messages of this order. As in the public benchmark, they precede those of the next order. */
         void live(final Draws draws, final FlowWriter flow) {
             final boolean immediate = draws.chance(0.15);
             flow.write(Flow.head(immediate ? Flow.NEW_IOC : Flow.NEW_GTC, sell, 0), id, price, quantity);
@@ -103,7 +103,7 @@ enum PublicFlow {
                 return;
             }
             flow.write(Flow.head(Flow.CANCEL, sell, 0), id, 0, 0);
-            // These two come too late, and are rejected.
+            // These two messages follow the cancel, so they are rejected.
             if (draws.happens(0.02)) {
                 flow.write(Flow.head(Flow.CANCEL, sell, 0), id, 0, 0);
             }
@@ -120,7 +120,7 @@ enum PublicFlow {
             random = new MersenneTwister(seed);
         }
 
-        /** 27 bits of one word and 26 of the next. */
+        /** Builds a 53-bit fraction from 27 bits of one random word and 26 of the next. */
         double uniform() {
             return ((long) (random.nextInt() >>> 5) << 26 | random.nextInt() >>> 6) * 0x1p-53;
         }
@@ -137,7 +137,9 @@ enum PublicFlow {
             return uniform() < probability;
         }
 
-        /** Whether a message is sent. If so, its delay is drawn, which changes nothing but the numbers after it. */
+        /**
+         * Decides whether a message is sent. If so, also draws its unused delay to keep the random sequence in step.
+         */
         boolean happens(final double probability) {
             final boolean happens = chance(probability);
             if (happens) {

@@ -7,8 +7,9 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * The report stream that the public benchmark asks of an engine. A report is four words: type, side, message number and
- * quantity; order id, in a trade the taker's; price; the maker's id. The harness adapter's C code reads them, too.
+ * The report stream that the public benchmark requires of an engine. A report is four longs: header (type, side,
+ * message number and quantity), order id (the taker's for a trade), price and maker id. The harness adapter's C code
+ * depends on this layout.
  */
 final class ReportLog extends Reports {
     private static final int STRIDE = 4;
@@ -71,7 +72,7 @@ final class ReportLog extends Reports {
         add(Flow.kind(head) == Flow.CANCEL ? CANCEL_REJECTED : REPLACE_REJECTED, false, id, 0, 0, 0);
     }
 
-    /** The benchmark's hash: of one line a report, ordered by message and type, without the last line feed. */
+    /** Computes the benchmark's hash: one line per report, sorted by message and type, with no final line feed. */
     String sha256() throws NoSuchAlgorithmException {
         final MessageDigest sha = MessageDigest.getInstance("SHA-256");
         final StringBuilder lines = new StringBuilder();

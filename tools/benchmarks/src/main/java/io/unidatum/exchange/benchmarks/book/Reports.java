@@ -1,8 +1,8 @@
 package io.unidatum.exchange.benchmarks.book;
 
 /**
- * Hears what a book answers to a flow, and keeps a digest of its trades: the same trades in the same order give the
- * same one. A {@link ReportLog} keeps everything.
+ * Receives a book's events and keeps an order-sensitive digest of its trades. {@link ReportLog} also stores every
+ * event.
  */
 class Reports {
     private static final long A = 0x9E3779B97F4A7C15L;
@@ -18,7 +18,7 @@ class Reports {
         trades = 0;
     }
 
-    /** The reports that follow answer this message of the flow. */
+    /** Identifies the flow message to which subsequent reports belong. */
     void message(final int number, final long head) {}
 
     void accepted(final long id, final long price, final long quantity) {}

@@ -5,11 +5,10 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The mixed flow in books of more and more orders at wider and wider prices: what happens near the touch should cost
- * the same whatever rests behind it.
+ * Runs the mixed flow on books of increasing depth and price range. The cost of operations near the touch should not
+ * depend on the rest of the book.
  */
 final class Scaling {
-    /** A size of the book. */
     record Size(int resting, int asleep, int scale) {
         @Override
         public String toString() {
@@ -27,7 +26,7 @@ final class Scaling {
 
     private Scaling() {}
 
-    /** Median CPU time a message, in nanoseconds, by size. The sizes take turns, too. */
+    /** Returns the median CPU time per message in ns for each size. The runs of the sizes are interleaved. */
     static List<Double> run(final int messages, final int turns, final int warmUps, final long seed) {
         final List<Flow> flows = new ArrayList<>();
         for (final Size size : SIZES) {

@@ -16,7 +16,7 @@ import io.unidatum.exchange.runtime.task.TaskCatalogue;
 import java.util.List;
 import org.openjdk.jmh.Main;
 
-/** All benchmarks by their names, each with the options of the JVM that it runs in. */
+/** The catalogue of benchmarks, with the JVM options of each. */
 public final class Benchmarks implements TaskCatalogue {
     @Override
     public String kind() {

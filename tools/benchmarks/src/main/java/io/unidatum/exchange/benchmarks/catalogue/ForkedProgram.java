@@ -42,7 +42,7 @@ final class ForkedProgram {
         return process.waitFor();
     }
 
-    /** Waits, because the benchmark may have processes of its own to end. */
+    /** Terminates the benchmark, giving it time to stop its own child processes. */
     private static void stop(final Process process) {
         process.destroy();
         try {

@@ -1,2 +1,2 @@
-/** All benchmarks by name, and how each gets a JVM of its own. */
+/** Lists the benchmarks and runs each in a separate JVM. */
 package io.unidatum.exchange.benchmarks.catalogue;

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.flywaydb.core.Flyway;
 
-/** Runs in the benchmark's own JVM. Ends with 1 if a deposit is missing. */
+/** Entry point of the {@code chains} benchmark, in its own JVM. Exits with 1 if a deposit is missing. */
 public final class ChainsProgram {
     private static final int ACCOUNT = 1_001;
     private static final String DATABASE = "chains";
@@ -76,7 +76,10 @@ public final class ChainsProgram {
         Figures.print("chains.catch_up", backlog / secondsSince(beganNs), "blocks/s");
     }
 
-    /** Returns the height that has been read. The lag is taken just before new blocks count as read. */
+    /**
+     * Follows a growing chain and returns the height scanned. Lag is sampled at its peak, just before a step's blocks
+     * count as scanned.
+     */
     private long keepUp(final ScannedNetwork reader, final ScriptedNode node) throws Exception {
         final long beganNs = System.nanoTime();
         final long callsBefore = node.calls();

@@ -1,2 +1,2 @@
-/** How fast the ledger reads blocks from distant nodes: {@code bench NAME=chains}. */
+/** Measures how fast the ledger scans blocks from remote nodes: {@code bench NAME=chains}. */
 package io.unidatum.exchange.benchmarks.chains;

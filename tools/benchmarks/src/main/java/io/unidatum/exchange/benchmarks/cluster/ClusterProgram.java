@@ -23,8 +23,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs in the benchmark's own JVM. Exchange and echo take turns; in each turn one of them is started anew, warmed up
- * and goes through all parts, so that neither is disturbed by the other.
+ * Entry point of the {@code cluster} benchmark, in its own JVM. The exchange and the echo service run alternately, so
+ * that they do not interfere. Each turn starts a fresh cluster, warms it up and runs all parts.
  */
 public final class ClusterProgram {
     private static final int CYCLE = 400_000;

@@ -10,10 +10,10 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Sends the commands of a cycle one after the other, over and over. Thread safe. */
+/** Sends the commands of an {@link OrderCycle} in an endless loop. Thread safe. */
 final class Commands {
     static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
-    /** Short, because the cluster remembers no more than two million commands that are still valid. */
+    /** The validity period is short because the cluster remembers at most two million unexpired commands. */
     private static final long VALID_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final int ID_HIGH =
@@ -33,7 +33,7 @@ final class Commands {
         this.cycle = cycle;
     }
 
-    /** Sends one command. Returns false if the client did not take it; then it stays the next. */
+    /** Sends the next command. Returns false, without advancing, if the client did not accept it. */
     synchronized boolean send(final CommandListener listener) {
         final int offset = prepare(1);
         final boolean isTaken =
@@ -42,7 +42,7 @@ final class Commands {
         return isTaken;
     }
 
-    /** Sends as many commands as there are listeners in one message. Returns false if the client did not take them. */
+    /** Sends a batch with one command per listener. Returns false if the client did not accept it. */
     synchronized boolean sendBatch(final CommandListener... listeners) {
         final int offset = prepare(listeners.length);
         final int length = cycle.offset(next + listeners.length) - offset;

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Sends messages of one command or several through the cluster client, which answers on its own thread. */
+/** Sends single commands or batches through the cluster client. Responses arrive on the client's thread. */
 final class MessageLine extends Load.Line implements CommandListener {
     private final Commands commands;
     private final CommandListener[] listeners;
@@ -21,11 +21,7 @@ final class MessageLine extends Load.Line implements CommandListener {
         Arrays.fill(listeners, this);
     }
 
-    /**
-     * Lines for so many messages under way.
-     *
-     * @param batch commands in each message.
-     */
+    /** Creates lines for {@code count} messages in flight, each with {@code batch} commands. */
     static List<MessageLine> of(final Commands commands, final int count, final int batch) {
         return Stream.generate(() -> new MessageLine(commands, batch))
                 .limit(count)

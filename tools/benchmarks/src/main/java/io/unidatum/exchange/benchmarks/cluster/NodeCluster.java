@@ -12,17 +12,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The members of one cluster, each a process. */
+/** A cluster whose members run as separate processes. */
 public final class NodeCluster implements AutoCloseable {
     private final List<LaunchedProcess> nodes = new ArrayList<>();
     private final List<MemberEndpoints> members;
 
     /**
-     * Starts them.
+     * Starts the members.
      *
      * @param service {@link BenchmarkNode#EXCHANGE} or {@link BenchmarkNode#ECHO}.
-     * @param frameLength what an echo has recorded for each command, bytes.
-     * @param more settings of each node.
+     * @param frameLength the number of bytes that the echo service records per command.
+     * @param more additional settings for every node.
      */
     public NodeCluster(
             final String service,
@@ -46,12 +46,11 @@ public final class NodeCluster implements AutoCloseable {
         }
     }
 
-    /** {@return where they listen} */
     public List<MemberEndpoints> members() {
         return members;
     }
 
-    /** The pids by name of the cluster's processes and of this one, which is the load. */
+    /** Returns the process ids, by name, of the nodes and of this process, the load generator. */
     public Map<String, Long> pids() {
         final Map<String, Long> pids = new HashMap<>();
         pids.put("load", ProcessHandle.current().pid());
@@ -61,7 +60,7 @@ public final class NodeCluster implements AutoCloseable {
         return pids;
     }
 
-    /** Fails if a node has ended. */
+    /** Throws if a node has exited. */
     public void check() throws IOException {
         for (final LaunchedProcess node : nodes) {
             node.check();

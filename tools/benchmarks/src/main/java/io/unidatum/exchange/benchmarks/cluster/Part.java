@@ -7,16 +7,16 @@ import io.unidatum.exchange.benchmarks.Settings;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** How orders are sent. */
+/** The load patterns of the cluster benchmark. */
 enum Part {
-    /** One order after the other. */
+    /** Sends one order at a time. */
     SINGLE("one order after the other") {
         @Override
         Sample run(final Commands commands, final Settings settings) throws InterruptedException {
             return closed(commands, settings, 1, 1);
         }
     },
-    /** One order after a pause. */
+    /** Sends each order after an idle period. */
     PAUSE("one order after a pause of PAUSE_MS") {
         @Override
         Sample run(final Commands commands, final Settings settings) throws InterruptedException {
@@ -27,28 +27,28 @@ enum Part {
                     durationNs(settings) / TimeUnit.MILLISECONDS.toNanos(pauseMs) + 1);
         }
     },
-    /** Many single orders under way. */
+    /** Keeps many unbatched orders in flight. */
     WINDOW("WINDOW single orders in flight") {
         @Override
         Sample run(final Commands commands, final Settings settings) throws InterruptedException {
             return closed(commands, settings, settings.count("WINDOW", 1_000, 1), 1);
         }
     },
-    /** Messages of twenty. */
+    /** Sends batches of 20 orders. */
     BATCH20("20 orders per message, BATCH_WINDOW in flight") {
         @Override
         Sample run(final Commands commands, final Settings settings) throws InterruptedException {
             return batches(commands, settings, 20);
         }
     },
-    /** Messages as large as they may be. */
+    /** Sends batches of the maximum size. */
     BATCH64("64 orders per message, BATCH_WINDOW in flight") {
         @Override
         Sample run(final Commands commands, final Settings settings) throws InterruptedException {
             return batches(commands, settings, 64);
         }
     },
-    /** Orders at their time. */
+    /** Sends orders at a fixed rate (open loop). */
     OPEN("RATE orders per second, each sent on schedule") {
         @Override
         Sample run(final Commands commands, final Settings settings) throws InterruptedException {
@@ -67,7 +67,7 @@ enum Part {
 
     abstract Sample run(Commands commands, Settings settings) throws InterruptedException;
 
-    /** An empty comparison with the echo, to gather what this part sees. */
+    /** Creates an empty comparison with the echo service for this part's results. */
     Comparison comparison(final int members) {
         return new Comparison(
                 (members == 1 ? "cluster.one." : "cluster.") + name().toLowerCase(Locale.ROOT),

@@ -32,7 +32,7 @@ final class Session implements AutoCloseable {
     private final ClientDriver driver;
     private final ClusterClient client;
 
-    /** Connects; fails if a node ends, or after a minute. */
+    /** Connects to the cluster; fails if a node exits or after a timeout of one minute. */
     Session(final NodeCluster cluster, final ClientDriver driver) throws IOException {
         this.cluster = cluster;
         this.driver = driver;
@@ -43,7 +43,7 @@ final class Session implements AutoCloseable {
         return client;
     }
 
-    /** Opens the exchange, so that the cycle's orders are accepted. */
+    /** Sends the set-up commands that the cycle's orders depend on. */
     void open(final OrderCycle cycle) throws IOException {
         final Ed25519Key operatorKey = Ed25519Key.generate();
         try (ClusterClient operator = connect(operatorKey)) {

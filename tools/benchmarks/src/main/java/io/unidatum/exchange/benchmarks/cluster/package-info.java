@@ -1,5 +1,5 @@
 /**
- * Three real node processes, or one, driven through the cluster client: the exchange beside a service that only answers
- * and records. Begin with {@link io.unidatum.exchange.benchmarks.cluster.ClusterProgram}.
+ * Drives one or three real node processes through the cluster client, and compares the exchange with an echo service
+ * that only responds and records. Start with {@link io.unidatum.exchange.benchmarks.cluster.ClusterProgram}.
  */
 package io.unidatum.exchange.benchmarks.cluster;

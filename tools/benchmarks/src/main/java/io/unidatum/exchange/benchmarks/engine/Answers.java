@@ -6,7 +6,7 @@ import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.nio.ByteOrder;
 
-/** Reads a state machine's last answer. */
+/** Decodes a state machine's most recent response. */
 final class Answers {
     private static final int REASON =
             MessageHeaderDecoder.ENCODED_LENGTH + CommandOutcomeDecoder.rejectReasonEncodingOffset();

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
- * What the generator knows of the resting orders: enough to name one at random and to price the next so that it crosses
- * only when it is meant to. Plain arrays; it is never measured.
+ * The generator's view of the resting orders, used to pick one at random and to price new orders so that they cross
+ * only when intended. This class is not on the measured path.
  */
 final class Books {
     private static final long NONE = -1;
@@ -70,7 +70,7 @@ final class Books {
         return filled[index];
     }
 
-    /** {@return negative if it does not rest} */
+    /** Returns the index of a resting order, or a negative value if it is not in a book. */
     int index(final long id) {
         return (int) indexes.get(id);
     }

@@ -16,7 +16,7 @@ import io.unidatum.exchange.sbe.order.SetPrincipalEncoder;
 import java.nio.ByteOrder;
 import org.agrona.MutableDirectBuffer;
 
-/** Encodes commands, each with a fresh 128-bit request id, into a buffer. Every method gives the length. */
+/** Encodes commands into a buffer, each with a new 128-bit request id. The methods return the encoded length. */
 final class CommandEncoders {
     static final PrincipalKey OPERATOR = new PrincipalKey(1, 2, 3, 4);
     static final PrincipalKey GATEWAY = new PrincipalKey(5, 6, 7, 8);
@@ -52,7 +52,7 @@ final class CommandEncoders {
         return commands.length();
     }
 
-    /** By client order id if the order id is 0. */
+    /** Encodes a cancel. If {@code orderId} is 0, the order is identified by its client order id. */
     int cancel(
             final MutableDirectBuffer buffer,
             final int offset,
@@ -69,7 +69,7 @@ final class CommandEncoders {
         return commands.length();
     }
 
-    /** By client order id if the order id is 0. */
+    /** Encodes an amendment. If {@code orderId} is 0, the order is identified by its client order id. */
     int amend(
             final MutableDirectBuffer buffer,
             final int offset,

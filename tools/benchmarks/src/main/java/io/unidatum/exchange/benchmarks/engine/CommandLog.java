@@ -12,8 +12,8 @@ import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Encoded commands one behind the other outside the heap, as a node reads them from a term of its log: the data header
- * of a frame, the header of the cluster with its time and session, then the command with its SBE header.
+ * An off-heap sequence of commands, laid out like a term of the Raft log. Each entry has an Aeron data header, a
+ * cluster header with the timestamp and session, and the SBE-encoded command.
  */
 final class CommandLog {
     static final int HEADER_LENGTH = DataHeaderFlyweight.HEADER_LENGTH + AeronCluster.SESSION_HEADER_LENGTH;
@@ -47,7 +47,7 @@ final class CommandLog {
         return buffer;
     }
 
-    /** Where the next command is to be encoded; the room is zeroed. */
+    /** Zeroes the space for the next command and returns the offset at which to encode it. */
     int nextOffset() {
         buffer.setMemory(end, HEADER_LENGTH + MAX_COMMAND_LENGTH, (byte) 0);
         return end + HEADER_LENGTH;

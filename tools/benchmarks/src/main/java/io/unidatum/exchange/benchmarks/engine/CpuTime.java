@@ -3,7 +3,7 @@ package io.unidatum.exchange.benchmarks.engine;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 
-/** What the current thread has used: processor time, wall time and allocated bytes, between start and stop. */
+/** Measures the current thread's CPU time, wall time and heap allocation between start and stop. */
 final class CpuTime {
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private long cpu;
@@ -22,17 +22,17 @@ final class CpuTime {
         bytes = threads.getCurrentThreadAllocatedBytes() - bytes;
     }
 
-    /** Processor time, ns. */
+    /** Returns the CPU time in ns. */
     long cpu() {
         return cpu;
     }
 
-    /** Wall time, ns. */
+    /** Returns the wall time in ns. */
     long wall() {
         return wall;
     }
 
-    /** Allocated on the heap. */
+    /** Returns the number of bytes allocated on the heap. */
     long bytes() {
         return bytes;
     }

@@ -4,7 +4,7 @@ import io.unidatum.exchange.benchmarks.Machine;
 import io.unidatum.exchange.benchmarks.Settings;
 import java.util.Map;
 
-/** Runs in the benchmark's own JVM. */
+/** Entry point of the {@code engine} benchmark, which runs in its own JVM. */
 public final class EngineProgram {
     private static final long MILLION = 1_000_000;
 

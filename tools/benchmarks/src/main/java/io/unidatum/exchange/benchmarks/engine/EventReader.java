@@ -11,7 +11,7 @@ import io.unidatum.exchange.sbe.event.TradeDecoder;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 
-/** Keeps {@link Books} as the events of the generator's journal say, and counts. */
+/** Applies the generator's journal events to {@link Books}, and counts events and trades. */
 final class EventReader {
     private static final int FRAME_ALIGNMENT = 32;
 
@@ -27,7 +27,7 @@ final class EventReader {
     private long trades;
     private long events;
 
-    /** Of the command whose events are read. */
+    /** The account of the command whose events are being read. */
     private int account;
 
     private long clientNumber;
@@ -47,7 +47,7 @@ final class EventReader {
         return events;
     }
 
-    /** Reads what has been written since the last time. */
+    /** Reads the frames written since the previous call. */
     void read(final int commandAccount, final long commandClientNumber) {
         account = commandAccount;
         clientNumber = commandClientNumber;
@@ -113,7 +113,7 @@ final class EventReader {
                 readAmended(books.index(amended.orderId()));
             }
             default -> {
-                // Nothing that changes a book.
+                // Other events do not affect the books.
             }
         }
     }
@@ -122,7 +122,7 @@ final class EventReader {
         if (amended.oldPrice() == amended.newPrice() && amended.newLeaves() < amended.oldLeaves()) {
             books.setLots(index, (int) (amended.newLeaves() / Twin.LOT));
         } else {
-            // It leaves the book; OrderRested follows.
+            // The order leaves the book; an OrderRested event follows.
             clientNumber = books.clientNumber(index);
             account = books.account(index);
             filled = books.filled(index);

@@ -4,13 +4,13 @@ import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 
 /**
- * Generates the flow: of 20 commands 9 are new orders that rest, 8 cancels, 2 amendments and 1 an order that crosses,
- * immediate or cancel. One in a hundred cancels comes too late. A quarter of cancels and amendments name the order by
- * its client order id; half of the amendments make it smaller in place, half move it. New orders lie mostly within a
- * few ticks of the touch.
+ * Generates the command flow. Of every 20 commands, 9 are resting orders, 8 cancels, 2 amendments and 1 a crossing IOC
+ * order. One cancel in a hundred targets an order that is not open. A quarter of the cancels and amendments use the
+ * client order id. Half of the amendments reduce the quantity in place, and half change the price. Most new orders are
+ * within a few ticks of the touch.
  *
- * <p>It plays every command through the generator's state machine, so that it knows which orders are open. The
- * crossing orders' size keeps the number of resting orders where it is meant to be.
+ * <p>Every command is applied to the generator's state machine to track the open orders. Crossing orders are sized to
+ * keep the number of resting orders near its target.
  */
 final class Flow {
     static final int PERIOD = 20;
@@ -49,18 +49,18 @@ final class Flow {
         return books.count();
     }
 
-    /** From now on the flow keeps this many orders in the books, and new ones lie so many times as wide apart. */
+    /** Sets the target number of resting orders, and the factor by which the price range of new orders is widened. */
     void target(final int restingOrders, final int timesAsWide) {
         target = restingOrders;
         spread = timesAsWide;
     }
 
-    /** From now on cancels and amendments name all orders by client order id, so that the flow can be played again. */
+    /** Makes all later cancels and amendments use client order ids, so that the flow can be replayed. */
     void nameByClient() {
         namesByClient = true;
     }
 
-    /** Fills the log with new orders until the books hold as many as they should, or the log is full. */
+    /** Fills the log with new orders until the books reach their target size or the log is full. */
     void fill(final CommandLog log, final int commands) {
         log.clear();
         for (int i = 0; i < commands && books.count() < target && !log.isFull(); i++) {
@@ -68,7 +68,7 @@ final class Flow {
         }
     }
 
-    /** Fills the log with cancels until the books hold no more than they should, or the log is full. */
+    /** Fills the log with cancels until the books shrink to their target size or the log is full. */
     void drain(final CommandLog log, final int commands) {
         log.clear();
         for (int i = 0; i < commands && books.count() > target && !log.isFull(); i++) {
@@ -76,7 +76,7 @@ final class Flow {
         }
     }
 
-    /** Fills the log with the flow. */
+    /** Replaces the log's contents with the next commands of the flow. */
     void next(final CommandLog log, final int commands) {
         log.clear();
         for (int i = 0; i < commands; i++) {
@@ -110,7 +110,7 @@ final class Flow {
         final int instrument = Twin.instrumentOf(shape, account, random.next(2));
         final int bid = books.best(Books.book(instrument, true));
         final int ask = books.best(Books.book(instrument, false));
-        // Prices return to the middle: the further away, the likelier the order that pushes them back.
+        // Mean reversion: the further the price has drifted, the more likely an order that pushes it back.
         final int away = bid < 0 || ask >= shape.ticks() ? 0 : (bid + ask) / 2 - shape.priceInTheMiddle();
         final boolean buy = random.next(shape.ticks()) - shape.ticks() / 2 > 4 * away;
         final int price = buy ? Math.min(ask + CROSSING_TICKS, shape.ticks() - 1) : Math.max(bid - CROSSING_TICKS, 1);

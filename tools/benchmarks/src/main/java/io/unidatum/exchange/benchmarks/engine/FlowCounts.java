@@ -2,7 +2,7 @@ package io.unidatum.exchange.benchmarks.engine;
 
 import java.util.Locale;
 
-/** What a flow was made of, and whether it was what the figures are for. */
+/** Counts a flow's commands by type, and verifies that the mix is the intended one. */
 final class FlowCounts {
     private static final double MOST_REJECTS = 0.01;
     private static final double FEWEST_TRADES = 0.05;
@@ -44,7 +44,10 @@ final class FlowCounts {
         return newOrders + cancels + amends + crossing;
     }
 
-    /** Fails unless it is 45 % new, 40 % cancel, 10 % amend, 5 % crossing, under 1 % rejects, 5 % trades or more. */
+    /**
+     * Throws unless the mix is 45 % new, 40 % cancel, 10 % amend and 5 % crossing, with under 1 % rejects and at least
+     * 5 % trades.
+     */
     void check() {
         final double total = commands();
         final boolean right = Math.abs(newOrders / total - 0.45) < TOLERANCE

@@ -19,7 +19,10 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Single commands through the whole machine, on a small exchange. Run with {@code -prof gc}: 0 bytes an operation. */
+/**
+ * JMH benchmarks of single commands through the whole state machine of a small exchange. With {@code -prof gc} they
+ * should report 0 bytes per operation.
+ */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -47,21 +50,17 @@ public class MachineJmh {
     private ExchangeStateMachine machine;
     private long now;
 
-    /** Opens a small exchange. */
+    /** Sets up a small exchange. */
     @Setup
     public void open() {
         final Twin twin = new Twin().open(new Shape("jmh", 1, 100, 0, 1 << 12, STEP_NS), encoders);
         machine = twin.measured;
         now = twin.now();
-        // Room behind the commands is zero once, since all that are encoded here are of the same fields.
+        // Zeroing the buffer once is enough, because every iteration encodes the same fields.
         buffer.setMemory(0, BUFFER_LENGTH, (byte) 0);
     }
 
-    /**
-     * A new order that rests, and its cancel, encoding included.
-     *
-     * @return length of the last answer.
-     */
+    /** Encodes and executes a resting order and its cancel. Returns the length of the last response. */
     @Benchmark
     public int newAndCancel() {
         now += STEP_NS;
@@ -75,11 +74,7 @@ public class MachineJmh {
         return machine.onCommand(now, CommandEncoders.GATEWAY, buffer, 0, length);
     }
 
-    /**
-     * A cancel of an order that is gone: all that a command costs but what it does.
-     *
-     * @return length of the answer.
-     */
+    /** Cancels an unknown order to measure the fixed overhead of a command. Returns the response length. */
     @Benchmark
     public int rejectedCancel() {
         now += STEP_NS;

@@ -10,15 +10,15 @@ import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The flow of the state machine's benchmark for an exchange that runs elsewhere. It begins and ends with empty books
- * and names all orders by the clients' own ids, so it can be played over and over. Whoever plays it gives each command
- * a fresh request id and a time until which it is valid.
+ * The engine benchmark's flow, pre-encoded for a remote exchange. It starts and ends with empty books and refers to
+ * orders only by client order id, so it can be repeated. The sender must set a new request id and expiry time on each
+ * command.
  */
 public final class OrderCycle {
     private static final int FRAME_ALIGNMENT = 32;
     private static final int FRAME_HEADER = 32;
     private static final long VALID_NS = 100_000_000;
-    /** Books are filled before and emptied after; both together take fewer commands than this. */
+    /** An upper bound on the commands that fill the books before the flow and empty them after it. */
     private static final int AROUND = 4 * Shape.SMALL.restingOrders();
 
     private final List<OpeningCommand> opening = new ArrayList<>();
@@ -28,9 +28,9 @@ public final class OrderCycle {
     private int size;
 
     /**
-     * Generates the flow.
+     * Generates the cycle.
      *
-     * @param commands of it, beside those that fill and empty the books.
+     * @param commands the number of commands, excluding those that fill and empty the books.
      */
     public OrderCycle(final int commands, final long seed) {
         final CommandEncoders encoders = new CommandEncoders(seed);
@@ -58,7 +58,7 @@ public final class OrderCycle {
         log.free();
     }
 
-    /** What opens the exchange, in this order. */
+    /** Returns the set-up commands in execution order, with the given public keys inserted. */
     public List<OpeningCommand> opening(final byte[] operatorKey, final byte[] gatewayKey) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
         for (final OpeningCommand command : opening) {
@@ -81,7 +81,7 @@ public final class OrderCycle {
         return size;
     }
 
-    /** The commands, one directly behind the other, from their SBE headers on. Senders write request ids into them. */
+    /** Returns the contiguous commands, including their SBE headers. Senders write request ids into this buffer. */
     public UnsafeBuffer buffer() {
         return buffer;
     }
@@ -91,7 +91,7 @@ public final class OrderCycle {
         return offsets[index];
     }
 
-    /** The bytes that a command takes in the exchange's journal, as one frame without its header. */
+    /** Returns the average journal frame length per command in bytes, excluding the frame header. */
     public int frameLength() {
         return frameLength;
     }
@@ -108,9 +108,9 @@ public final class OrderCycle {
     }
 
     /**
-     * A command that opens the exchange.
+     * A command that sets up the exchange.
      *
-     * @param isOperators whether the operator sends it, not the gateway.
+     * @param isFromOperator true if the operator sends it, false if the gateway does.
      */
     public record OpeningCommand(boolean isOperators, byte[] bytes) {}
 }

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.benchmarks.engine;
 
-/** SplitMix64: the same numbers on every machine for the same seed, and no two of its 2^64 the same. */
+/** A SplitMix64 generator. It is reproducible across machines and repeats no value within its period of 2^64. */
 final class RandomNumbers {
     private long state;
 
@@ -16,7 +16,7 @@ final class RandomNumbers {
         return z ^ z >>> 31;
     }
 
-    /** Below a bound, from 0. */
+    /** Returns a value in [0, bound). */
     int next(final int bound) {
         return (int) ((nextLong() >>> 33) * bound >>> 31);
     }

@@ -10,9 +10,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Takes journal frames as an exclusive IPC publication would: a data header and the payload into one of three terms of
- * 16 MiB, 32-byte aligned, padding where a term ends, the frame's length written last and in order. Fails if the
- * position differs from the one the state machine has computed.
+ * Stores journal frames as an exclusive IPC publication would: a data header and the payload go into one of three 16
+ * MiB terms, 32-byte aligned and padded at the end of a term, and the frame length is published last with an ordered
+ * write. Throws if the position differs from the one that the state machine computed.
  */
 final class RecordingRing implements JournalSink, SnapshotSink {
     private static final int TERM_LENGTH = JournalLayout.TERM_LENGTH;
@@ -75,7 +75,7 @@ final class RecordingRing implements JournalSink, SnapshotSink {
         return terms;
     }
 
-    /** Where in the terms a position of the stream stands. */
+    /** Converts a stream position to an offset in the term buffers. */
     static int index(final long position) {
         return (int) (position / TERM_LENGTH % TERMS) * TERM_LENGTH + (int) (position & (TERM_LENGTH - 1));
     }

@@ -12,7 +12,7 @@ final class Run {
 
     private Run() {}
 
-    /** Gives every command of the log to the machine, as a node's service does: what comes next is looked at ahead. */
+    /** Applies every command in the log to the state machine, with the same lookahead that a node uses. */
     static void commands(final CommandLog log, final ExchangeStateMachine machine, final LogLookahead lookahead) {
         final UnsafeBuffer buffer = log.buffer();
         final int end = log.end();
@@ -26,7 +26,7 @@ final class Run {
         }
     }
 
-    /** The same, and how long each took: the first of a group with the look at all of it. */
+    /** Like {@link #commands}, but records each latency. The lookahead for a group is charged to its first command. */
     static void timed(
             final CommandLog log,
             final ExchangeStateMachine machine,
@@ -47,10 +47,10 @@ final class Run {
     }
 
     /**
-     * The least there could be: reads every command once and writes as many bytes into the ring as the machine did, in
-     * frames of one size.
+     * Runs the baseline: reads every command once and writes as many bytes to the ring as the state machine did, in
+     * fixed-size frames.
      *
-     * @return something that depends on all bytes.
+     * @return a checksum of the input, which prevents dead-code elimination.
      */
     static long floor(final CommandLog log, final RecordingRing ring, final int frameLength) {
         final DirectBuffer buffer = log.buffer();

@@ -1,11 +1,11 @@
 package io.unidatum.exchange.benchmarks.engine;
 
 /**
- * How large the exchange is that a flow runs through.
+ * The dimensions of the exchange under test.
  *
- * @param instruments   number of them, each with a base asset of its own, all quoted in one asset.
- * @param ticks         prices that an instrument's book can have.
- * @param stepNs        the cluster's time between two commands: how fast they are meant to be processed.
+ * @param instruments the number of instruments; each has its own base asset, and all share one quote asset.
+ * @param ticks the number of possible prices per instrument.
+ * @param stepNs the cluster time between two commands, which reflects the target processing rate.
  */
 record Shape(String name, int instruments, int accounts, int restingOrders, int ticks, long stepNs) {
     static final Shape SMALL = new Shape("engine", 1, 1_000, 10_000, 1 << 16, 400);

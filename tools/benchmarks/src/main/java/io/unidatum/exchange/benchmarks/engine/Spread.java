@@ -2,7 +2,7 @@ package io.unidatum.exchange.benchmarks.engine;
 
 import java.util.Arrays;
 
-/** Values of several turns: the middle one and the outer ones. */
+/** The median, minimum and maximum of a value over several turns. */
 final class Spread {
     private final double[] values;
     private int count;

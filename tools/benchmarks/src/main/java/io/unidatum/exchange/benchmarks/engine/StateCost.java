@@ -9,8 +9,8 @@ import java.util.Locale;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What state costs: heap an account, heap a resting order, all indexes and price levels included, and how long a
- * snapshot stops matching when there are as many of both.
+ * Measures the heap used per account and per resting order, including indexes and price levels, and the time for which
+ * a snapshot pauses matching with equal numbers of both.
  */
 final class StateCost {
     private static final int INSTRUMENTS = 100;

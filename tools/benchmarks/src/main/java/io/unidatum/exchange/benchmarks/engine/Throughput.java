@@ -5,7 +5,10 @@ import io.unidatum.exchange.node.service.LogLookahead;
 import java.util.Locale;
 import org.HdrHistogram.Histogram;
 
-/** Commands a second of one shape: some turns to warm up, some that count, and one with a clock around each command. */
+/**
+ * Measures commands per second for one {@link Shape}. It runs warm-up turns, measured turns, and a final turn that
+ * times each command.
+ */
 final class Throughput {
     private static final long MAX_LATENCY_NS = 10_000_000_000L;
     private static final int SLACK_PERCENT = 15;
@@ -46,7 +49,7 @@ final class Throughput {
         log.free();
     }
 
-    /** Measures and prints, and returns whether nothing was allocated. */
+    /** Runs the benchmark and prints the results. Returns true if the measured turns allocated nothing. */
     boolean run() {
         System.out.printf(
                 Locale.ROOT,
@@ -101,7 +104,7 @@ final class Throughput {
         return allocated == 0;
     }
 
-    /** Brings the books to a good deal more than they will hold, so that all pools have room, and back. */
+    /** Grows the books beyond their target size to pre-size all pools, shrinks them, and runs the warm-up turns. */
     private void warmUp() {
         final int target = shape.restingOrders();
         flow.target(target + target / 100 * SLACK_PERCENT, WIDER);

@@ -11,8 +11,8 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Trades of DEC against USD between accounts drawn at random, through the real state machine: an order that rests and
- * one that takes it, so that each pair of commands is one trade. For one thread.
+ * Generates DEC/USD trades between random accounts on the real state machine. Each trade consists of a resting order
+ * and an order that fills it. Not thread safe.
  */
 public final class TradeFlow {
     /** Id of the first account. */
@@ -38,7 +38,6 @@ public final class TradeFlow {
     private final long epochNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) - System.nanoTime();
     private long clientNumber;
 
-    /** Constructs a flow; nothing happens yet. */
     public TradeFlow(final JournalSink journal, final int accounts, final long seed) {
         machine = new ExchangeStateMachine(journal);
         encoders = new CommandEncoders(seed);
@@ -47,9 +46,9 @@ public final class TradeFlow {
     }
 
     /**
-     * Opens the exchange: assets, the instrument and funded accounts.
+     * Creates the assets, the instrument and the funded accounts.
      *
-     * @param clearingFloat DEC of the clearing wallets' account, whole ones.
+     * @param clearingFloat the balance of the clearing account, in whole DEC.
      */
     public void open(final long clearingFloat) {
         operate(encoders.genesis(buffer, validUntil()));
@@ -69,7 +68,7 @@ public final class TradeFlow {
         }
     }
 
-    /** One trade, now. */
+    /** Executes one trade at the current time. */
     public void trade() {
         final int maker = random.next(accounts);
         final int taker = (maker + 1 + random.next(accounts - 1)) % accounts;

@@ -11,9 +11,9 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A day's trading for whoever writes it down: while the books hold as many orders as they should, of 20 commands 9 are
- * orders that rest, 8 orders that cross (immediate or cancel) and 3 cancels, mostly of orders that have been open for
- * long. Accounts take part evenly. Not thread safe.
+ * Generates a trading workload for journal consumers. Once the books are at their target size, 9 of every 20 commands
+ * are resting orders, 8 are crossing IOC orders and 3 are cancels, mostly of old orders. Accounts are chosen uniformly.
+ * Not thread safe.
  */
 public final class TradingFlow {
     private static final int ENCODING_VERSION = 2;
@@ -48,10 +48,10 @@ public final class TradingFlow {
     private long now;
 
     /**
-     * Opens an exchange.
+     * Sets up an exchange.
      *
-     * @param startNs the cluster's time at the beginning, ns.
-     * @param stepNs from one command to the next, ns.
+     * @param startNs the initial cluster time.
+     * @param stepNs the cluster time between two commands.
      */
     public TradingFlow(
             final JournalSink sink,
@@ -74,7 +74,7 @@ public final class TradingFlow {
         open();
     }
 
-    /** Carries out commands. */
+    /** Generates and executes the given number of commands. */
     public void run(final int commands) {
         for (int i = 0; i < commands; i++) {
             final int kind = random.next(PERIOD);
@@ -143,7 +143,7 @@ public final class TradingFlow {
         }
     }
 
-    /** Of an order that may have been filled meanwhile: such cancels change nothing, and the order is forgotten. */
+    /** Cancels a random order and stops tracking it. The cancel has no effect if the order was already filled. */
     private void cancel() {
         final int which = random.next(open);
         final int length = encoders.cancel(clear(), 0, openAccounts[which], validUntil(), openIds[which], 0);

@@ -9,12 +9,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Two state machines that get the same commands: the generator's, whose events say what there is to cancel and to
- * amend, and the measured one. They must agree in everything that they write.
+ * Two state machines that receive the same commands and must produce the same journal. One is measured; the generator
+ * reads the other's events to find orders to cancel and amend.
  */
 final class Twin {
     static final long START_NS = 1_800_000_000_000_000_000L;
-    /** In which positions are kept, and all that the machine can do is switched on. */
+    /** The encoding version under test, which enables position tracking. */
     private static final int ENCODING_VERSION = 2;
 
     static final int QUOTE = 1;
@@ -41,12 +41,12 @@ final class Twin {
         this((key, command, length) -> {});
     }
 
-    /** Also tells somebody of the commands that open the exchange. */
+    /** Creates the state machines with a listener for the set-up commands. */
     Twin(final Opening opening) {
         this.opening = opening;
     }
 
-    /** Opens the exchange and its accounts. */
+    /** Sets up the exchange and its accounts. */
     Twin open(final Shape shape, final CommandEncoders encoders) {
         operate(encoders.genesis(clear(), validUntil()));
         operate(encoders.gateway(clear(), validUntil()));
@@ -129,7 +129,7 @@ final class Twin {
         return now;
     }
 
-    /** Both have written the same. */
+    /** Throws unless both state machines have written the same journal. */
     void checkAgreement() {
         if (generator.chainHash() != measured.chainHash()
                 || generator.journalPosition() != measured.journalPosition()
@@ -161,9 +161,9 @@ final class Twin {
         }
     }
 
-    /** Takes the commands that open the exchange. */
+    /** Receives the commands that set up the exchange. */
     interface Opening {
-        /** The command lies at the buffer's beginning and is valid during the call only. */
+        /** The command starts at offset 0 and is valid only during the call. */
         void onCommand(PrincipalKey key, DirectBuffer buffer, int length);
     }
 }

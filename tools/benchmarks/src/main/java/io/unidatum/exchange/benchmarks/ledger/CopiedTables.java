@@ -17,8 +17,8 @@ import org.postgresql.copy.CopyIn;
 import org.postgresql.copy.CopyOut;
 
 /**
- * All rows of a database's tables as binary COPY data in files, to be copied into other tables of the same kind: the
- * fastest way that PostgreSQL knows, which the ledger's writer is measured against.
+ * A binary COPY dump of a database's tables, to be loaded into tables with the same schema. COPY is PostgreSQL's
+ * fastest way to insert rows, so it is the baseline for the ledger writer.
  */
 final class CopiedTables {
     private static final int HEADER = 19;
@@ -27,7 +27,7 @@ final class CopiedTables {
     private final List<Table> tables = new ArrayList<>();
     private long rows;
 
-    /** Reads all tables of a database into files. */
+    /** Dumps the named tables to files. */
     static CopiedTables read(final Connection connection, final List<String> names, final Path folder)
             throws SQLException, IOException {
         final CopiedTables copied = new CopiedTables();
@@ -43,10 +43,10 @@ final class CopiedTables {
     }
 
     /**
-     * Copies all rows into empty tables, a share of each table a transaction.
+     * Loads all rows into empty tables; each transaction writes an equal share of every table.
      *
-     * @param connection to use, not in a transaction.
-     * @return how long it took, ns.
+     * @param connection a connection with no open transaction.
+     * @return the elapsed time in ns.
      */
     long write(final Connection connection, final long transactions) throws SQLException, IOException {
         connection.setAutoCommit(false);
@@ -149,7 +149,7 @@ final class CopiedTables {
             if (buffer.remaining() < bytes) {
                 buffer.compact();
                 while (buffer.position() < bytes && file.read(buffer) >= 0) {
-                    // Until there is as much.
+                    // Keep reading until enough bytes are buffered.
                 }
                 buffer.flip();
             }

@@ -10,10 +10,11 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * Processor time that this process and a PostgreSQL server have taken, by which runs on a busy machine can be compared.
+ * The CPU time used by this process and by a PostgreSQL server. Unlike wall time, it is comparable between runs on a
+ * busy machine.
  *
- * @param ownNs of this process, ns.
- * @param serverNs of the server's processes that still run, ns.
+ * @param ownNs the CPU time of this process.
+ * @param serverNs the CPU time of the server processes that are still running.
  */
 record Cpu(long ownNs, long serverNs) {
     /** Reads the processor time taken so far. */
@@ -29,7 +30,7 @@ record Cpu(long ownNs, long serverNs) {
         return new Cpu(ownNs, serverNs);
     }
 
-    /** The processor time that each of so many rows has taken since, in words. */
+    /** Formats the CPU time per row since an earlier reading. */
     String since(final Cpu before, final long rows) {
         return String.format(
                 Locale.ROOT,

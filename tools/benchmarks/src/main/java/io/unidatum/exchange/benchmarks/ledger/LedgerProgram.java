@@ -64,12 +64,12 @@ public final class LedgerProgram {
         copy(written, transactions);
     }
 
-    /** {@return rows, transactions, ns} */
+    /** Measures write throughput, and returns the row count, the transaction count and the elapsed ns. */
     private long[] write(final FrameStore journal, final TradingFlow flow) throws Exception {
         generate(journal, flow, SLICE);
         final StepTimes steps = new StepTimes();
         try (LedgerAdapter adapter = journal.launch(context("written"), steps)) {
-            // Opening the exchange, the books and the JVM's warm-up come before the clock.
+            // Exchange set-up, filling the books and JVM warm-up are not timed.
             final int warmUp = (int) (seconds * settings.count("COMMANDS_PER_SECOND", 40_000, 1) * WARM_UP_SHARE);
             generate(journal, flow, warmUp);
             journal.show(journal.frames());
@@ -111,7 +111,7 @@ public final class LedgerProgram {
         }
     }
 
-    /** One command at a time: from the arrival of its frame to the commit. */
+    /** Measures the latency from frame arrival to commit, one command at a time. */
     private void idle(final FrameStore journal, final TradingFlow flow) throws SQLException {
         final long[] lags = new long[IDLE_COMMANDS];
         try (LedgerAdapter adapter = journal.launch(context("written"), new StepTimes())) {

@@ -1,5 +1,5 @@
 /**
- * How fast the journal gets into PostgreSQL: {@code bench NAME=ledger}. What needs the ledger adapter's package-private
- * classes is in their package, {@code ledger}.
+ * Measures how fast the journal is written to PostgreSQL: {@code bench NAME=ledger}. Helpers that need package-private
+ * access are in the ledger adapter's {@code ledger} package.
  */
 package io.unidatum.exchange.benchmarks.ledger;

@@ -5,7 +5,10 @@ import io.unidatum.exchange.benchmarks.Machine;
 import io.unidatum.exchange.benchmarks.Settings;
 import io.unidatum.exchange.engine.ModelComparison;
 
-/** Runs in the benchmark's own JVM. Ends with 1 at the first history on which the two disagree. */
+/**
+ * Entry point of the {@code model} benchmark, in its own JVM. Exits with 1 at the first history on which the state
+ * machine and the reference model disagree.
+ */
 public final class ModelProgram {
     private static final long PROGRESS_NS = 10_000_000_000L;
     private static final long MINUTE_NS = 60_000_000_000L;

@@ -1,6 +1,6 @@
 /**
- * Not how fast, but how right: random histories through the state machine and the plain model of its tests, for as long
- * as one likes.
+ * A correctness test of configurable duration: runs random histories through the state machine and its reference model,
+ * and compares the results.
  *
  * <p>Start with {@link io.unidatum.exchange.benchmarks.model.ModelProgram}.
  */

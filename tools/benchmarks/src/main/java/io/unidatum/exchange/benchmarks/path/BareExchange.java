@@ -14,9 +14,9 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Map;
 
-/** The exchange's peer: a {@link BareHandler} before an echo cluster, all in processes of their own. */
+/** The baseline for the exchange: a {@link BareHandler} in front of an echo cluster, in separate processes. */
 final class BareExchange implements AutoCloseable {
-    /** What the journal takes for an order. */
+    /** The number of journal bytes per order. */
     private static final int FRAME_LENGTH = 224;
 
     private static final long RETRY_MS = 50;
@@ -25,7 +25,7 @@ final class BareExchange implements AutoCloseable {
     private final NodeCluster cluster;
     private final LaunchedProcess handler;
 
-    /** Starts it and waits until it answers. */
+    /** Starts the processes and waits until the handler serves requests. */
     BareExchange(final int members, final Path folder) throws IOException, InterruptedException {
         cluster = new NodeCluster(BenchmarkNode.ECHO, members, FRAME_LENGTH, folder, Map.of());
         final Map<String, String> settings = Map.of(
@@ -43,7 +43,7 @@ final class BareExchange implements AutoCloseable {
         }
     }
 
-    /** {@return where it takes requests} */
+    /** Returns the handler's HTTP port. */
     int port() {
         return port;
     }
@@ -61,7 +61,7 @@ final class BareExchange implements AutoCloseable {
                             .statusCode()
                     == BareHandler.CREATED;
         } catch (final ConnectException ex) {
-            // It does not listen yet.
+            // The handler is not listening yet.
             return false;
         }
     }

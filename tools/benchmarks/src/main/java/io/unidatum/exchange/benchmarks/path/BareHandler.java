@@ -21,8 +21,8 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The least that could stand where the gateway does: takes a request, sends one command to the echo cluster and answers
- * with as many bytes as the exchange does. Ends when its standard input does.
+ * A minimal substitute for the gateway. For each request it sends one command to the echo cluster and returns a
+ * response of the same size as the exchange's. Exits when its standard input closes.
  */
 public final class BareHandler {
     static final String PORT = "BENCH_HTTP_PORT";
@@ -66,7 +66,7 @@ public final class BareHandler {
         System.exit(0);
     }
 
-    /** On the one event loop. */
+    /** Runs on the single event loop thread. */
     private void handle(final HttpServerRequest request) {
         request.body().onSuccess(ignored -> {
             final HttpServerResponse response = request.response().putHeader("content-type", "application/json");

@@ -22,7 +22,7 @@ final class BinaryLoad implements AutoCloseable {
     private final BinaryClient client;
     private final MakerOrders orders = new MakerOrders();
 
-    /** Logs on and places the orders that the first cancels are about. They are gone when this is closed. */
+    /** Logs on and places the orders that the first cancels refer to. Open orders are cancelled on disconnect. */
     BinaryLoad(final int port, final long account) throws InterruptedException {
         client = BinaryClient.launch(new BinaryClientContext()
                 .gateways(List.of(new GatewayAddress("127.0.0.1", port)))
@@ -35,11 +35,7 @@ final class BinaryLoad implements AutoCloseable {
         Load.start(lines(1, MakerOrders.BATCH), 0).await();
     }
 
-    /**
-     * Lines for so many messages under way.
-     *
-     * @param batch commands in each message.
-     */
+    /** Creates one line per message in flight, each with {@code batch} commands per message. */
     List<Load.Line> lines(final int messages, final int batch) {
         return Stream.<Load.Line>generate(() -> new Message(batch))
                 .limit(messages)
@@ -51,7 +47,7 @@ final class BinaryLoad implements AutoCloseable {
         client.close();
     }
 
-    /** Submits what comes next; the threads of main and client may meet here at the beginning. */
+    /** Submits the next commands. Synchronized because the main and client threads both call it at start-up. */
     private synchronized boolean send(final BinaryOutcomeListener[] listeners) {
         final int first = orders.next(listeners.length);
         final int offset = orders.offset(first);

@@ -14,8 +14,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * How long after its time in the cluster a trade reaches the last of some subscribers. Both times are of this machine's
- * clock.
+ * Measures the latency from a trade's cluster timestamp to its delivery to the last subscriber. Both times come from
+ * the local clock.
  */
 final class Deliveries implements AutoCloseable {
     private static final String TIME = "\"time\":\"";
@@ -28,14 +28,14 @@ final class Deliveries implements AutoCloseable {
     private final Sample sample = new Sample();
     private final Sample afterOrder = new Sample();
     private final Sample responses = new Sample();
-    /** Deliveries of each trade so far, by its time; trades of one moment arrive together. */
+    /** Delivery counts by trade timestamp. Trades with the same timestamp arrive together. */
     private final Map<String, Integer> counts = new HashMap<>();
 
     private volatile long sentNs;
     private volatile int subscribed;
     private volatile long heardNs = System.nanoTime();
 
-    /** Connects so many subscribers and waits until all are subscribed. */
+    /** Connects the subscribers and waits until all subscriptions are confirmed. */
     Deliveries(final int port, final int subscribers) throws IOException {
         this.subscribers = subscribers;
         for (int i = 0; i < subscribers; i++) {
@@ -45,14 +45,14 @@ final class Deliveries implements AutoCloseable {
         await("the subscriptions", () -> subscribed == subscribers);
     }
 
-    /** Waits until no more trades come, and returns how long each took to the last subscriber. */
+    /** Waits until trades stop arriving, and returns their latencies to the last subscriber. */
     Sample await(final long durationNs) {
         await("the trades to end", () -> System.nanoTime() - heardNs > QUIET_NS);
         sample.duration(durationNs);
         return sample;
     }
 
-    /** Notes when each order is sent. They must be further apart than a trade takes to arrive. */
+    /** Records the send time of each order. The interval between orders must exceed the delivery latency. */
     Supplier<ByteBuffer> timing(final Supplier<ByteBuffer> orders) {
         return () -> {
             sentNs = System.nanoTime();
@@ -60,12 +60,12 @@ final class Deliveries implements AutoCloseable {
         };
     }
 
-    /** How long after its order was sent each trade had arrived; complete after {@link #await(long)}. */
+    /** Returns the latencies from sending an order to delivery of its trade. Call after {@link #await(long)}. */
     Sample afterOrder() {
         return afterOrder;
     }
 
-    /** Notes the response to an order if it has traded: one that only rests is answered sooner. */
+    /** Records the response latency of a filled order. Orders that only rest are faster, and are ignored. */
     void onResponse(final ByteBuffer response) {
         final long latencyNs = System.nanoTime() - sentNs;
         if (StandardCharsets.UTF_8.decode(response).toString().contains("\"status\":\"filled\"")) {
@@ -73,7 +73,7 @@ final class Deliveries implements AutoCloseable {
         }
     }
 
-    /** How long after it was sent each order that traded had its response. */
+    /** Returns the response latencies of the filled orders. */
     Sample responses() {
         return responses;
     }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** The parts that only the whole exchange can do. */
+/** The benchmark parts that need the whole exchange and cannot run against the bare handler. */
 final class ExchangeParts {
     private static final long FIRST_ACCOUNT = 1_051;
     private static final int BATCHES_UNDER_WAY = 12;
@@ -31,7 +31,7 @@ final class ExchangeParts {
         durationNs = HttpParts.durationNs(settings);
     }
 
-    /** What is sent under API keys goes through code of its own, which has to be compiled as well. */
+    /** Warms up the separate code path of requests that are signed with API keys. */
     void warmUp(final List<Part> parts) throws IOException, InterruptedException {
         for (final Part part : parts) {
             if (part == Part.SIGNED_OPEN || part == Part.SPOT_OPEN) {

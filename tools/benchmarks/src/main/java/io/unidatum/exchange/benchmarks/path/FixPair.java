@@ -7,8 +7,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Two institutions that buy from each other and back at one price, as the clients over REST do: every second order
- * trades, and nobody runs out of funds. An order is answered once it is reported as new.
+ * Two FIX sessions that trade back and forth at one price, like the REST clients. Every second order trades, and
+ * neither account runs out of funds. A request completes when the order is reported as new.
  */
 final class FixPair extends Load.Line implements AutoCloseable {
     private final ExecutorService thread = Executors.newSingleThreadExecutor();

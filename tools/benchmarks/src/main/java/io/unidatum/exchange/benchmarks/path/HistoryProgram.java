@@ -19,7 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Runs in the benchmark's own JVM. */
+/** Entry point of the {@code history} benchmark, which runs in its own JVM. */
 public final class HistoryProgram {
     private static final int ROWS = 1_000;
     private static final String SCAN = "SELECT * FROM trades WHERE trade_id >= ? ORDER BY trade_id LIMIT " + ROWS;
@@ -32,9 +32,9 @@ public final class HistoryProgram {
 
     private HistoryProgram() {}
 
-    /** What takes a page. */
+    /** A query for one page of results. */
     private interface Page {
-        /** Takes the page, and returns how many rows it has. */
+        /** Fetches the page and returns its row count. */
         int take() throws Exception;
     }
 
@@ -92,7 +92,7 @@ public final class HistoryProgram {
         Figures.print("history." + name + "_ms", times[pages / 2] / 1e6, "ms");
     }
 
-    /** As many rows by the primary key, as a client of PostgreSQL gets them. */
+    /** Runs the baseline query, which reads a page of the same size directly from PostgreSQL by primary key. */
     private int scan(final Connection connection) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(SCAN)) {
             statement.setLong(1, trades / 2);

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** One connection that is kept open, with one request under way at a time. */
+/** A persistent HTTP connection with at most one request in flight. */
 final class HttpLine extends Load.Line implements Poller.Reader {
     private static final int LONGEST_ANSWER = 16 * 1024;
     private static final int STATUS = "HTTP/1.1 ".length();

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
-/** Requests over some connections to one port of this machine. For one measurement at a time. */
+/** Generates HTTP load on a local port over several connections. Runs one measurement at a time. */
 final class HttpLoad implements AutoCloseable {
     private final Poller poller = new Poller();
     private final List<HttpLine> lines = new ArrayList<>();
@@ -20,7 +20,7 @@ final class HttpLoad implements AutoCloseable {
         this(port, connections, requests, answer -> {});
     }
 
-    /** The same for a caller that reads the answers, on the poller's thread. */
+    /** Creates a load that passes each response to a consumer on the poller's thread. */
     HttpLoad(
             final int port,
             final int connections,
@@ -33,17 +33,17 @@ final class HttpLoad implements AutoCloseable {
         poller.start();
     }
 
-    /** Sends one request after the other on each of so many connections. */
+    /** Sends requests back to back on the given number of connections. */
     Sample closed(final int connections, final long durationNs) throws InterruptedException {
         return Load.start(lines.subList(0, connections), durationNs).await();
     }
 
-    /** Sends one request after each of some pauses. */
+    /** Sends {@code times} requests, pausing before each. */
     Sample paused(final long pauseMs, final int times) throws InterruptedException {
         return Load.paused(lines.get(0), pauseMs, times);
     }
 
-    /** Sends requests at fixed times. */
+    /** Sends requests at a fixed rate. */
     Sample open(final long intervalNs, final long durationNs) throws InterruptedException {
         return Load.open(lines, intervalNs, durationNs);
     }

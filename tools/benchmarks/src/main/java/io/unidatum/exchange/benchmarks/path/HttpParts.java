@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The parts over HTTP, the same for the exchange and for the bare handler. */
+/** The HTTP parts of the benchmark, which run against both the exchange and the bare handler. */
 final class HttpParts implements AutoCloseable {
     static final int PAUSES = 8;
     static final long PAUSE_MS = 1_000;
@@ -37,12 +37,12 @@ final class HttpParts implements AutoCloseable {
         return settings.count("CONNECTIONS", 64, 1);
     }
 
-    /** Between two orders of the parts that have a RATE. */
+    /** Returns the interval between orders in the fixed-rate parts. */
     static long intervalNs(final Settings settings) {
         return TimeUnit.SECONDS.toNanos(1) / settings.number("RATE", 500, 1);
     }
 
-    /** Returns the orders a second of each whole ten seconds, the first of a new exchange included. */
+    /** Warms up the server and returns the orders per second of each full 10 s slice, including the cold start. */
     List<Double> warmUp() throws InterruptedException {
         final List<Double> rates = new ArrayList<>();
         final long warmUpNs = warmUpNs(settings);

@@ -6,7 +6,7 @@ import io.unidatum.exchange.drills.exchange.RunningExchange;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** How far market data and ledger are behind the journal while orders come in, and how long they take to catch up. */
+/** Measures how far market data and the ledger lag the journal under load, and how long they take to catch up. */
 final class Lags {
     private static final long LOOK_MS = 200;
     private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(2);
@@ -19,7 +19,7 @@ final class Lags {
         this.exchange = exchange;
     }
 
-    /** Looks for a time, while the load runs elsewhere. */
+    /** Samples the lags for the given duration while other threads generate load. */
     void watch(final long durationNs) throws InterruptedException {
         final long startNs = System.nanoTime();
         while (System.nanoTime() - startNs < durationNs) {
@@ -30,7 +30,7 @@ final class Lags {
         }
     }
 
-    /** Waits until both have what was written, and prints. */
+    /** Waits for the consumers to catch up with the journal, and prints the results. */
     void catchUp(final String figure, final Means means) throws InterruptedException {
         final long written = written();
         final long startNs = System.nanoTime();

@@ -11,9 +11,9 @@ import java.util.SplittableRandom;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A market maker's commands for the binary port, in two batches of twenty that are sent in turn: nine new orders, nine
- * cancels of those of the other batch, an amendment, and an order that crosses. Encoded once; each gets a fresh request
- * id when it is sent. For one thread.
+ * A market maker's commands for the binary port, as two alternating batches of 20: nine new orders, nine cancels of the
+ * other batch's orders, one amendment and one crossing order. They are encoded once and get a new request id for each
+ * send. Not thread safe.
  */
 final class MakerOrders {
     static final int BATCH = 20;
@@ -45,7 +45,7 @@ final class MakerOrders {
         return buffer;
     }
 
-    /** Moves on by some commands, gives each a fresh id, and returns the index of the first. */
+    /** Assigns new request ids to the next commands and returns the index of the first. */
     int next(final int commands) {
         final int first = next + commands > count ? 0 : next;
         for (int i = first; i < first + commands; i++) {
@@ -88,7 +88,7 @@ final class MakerOrders {
         added();
     }
 
-    /** Makes it smaller, in its place. */
+    /** Encodes an amendment that reduces the quantity and keeps the order's priority. */
     private void amend(final String name) {
         commands.wrap(buffer, offsets[count]).amendOrder().clientOrderId(name).newQuantity(9 * Decimal8.ONE);
         added();

@@ -7,13 +7,13 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.stream.Stream;
 
-/** What processes take of the machine's memory. Pages that several of them share count once (Linux's PSS). */
+/** Measures process memory as Linux's proportional set size (PSS), so that shared pages count once. */
 final class Memory {
     private static final double KIB_A_MIB = 1024;
 
     private Memory() {}
 
-    /** With their descendants, which PostgreSQL has. */
+    /** Returns the memory of the processes and their descendants, such as PostgreSQL's backends. */
     static double mebibytes(final Collection<Long> pids) {
         return pids.stream()
                         .flatMap(pid -> ProcessHandle.of(pid).stream())
@@ -30,7 +30,7 @@ final class Memory {
                     .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
                     .sum();
         } catch (final IOException | UncheckedIOException ex) {
-            // It has ended.
+            // The process has exited.
             return 0;
         }
     }

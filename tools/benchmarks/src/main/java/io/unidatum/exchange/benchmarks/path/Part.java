@@ -3,39 +3,23 @@ package io.unidatum.exchange.benchmarks.path;
 import io.unidatum.exchange.benchmarks.Comparison;
 import java.util.Locale;
 
-/** What is done to the exchange; the bare handler gets those over REST alone. */
+/** The load patterns of the path benchmark. Only the unsigned REST parts also run against the bare handler. */
 enum Part {
-    /** Nothing. */
     IDLE("nothing to do"),
-    /** REST. */
     REST_PAUSE("REST, one order after a pause of a second"),
-    /** REST. */
     REST("REST, one order after the other"),
-    /** REST. */
     REST64("REST, one order after the other on each of CONNECTIONS"),
-    /** REST. */
     REST_OPEN("REST, RATE orders a second, each at its time"),
-    /** Binary port. */
     BINARY_PAUSE("binary port, one order after a pause of a second"),
-    /** Binary port. */
     BINARY("binary port, one order after the other"),
-    /** Binary port. */
     BATCH20("binary port, SESSIONS with batches of 20"),
-    /** FIX. */
     FIX("FIX, one order after the other"),
-    /** FIX. */
     FIX32("FIX, one order after the other on each of 32 pairs of sessions"),
-    /** FIX. */
     FIX_OPEN("FIX, RATE orders a second, each at its time"),
-    /** REST, signed under an API key. */
     SIGNED_OPEN("REST, RATE signed orders a second, each at its time"),
-    /** The common spot API, signed under the same keys. */
     SPOT_OPEN("common spot API, RATE signed orders a second, each at its time"),
-    /** WebSocket. */
     TRADES1("from a trade in the cluster to a WebSocket subscriber"),
-    /** WebSocket. */
     TRADES100("from a trade in the cluster to the last of 100 WebSocket subscribers"),
-    /** WebSocket. */
     TRADES1000("from a trade in the cluster to the last of 1,000 WebSocket subscribers");
 
     private final String description;
@@ -44,12 +28,12 @@ enum Part {
         this.description = description;
     }
 
-    /** Whether the bare handler can do it as well. */
+    /** Returns whether this part also runs against the bare handler. */
     boolean isRest() {
         return ordinal() >= REST_PAUSE.ordinal() && ordinal() <= REST_OPEN.ordinal();
     }
 
-    /** Whether orders come fast enough to say what one costs; the others tell what rest costs. */
+    /** Returns whether the order rate is high enough to measure CPU time per order. Other parts measure idle cost. */
     boolean isBusy() {
         return this == REST
                 || this == REST64
@@ -63,7 +47,7 @@ enum Part {
                 || this == SPOT_OPEN;
     }
 
-    /** What its figures begin with. */
+    /** Returns the prefix of this part's figure names. */
     String figure() {
         return "path." + name().toLowerCase(Locale.ROOT);
     }

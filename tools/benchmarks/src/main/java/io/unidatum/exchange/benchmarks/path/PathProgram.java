@@ -18,18 +18,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs in the benchmark's own JVM. The exchange and the bare handler take turns; in each turn one of them is started
- * anew, warmed up and goes through all parts.
+ * Entry point of the {@code path} benchmark, in its own JVM. The exchange and the bare handler run alternately. Each
+ * turn starts fresh processes, warms them up and runs all parts.
  */
 public final class PathProgram {
-    /** The measured load is faster than what one gateway takes in by default. */
+    /** Lifts the gateway's default rate limits, which the load would exceed. */
     private static final Map<String, String> NO_LIMITS =
             Map.of("MAX_ORDERS_PER_SECOND", "10000000", "BINARY_MAX_COMMANDS_PER_SECOND", "1000000");
 
     private static final int MEMBERS = 3;
     private static final String LOAD = "load";
     private static final String EXCHANGE_ALONE = "_exchange_cpu_us";
-    /** Ledger and settlement have to catch up before anything counts as idle. */
+    /** Time for the ledger and settlement to catch up before idle cost is measured. */
     private static final long SETTLE_MS = 2_000;
 
     private final Settings settings = Settings.ofEnvironment();
@@ -54,7 +54,7 @@ public final class PathProgram {
         System.exit(program.comparisons.values().stream().allMatch(Comparison::isSound) ? 0 : 1);
     }
 
-    /** What an order costs the exchange beside one over its own REST. */
+    /** Prints a part's CPU time per order relative to that of the native REST API. */
     private void printRatio(final Part part, final Part rest) {
         final double ratio = means.of(part.figure() + EXCHANGE_ALONE) / means.of(rest.figure() + EXCHANGE_ALONE);
         if (!Double.isNaN(ratio)) {

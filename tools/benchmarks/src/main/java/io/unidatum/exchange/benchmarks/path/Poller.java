@@ -9,7 +9,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 
-/** One thread that reads from many sockets: a load that takes little of the machine that it measures. */
+/** Reads from many sockets on one thread, to keep the load generator's own CPU use low. */
 final class Poller implements AutoCloseable {
     private final Selector selector = Selector.open();
     private final Thread thread = new Thread(this::run, "load-reader");
@@ -19,7 +19,7 @@ final class Poller implements AutoCloseable {
         thread.setDaemon(true);
     }
 
-    /** Connects a socket to this machine, from which the reader will read. Call before {@link #start}. */
+    /** Connects to a local port and registers the reader. Call before {@link #start}. */
     SocketChannel connect(final int port, final Reader reader) throws IOException {
         final SocketChannel channel = SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
@@ -32,7 +32,7 @@ final class Poller implements AutoCloseable {
         thread.start();
     }
 
-    /** Fails if the thread has. */
+    /** Throws if the reader thread has failed. */
     void check() {
         if (failure != null) {
             throw new IllegalStateException("the exchange closed a connection: " + failure.getMessage(), failure);
@@ -78,7 +78,7 @@ final class Poller implements AutoCloseable {
 
     /** Reads from a socket. */
     interface Reader {
-        /** There is something to read. Called on the poller's thread. */
+        /** Called on the poller's thread when the socket is readable. */
         void onReadable() throws IOException;
     }
 }

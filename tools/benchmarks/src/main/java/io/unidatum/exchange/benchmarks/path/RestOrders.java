@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Orders as HTTP requests. Two accounts buy from each other and back at one price, so that every second order trades
- * and nobody runs out of funds.
+ * Encodes orders as HTTP requests. Two accounts trade back and forth at one price, so every second order trades and
+ * neither runs out of funds.
  */
 final class RestOrders {
     private static final int FIRST_ACCOUNT = 1_001;
@@ -15,7 +15,7 @@ final class RestOrders {
 
     private RestOrders() {}
 
-    /** What a connection sends: four requests in turn, which were encoded before. */
+    /** Returns a supplier that cycles through a connection's four pre-encoded requests. */
     static Supplier<ByteBuffer> of(final int connection) {
         final int one = FIRST_ACCOUNT + 2 * connection % ACCOUNTS;
         final int other = one + 1;

@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The same limit orders for the exchange's own REST and for the common spot API, each with an id of its own and signed
- * as it is sent. One account sells and one buys, at one price.
+ * Builds equivalent limit orders for the native REST API and the common spot API. Each has a unique id and is signed
+ * when it is sent. One account sells and the other buys, at one price.
  */
 final class SignedOrders {
     private final ApiKey seller;
@@ -24,7 +24,7 @@ final class SignedOrders {
         return new SignedOrders(ApiKey.make(exchange, firstAccount), ApiKey.make(exchange, firstAccount + 1));
     }
 
-    /** The next one for the exchange's own REST. */
+    /** Returns the next order as a native REST request. */
     ByteBuffer overRest() {
         final long id = ids.incrementAndGet();
         final boolean sells = sells(id);
@@ -38,7 +38,7 @@ final class SignedOrders {
                 + "\r\nContent-Type: application/json\r\nContent-Length: " + body.length() + "\r\n\r\n" + body);
     }
 
-    /** The next one for the common spot API. */
+    /** Returns the next order as a common spot API request. */
     ByteBuffer overSpot() {
         final long id = ids.incrementAndGet();
         final boolean sells = sells(id);

@@ -9,17 +9,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Trades and candles that never happened, in the ledger of a running exchange: a hundred days of trades up to now, one
- * in a hundred of them in BTC/USD, all others in DEC/USD.
+ * Inserts synthetic trades and candles into the ledger of a running exchange. The trades cover the last 100 days; 1 %
+ * are in BTC/USD and the rest in DEC/USD.
  */
 final class StoredHistory {
-    /** Of no use to a market's pages, and slow to fill. */
+    /** Indexes that are dropped because market queries do not use them and they slow down the load. */
     private static final String OTHER_INDEXES =
             "trades_maker_order, trades_taker_order, trades_maker_account, trades_taker_account";
 
     private static final String MARKET = "CREATE INDEX trades_instrument ON trades (instrument_id, trade_id)";
 
-    /** Each partition for itself: so it needs no index but its own until it is full. */
+    /** Inserts directly into one partition, so that only that partition's index is in use at a time. */
     private static final String TRADES = """
             INSERT INTO %1$s SELECT i, i, CASE i %% 100 WHEN 0 THEN btc.instrument_id ELSE dec.instrument_id END, i,
               10000000000 + i %% 1000 * 1000000, 100000000, 10000000000 + i %% 1000 * 1000000, 2 * i, 2 * i - 1,
@@ -44,7 +44,7 @@ final class StoredHistory {
     static void fill(final RunningExchange exchange, final long trades, final long days) throws SQLException {
         try (Connection connection = exchange.database();
                 Statement statement = connection.createStatement()) {
-            // In one transaction now() stays the same.
+            // Use a single transaction, so that now() is constant.
             connection.setAutoCommit(false);
             statement.execute("SET timezone = 'UTC'");
             statement.execute("DROP INDEX trades_instrument, " + OTHER_INDEXES);

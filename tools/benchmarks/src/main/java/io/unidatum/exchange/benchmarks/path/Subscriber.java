@@ -6,7 +6,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
-/** A WebSocket that subscribes to the trades of one instrument and hands every text message on. */
+/** A WebSocket client that subscribes to one instrument's trades and passes each text message to a consumer. */
 final class Subscriber implements Poller.Reader {
     private static final int LONGEST_MESSAGE = 32 * 1024;
     private static final String HANDSHAKE = "GET / HTTP/1.1\r\nHost: localhost\r\nUpgrade: websocket\r\n"
@@ -58,7 +58,7 @@ final class Subscriber implements Poller.Reader {
         }
         input.position(end + 4);
         isOpen = true;
-        // The mask is zero, so the text stays as it is.
+        // A zero mask leaves the payload unchanged.
         channel.write(ByteBuffer.allocate(2 + MASK_LENGTH + SUBSCRIBE.length())
                 .put(WHOLE_TEXT)
                 .put((byte) (MASKED | SUBSCRIBE.length()))

@@ -1,5 +1,5 @@
 /**
- * The whole exchange as users start it, with the load beside it on one machine, next to a bare HTTP handler before the
- * echo cluster. Begin with {@link io.unidatum.exchange.benchmarks.path.PathProgram}.
+ * Benchmarks the whole exchange as users start it, with the load generator on the same machine. The baseline is a bare
+ * HTTP handler in front of an echo cluster. Start with {@link io.unidatum.exchange.benchmarks.path.PathProgram}.
  */
 package io.unidatum.exchange.benchmarks.path;

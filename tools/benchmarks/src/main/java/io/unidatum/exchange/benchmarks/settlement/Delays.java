@@ -7,7 +7,10 @@ import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.util.Arrays;
 
-/** How long each trade took until the node had accepted the last transfer of its batch, from the database's records. */
+/**
+ * Settlement latencies read from the database: the time from each trade until the DeCoin node accepted the last
+ * transfer of its batch.
+ */
 final class Delays {
     private static final String BATCHES = "SELECT last_trade_id, transfers, coalesce(accepted_at, created_at),"
             + " created_at FROM settlement_batches WHERE last_trade_id > ? AND trades > 0 ORDER BY last_trade_id";
@@ -90,14 +93,14 @@ final class Delays {
         return Arrays.stream(netted, 0, nettedCount).average().orElse(0);
     }
 
-    /** {@return what so large a share of the trades did not exceed} */
+    /** Returns the latency at a quantile between 0 and 1. */
     double percentileMs(final double share) {
         final double[] sorted = Arrays.copyOf(settled, settledCount);
         Arrays.sort(sorted);
         return settledCount == 0 ? 0 : sorted[(int) Math.min(settledCount - 1, Math.ceil(settledCount * share) - 1)];
     }
 
-    /** How many times as long the last third of the trades took as the first third; 1 if it took as long. */
+    /** Returns the mean latency of the last third of the trades divided by that of the first third. */
     double growth() {
         final int third = settledCount / 3;
         final double first = Arrays.stream(settled, 0, third).average().orElse(1);

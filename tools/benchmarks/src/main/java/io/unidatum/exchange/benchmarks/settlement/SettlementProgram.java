@@ -7,7 +7,7 @@ import io.unidatum.exchange.benchmarks.Settings;
 import io.unidatum.exchange.settlement.CustodyMode;
 import java.util.Locale;
 
-/** Runs in the benchmark's own JVM. */
+/** Entry point of the {@code settlement} benchmark, which runs in its own JVM. */
 public final class SettlementProgram {
     private static final double MEAN_GOAL_MS = 100;
     private static final double P99_GOAL_MS = 250;
@@ -90,7 +90,7 @@ public final class SettlementProgram {
         }
     }
 
-    /** By halving: the most trades a second at which the goals hold and nothing piles up. */
+    /** Finds by binary search the highest trade rate that meets the latency goals without a growing backlog. */
     private boolean segregated() throws Exception {
         System.out.printf(
                 Locale.ROOT,

@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** An exchange with a database and a node of its own, ready to trade. */
+/** An exchange with its own database and DeCoin node, ready to trade. */
 final class TestExchange implements AutoCloseable {
     private static final int FLOAT = 1_000_000;
     private static final int TYPICAL_MS = 6;
@@ -87,7 +87,7 @@ final class TestExchange implements AutoCloseable {
         awaitSettled();
     }
 
-    /** Trades at a rate. */
+    /** Generates trades at a fixed rate. */
     void trade(final int perSecond, final int seconds) {
         final long startNs = System.nanoTime();
         final long total = (long) perSecond * seconds;
@@ -114,12 +114,12 @@ final class TestExchange implements AutoCloseable {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
     }
 
-    /** Id of the last trade that the ledger has. */
+    /** Returns the id of the last trade in the ledger. */
     long lastTrade() throws SQLException {
         return number("SELECT coalesce(max(trade_id), 0) FROM trades");
     }
 
-    /** How long trades above an id took. */
+    /** Returns the settlement latencies of the trades after the given id. */
     Delays delays(final long afterTrade) throws SQLException {
         try (Connection connection = connect()) {
             return Delays.read(connection, afterTrade);
@@ -132,7 +132,7 @@ final class TestExchange implements AutoCloseable {
         }
     }
 
-    /** How far the node's own balances of custody wallets are from the ledger, each way added up, base units. */
+    /** Sums the absolute differences between the custody wallets' on-chain and ledger balances, in base units. */
     long custodyDifference() throws SQLException {
         long difference = 0;
         try (Connection connection = connect();

@@ -1,2 +1,2 @@
-/** How long a trade takes until it is settled on a DeCoin node: {@code bench NAME=settlement}. */
+/** Measures the time to settle a trade on a DeCoin node: {@code bench NAME=settlement}. */
 package io.unidatum.exchange.benchmarks.settlement;
