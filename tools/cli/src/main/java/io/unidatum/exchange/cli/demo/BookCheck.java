@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Keeps the books and trades that the WebSocket tells, and holds the books against REST's. Thread safe. */
+/** Tracks the books and trades published over WebSocket, and compares the books with REST's. Thread safe. */
 final class BookCheck {
-    /** Levels a side that are compared. */
+    /** The number of levels compared per side. */
     static final int DEPTH = 1_000;
 
     private static final String NAME = "the WebSocket's book equals REST's, for every symbol";
@@ -25,7 +25,6 @@ final class BookCheck {
     private final Map<String, PublicBook> books = new HashMap<>();
     private final Set<String> trades = new HashSet<>();
 
-    /** A message of the WebSocket. */
     synchronized void onMessage(final JsonNode message) {
         final String symbol = message.path("symbol").asText();
         switch (message.path("type").asText()) {
@@ -38,17 +37,17 @@ final class BookCheck {
                 }
             }
             default -> {
-                // Confirmations, tickers and heartbeats.
+                // Ignore confirmations, tickers and heartbeats.
             }
         }
     }
 
-    /** Trades that the WebSocket told of. */
+    /** Returns the number of distinct trades received over WebSocket. */
     synchronized int trades() {
         return trades.size();
     }
 
-    /** Compares, as soon as both are at the same sequence. */
+    /** Compares each symbol's WebSocket and REST books once both are at the same sequence. */
     CheckResult run(final RestClient rest, final MarketStream stream, final List<String> symbols) {
         final List<String> problems = new ArrayList<>();
         int levels = 0;

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.demo;
 
-/** What a check came to. The detail says what was seen; if it did not pass, what to look at. */
+/** The result of a check. The detail describes the observation or, after a failure, what to investigate. */
 record CheckResult(String name, boolean passed, String detail) {
     static CheckResult passed(final String name, final String detail) {
         return new CheckResult(name, true, detail);

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** DEC in custody on chain equals what the ledger says the accounts have, wallet by wallet, once all is confirmed. */
+/** Checks that, once all transfers are confirmed, each custody wallet's on-chain DEC balance matches the ledger. */
 final class CustodyCheck {
     private static final String NAME = "custody DEC on chain equals the ledger";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -30,7 +30,7 @@ final class CustodyCheck {
         this.node = node;
     }
 
-    /** Waits until it is so, for a time. */
+    /** Polls until the balances match or the timeout expires. */
     CheckResult run(final LedgerDatabase database, final int seconds, final PrintWriter out) throws SQLException {
         final long startNs = System.nanoTime();
         final long deadlineNs = startNs + TimeUnit.SECONDS.toNanos(seconds);

@@ -27,7 +27,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code exchange demo}: a market played on a running exchange, and the proof that nothing of it was lost. */
+/** {@code exchange demo}: simulates a market on a running exchange and verifies that nothing was lost. */
 @Command(
         name = "demo",
         description = {
@@ -121,7 +121,7 @@ public final class DemoCommand extends BaseCommand implements LooksAtRunning {
         }
     }
 
-    /** Opens the connections, so that no order pays for that. */
+    /** Opens the connections in advance, so that connection set-up does not count as order latency. */
     private static void warmUp(final RestClient rest) {
         final List<CompletableFuture<RestAnswer>> answers = new ArrayList<>();
         for (int i = 0; i < 4 * CONNECTIONS; i++) {
@@ -144,7 +144,7 @@ public final class DemoCommand extends BaseCommand implements LooksAtRunning {
         return instruments;
     }
 
-    /** Journal sequence behind the last cancel. */
+    /** Returns the journal sequence after the last cancel. */
     private static long sequence(final RestClient rest, final long[] accounts) {
         long sequence = 0;
         for (final long account : accounts) {

@@ -5,11 +5,11 @@ import io.unidatum.exchange.protocol.Decimal8;
 import java.util.Map;
 
 /**
- * An instrument as the demonstration trades it. All amounts with 8 decimals.
+ * The demo's trading parameters for an instrument. Amounts have 8 decimals.
  *
- * @param symbol such as DEC/USD.
- * @param step between the prices that are quoted: a multiple of the tick.
- * @param price around which it is traded at first.
+ * @param symbol the symbol, such as DEC/USD.
+ * @param step the spacing of quoted prices, a multiple of the tick size.
+ * @param price the initial reference price.
  */
 record Instrument(String symbol, long step, long lot, long price, long maxLots) {
     private static final Map<String, String> FIRST_PRICES =
@@ -19,7 +19,7 @@ record Instrument(String symbol, long step, long lot, long price, long maxLots) 
     private static final int DEFAULT_TICKS = 10_000;
     private static final int DEFAULT_LOTS = 10;
 
-    /** Reads what the exchange says of an instrument and its ticker. */
+    /** Derives the parameters from the exchange's symbol and ticker responses. */
     static Instrument of(final JsonNode json, final JsonNode ticker) {
         final String symbol = json.path("symbol").asText();
         final long tick = Decimal8.parse(json.path("tick_size").asText());

@@ -15,7 +15,9 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Each acknowledged order has one row in PostgreSQL and one outcome over REST, and the two say the same. Stateless. */
+/**
+ * Checks that each acknowledged order has exactly one row in PostgreSQL and one matching outcome over REST. Stateless.
+ */
 final class LedgerCheck {
     private static final String ROWS = "each acknowledged order has exactly one row in PostgreSQL";
     private static final String OUTCOMES = "each acknowledged order has exactly one outcome over REST, the same";

@@ -12,14 +12,17 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Properties;
 
-/** The ledger's rows, read only. Not thread safe. */
+/** Read-only access to the ledger database. Not thread safe. */
 final class LedgerDatabase implements AutoCloseable {
     private static final String ORDERS = """
             SELECT order_id, account_id, client_order_id, order_status_name(status) AS status, filled_quantity
             FROM orders WHERE order_id = ANY (?) OR client_order_id = ANY (?)""";
     private static final String TRADES = """
             SELECT count(*) FROM trades WHERE maker_order_id = ANY (?) OR taker_order_id = ANY (?)""";
-    /** What is credited and not swept yet lies on deposit addresses; what is paid and not booked yet has left. */
+    /**
+     * Computes the expected wallet balances. It subtracts deposits that are credited but not yet swept, and payouts
+     * that are confirmed but not yet booked.
+     */
     private static final String WALLETS = """
             WITH dec AS (
               SELECT available::numeric + held AS amount,
@@ -45,14 +48,14 @@ final class LedgerDatabase implements AutoCloseable {
 
     private final Connection connection;
 
-    /** A row of the orders, whose filled quantity has 8 decimals. */
+    /** A row of the orders table. The filled quantity has 8 decimals. */
     record OrderRow(String orderId, long account, String clientOrderId, String status, long filledQuantity) {}
 
     /**
      * A custody wallet.
      *
-     * @param index from 0.
-     * @param ledger DEC of its accounts by the ledger that is not on their deposit addresses, base units.
+     * @param index the zero-based wallet index.
+     * @param ledger the ledger's DEC balance of its accounts, excluding unswept deposits, in base units.
      */
     record WalletRow(int index, String address, long ledger) {}
 
@@ -60,11 +63,7 @@ final class LedgerDatabase implements AutoCloseable {
         this.connection = connection;
     }
 
-    /**
-     * Connects.
-     *
-     * @throws UserError if it cannot.
-     */
+    /** Connects to the database, or throws a {@link UserError}. */
     static LedgerDatabase connect(final PostgresSettings settings, final DataSettings data) {
         final Properties properties = new Properties();
         properties.setProperty("user", settings.server.user);
@@ -88,12 +87,12 @@ final class LedgerDatabase implements AutoCloseable {
         return Sql.number(connection, SEQUENCE);
     }
 
-    /** Transfers that are not confirmed yet. */
+    /** Returns the number of unconfirmed transfers. */
     long openTransfers() throws SQLException {
         return Sql.number(connection, OPEN_TRANSFERS);
     }
 
-    /** Rows of orders with one of the ids, by the exchange or by us. */
+    /** Returns the orders that match any of the order ids or client order ids. */
     List<OrderRow> orders(final Collection<String> orderIds, final Collection<String> clientOrderIds)
             throws SQLException {
         return Sql.list(
@@ -113,7 +112,7 @@ final class LedgerDatabase implements AutoCloseable {
         return Sql.number(connection, TRADES, ids(orderIds), ids(orderIds));
     }
 
-    /** The custody wallets and what they should hold. */
+    /** Returns the custody wallets with their expected balances. */
     List<WalletRow> wallets() throws SQLException {
         return Sql.list(connection, WALLETS, row -> new WalletRow(row.getInt(1), row.getString(2), row.getLong(3)));
     }

@@ -13,9 +13,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Plays the market: sends orders on a fixed schedule, whether or not earlier ones have been answered, and takes some of
- * those that rest back. An order's latency counts from when it was due, so that a pause of the exchange shows in every
- * order that it delays. Not thread safe.
+ * Simulates a market: sends orders on a fixed schedule without waiting for responses, and cancels some resting orders.
+ * Latency is measured from an order's scheduled time, so a pause in the exchange shows in every order that it delays.
+ * Not thread safe.
  */
 final class Market {
     private static final int CANCEL_PERCENT = 35;
@@ -45,7 +45,7 @@ final class Market {
         this.out = out;
     }
 
-    /** Plays, and returns how long it took until the last answer, in ns. */
+    /** Runs the simulation and returns the time until the last response, in ns. */
     long play(final int orders, final int seconds) {
         final long intervalNs = TimeUnit.SECONDS.toNanos(seconds) / orders;
         final long startNs = System.nanoTime();
@@ -102,7 +102,7 @@ final class Market {
         }
         restingCount.decrementAndGet();
         cancelsOpen.incrementAndGet();
-        // It may have been filled meanwhile; then there is nothing to cancel, which is as well.
+        // The cancel fails harmlessly if the order has already been filled.
         rest.send(new RestRequest("DELETE", "/api/v1/orders/" + oldest.orderId(), oldest.account(), null, null))
                 .whenComplete((answer, failure) -> {
                     if (failure == null && answer.isOk()) {
@@ -112,7 +112,7 @@ final class Market {
                 });
     }
 
-    /** Asks after each order whose request broke off: what the exchange has counts as acknowledged. */
+    /** Looks up each order whose outcome is unknown, and counts it as acknowledged if it exists. */
     private void settleDoubts() {
         for (final RestRequest request : record.inDoubt()) {
             for (final String name : new String[] {"client_order_id", "stop_client_order_id"}) {

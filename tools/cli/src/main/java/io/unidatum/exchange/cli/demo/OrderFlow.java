@@ -8,21 +8,20 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Makes up orders: each instrument's price walks at random; most orders rest around it, icebergs and post-only ones
- * among them, some take what rests, some wait for the price as stops or as pairs of which one cancels the other. Not
- * thread safe.
+ * Generates orders around a random-walk price per instrument. Most are resting limit orders, including iceberg and
+ * post-only orders; the others are IOC, market, stop and one-cancels-other orders. Not thread safe.
  */
 final class OrderFlow {
     private static final int DEPTH = 12;
     private static final int OVERLAP = 2;
     private static final int FAR = 4;
-    /** Behind the resting ones, percent of all. */
+    /** Cumulative percentage thresholds of the order types; lower draws produce resting orders. */
     private static final int IMMEDIATE_FROM = 60;
 
     private static final int MARKET_FROM = 83;
     private static final int STOP_FROM = 92;
     private static final int PAIR_FROM = 96;
-    /** Of those that rest. */
+    /** The percentage of resting orders that are post-only. */
     private static final int POST_ONLY_PERCENT = 15;
 
     private static final int ICEBERG_PERCENT = 15;
@@ -61,7 +60,7 @@ final class OrderFlow {
         final int kind = random.nextInt(100);
         final boolean pair = kind >= PAIR_FROM;
         if (pair) {
-            // A profit to be taken on one side of the market, a loss to be stopped on the other.
+            // Place a take-profit leg on one side of the market and a stop-loss leg on the other.
             body.put("price", price(index, instrument, buy, -FAR - random.nextInt(DEPTH)));
             body.put("stop_price", price(index, instrument, buy, FAR + random.nextInt(DEPTH)));
             body.put("stop_client_order_id", clientOrderId + STOP_LEG);
@@ -94,7 +93,7 @@ final class OrderFlow {
         body.put("price", price(index, instrument, buy, postOnly ? Math.min(-OVERLAP, steps) : steps));
     }
 
-    /** A stop not far from the market, half of them with a limit a few steps behind their trigger. */
+    /** Builds a stop order near the market. Half of them have a limit a few steps beyond the trigger price. */
     private void stop(final ObjectNode body, final int index, final Instrument instrument, final boolean buy) {
         final int steps = 1 + random.nextInt(DEPTH);
         body.put("stop_price", price(index, instrument, buy, steps));
@@ -111,7 +110,7 @@ final class OrderFlow {
         prices[index] = Math.max(lowest, prices[index] + (random.nextInt(3) - 1) * instrument.step());
     }
 
-    /** A price so many steps towards the other side. */
+    /** Returns the reference price moved by {@code steps} towards the opposite side. */
     private String price(final int index, final Instrument instrument, final boolean buy, final int steps) {
         return Decimal8.format(prices[index] + (buy ? steps : -steps) * instrument.step());
     }

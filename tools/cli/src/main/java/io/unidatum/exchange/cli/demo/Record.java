@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
 
-/** What the exchange has answered so far. Thread safe. */
+/** Collects the exchange's responses during a demo. Thread safe. */
 final class Record {
     private static final long MAX_LATENCY_US = 120_000_000L;
     private static final int DIGITS = 3;
@@ -26,7 +26,7 @@ final class Record {
     private int answered;
     private int duplicates;
 
-    /** The orders in an answer: one, or the two of a pair. */
+    /** Returns the orders in a response: a single order, or both legs of a pair. */
     static List<JsonNode> ordersOf(final RestAnswer answer) {
         final List<JsonNode> orders = new ArrayList<>();
         answer.body().path("orders").forEach(orders::add);
@@ -45,7 +45,7 @@ final class Record {
         }
     }
 
-    /** An order's request broke off: nobody knows whether it was carried out. */
+    /** Records a request that failed without a response, so that its outcome is unknown. */
     synchronized void onFailure(final RestRequest request, final Throwable failure) {
         answered++;
         inDoubt.add(request);
@@ -54,7 +54,7 @@ final class Record {
         }
     }
 
-    /** An order that the exchange has. */
+    /** Records an order that the exchange has acknowledged. */
     synchronized void onOrder(final long account, final JsonNode order) {
         final Acknowledged known = new Acknowledged(
                 order.path("order_id").asText(),
@@ -66,12 +66,12 @@ final class Record {
         }
     }
 
-    /** Something was done up to a sequence of the journal. */
+    /** Advances the highest journal sequence seen. */
     synchronized void onSequence(final long sequence) {
         lastSequence = Math.max(lastSequence, sequence);
     }
 
-    /** By the exchange's id. */
+    /** Returns the acknowledged orders by order id. */
     synchronized Map<String, Acknowledged> acknowledged() {
         return Map.copyOf(acknowledged);
     }
@@ -80,7 +80,7 @@ final class Record {
         return acknowledged.size();
     }
 
-    /** Orders that were given an id that another one has too. */
+    /** Returns the number of orders that were assigned a duplicate id. */
     synchronized int duplicates() {
         return duplicates;
     }
@@ -89,7 +89,7 @@ final class Record {
         return List.copyOf(inDoubt);
     }
 
-    /** How often by the code of the error. */
+    /** Returns the rejection counts by error code. */
     synchronized Map<String, Integer> refusals() {
         return new TreeMap<>(refusals);
     }
@@ -98,17 +98,17 @@ final class Record {
         return answered;
     }
 
-    /** Why the first request broke off; empty if none did. */
+    /** Returns the message of the first request failure, or an empty string. */
     synchronized String firstFailure() {
         return firstFailure;
     }
 
-    /** Last journal sequence in an answer. */
+    /** Returns the highest journal sequence seen in a response. */
     synchronized long lastSequence() {
         return lastSequence;
     }
 
-    /** From the moment an order was due until it was answered, µs. */
+    /** Returns the latencies from each order's scheduled time to its response, in µs. */
     synchronized Histogram latencyUs() {
         return latencyUs.copy();
     }

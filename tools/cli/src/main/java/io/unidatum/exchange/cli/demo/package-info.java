@@ -1,9 +1,9 @@
 /**
- * {@code exchange demo}: plays a market on a running exchange through its public interfaces, then proves that nothing
- * was lost or done twice: answers against PostgreSQL and REST, the WebSocket's books against REST's, DEC on chain
- * against the ledger.
+ * {@code exchange demo}: simulates a market through the public APIs of a running exchange, then verifies that nothing
+ * was lost or duplicated. It compares the responses with PostgreSQL and REST, the WebSocket books with the REST books,
+ * and on-chain DEC with the ledger.
  *
- * <p>{@link io.unidatum.exchange.cli.demo.Market} plays, {@link io.unidatum.exchange.cli.demo.Record} remembers what
- * was answered, the classes named after checks judge.
+ * <p>{@link io.unidatum.exchange.cli.demo.Market} sends the orders, {@link io.unidatum.exchange.cli.demo.Record}
+ * collects the responses, and the {@code Check} classes verify them.
  */
 package io.unidatum.exchange.cli.demo;

@@ -4,7 +4,7 @@ import io.unidatum.exchange.cli.settings.SettingGroup;
 import io.unidatum.exchange.runtime.settings.Setting;
 import java.nio.file.Path;
 
-/** Where the development Ethereum node is. Not to be changed afterwards. */
+/** Settings of the development Ethereum node. Do not modify them after parsing. */
 public final class EthereumSettings extends SettingGroup {
     @Setting(
             name = "ANVIL",

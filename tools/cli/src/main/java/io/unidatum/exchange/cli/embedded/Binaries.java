@@ -12,18 +12,18 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.tukaani.xz.XZInputStream;
 
-/** Unpacks binaries from the class path, once: a folder or file appears whole or not at all. */
+/** Extracts binaries from the class path on first use. Each folder or file appears atomically. */
 final class Binaries {
     private static final int EXECUTABLE = 0100;
 
     private Binaries() {}
 
     /**
-     * Unpacks an archive, unless that was done before.
+     * Extracts an archive unless the folder already exists.
      *
-     * @param resource name of a {@code .txz} on the class path.
-     * @param instead what the user can set instead if there is no such resource.
-     * @throws UserError if there is none, or it cannot be unpacked.
+     * @param resource the name of a {@code .txz} on the class path.
+     * @param instead advice for the user if the resource is missing.
+     * @throws UserError if the resource is missing or cannot be extracted.
      */
     static void unpack(final String resource, final Path folder, final String instead) {
         if (Files.isDirectory(folder)) {
@@ -44,10 +44,10 @@ final class Binaries {
     }
 
     /**
-     * Unpacks one executable file, unless that was done before.
+     * Extracts one executable unless the file already exists.
      *
-     * @param instead what the user can set instead if there is no such resource.
-     * @throws UserError if there is none, or it cannot be written.
+     * @param instead advice for the user if the resource is missing.
+     * @throws UserError if the resource is missing or the file cannot be written.
      */
     static void executable(final String resource, final Path file, final String instead) {
         if (Files.exists(file)) {

@@ -4,7 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Where the distribution is that this process was started from. */
+/** Locates the distribution that this process was started from. */
 public final class Distribution {
     private Distribution() {}
 
@@ -13,7 +13,7 @@ public final class Distribution {
         return Optional.ofNullable(System.getenv("EXCHANGE_HOME")).map(Path::of).filter(Files::isDirectory);
     }
 
-    /** The folder with the servers' binaries: the one that the build prepared, else the given one to unpack into. */
+    /** Returns the folder of server binaries that the build prepared, or {@code otherwise} if there is none. */
     public static Path binaries(final Path otherwise) {
         return home().map(folder -> folder.resolve("embedded"))
                 .filter(Files::isDirectory)

@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Folders with everything in them. Links are not followed. */
+/** Copies and deletes directory trees without descending into symbolic links. */
 public final class FileTree {
     private FileTree() {}
 

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Properties;
 
 /**
- * A PostgreSQL server of our own, with fsync on. Root may start it: the server, which refuses to be root, then runs
- * in a user namespace in which it is nobody.
+ * An embedded PostgreSQL server with fsync enabled. PostgreSQL refuses to run as root, so when root starts it, it runs
+ * as an unmapped user in a new user namespace.
  */
 public final class PostgresServer {
     private static final String OWN_ADDRESSES = "host all all samehost scram-sha-256\n";
@@ -30,7 +30,7 @@ public final class PostgresServer {
     private final String user;
     private final String password;
 
-    /** Describes a server, whose user owns everything; nothing is done yet. */
+    /** Configures a server without starting it. The given user owns all database objects. */
     public PostgresServer(
             final Path binaries,
             final Path folder,
@@ -50,9 +50,9 @@ public final class PostgresServer {
     }
 
     /**
-     * Unpacks the server and makes its data folder with the database, where that was not done before.
+     * Extracts the binaries and creates the data folder and database, if necessary.
      *
-     * @throws UserError if it cannot.
+     * @throws UserError if any step fails.
      */
     public void prepare() {
         tools.unpack();
@@ -61,13 +61,13 @@ public final class PostgresServer {
             return;
         }
         try {
-            // What an interrupted first start left is of no use, and is made anew.
+            // Both branches discard any files left by an interrupted first start.
             if (template.fits(user, database)) {
                 template.copyTo(folder, password);
             } else {
                 tools.initialise(folder, user, password, database);
             }
-            // The server lets in who comes from 127.0.0.1, but it may listen on another address of this machine.
+            // By default only loopback clients are admitted, but the server may listen on another local address.
             Files.writeString(folder.resolve("pg_hba.conf"), OWN_ADDRESSES, StandardOpenOption.APPEND);
             Files.createFile(mark);
         } catch (final IOException ex) {
@@ -75,7 +75,7 @@ public final class PostgresServer {
         }
     }
 
-    /** The command that starts it. Its process is the server itself, and stops quickly on SIGINT. */
+    /** Returns the start command. The resulting process is the server itself; SIGINT triggers a fast shutdown. */
     public List<String> command() {
         final List<String> arguments = new ArrayList<>(List.of("-D", folder.toString()));
         final List<String> settings = new ArrayList<>(List.of(
@@ -94,10 +94,9 @@ public final class PostgresServer {
     }
 
     /**
-     * Whether the server answers in the database.
+     * Returns whether the database accepts connections.
      *
-     * @return false if it does not yet.
-     * @throws UserError if the password is not the database's.
+     * @throws UserError if the password is wrong.
      */
     public boolean isReady() {
         final Properties properties = new Properties();

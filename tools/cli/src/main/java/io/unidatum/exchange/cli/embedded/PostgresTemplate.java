@@ -9,8 +9,8 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 
 /**
- * A data folder that the build made once and first starts copy, because making one takes seconds. It has the default
- * user and database, and a password that nobody knows.
+ * A PostgreSQL data folder that is created at build time and copied on first start, because initdb takes seconds. It
+ * has the default user and database, and a random password that is discarded.
  */
 public final class PostgresTemplate {
     static final String USER = "exchange";
@@ -21,16 +21,16 @@ public final class PostgresTemplate {
     private final Path binaries;
     private final Path folder;
 
-    /** Names the folders, the template beside all binaries; nothing is done yet. */
+    /** Locates the template in the binaries folder without creating it. */
     public PostgresTemplate(final Path binaries) {
         this.binaries = binaries;
         this.folder = binaries.resolve("postgres-18-template");
     }
 
     /**
-     * Unpacks PostgreSQL and makes the template, unless that was done before.
+     * Extracts PostgreSQL and creates the template unless it already exists.
      *
-     * @throws UserError if it cannot.
+     * @throws UserError if either step fails.
      */
     public void prepare() {
         if (Files.isDirectory(folder)) {
@@ -50,7 +50,7 @@ public final class PostgresTemplate {
         }
     }
 
-    /** Whether the template is there, and is for the user who is to own everything. */
+    /** Returns whether the template exists and has the given user and database. */
     boolean fits(final String user, final String database) {
         return user.equals(USER) && database.equals(DATABASE) && Files.isReadable(folder);
     }

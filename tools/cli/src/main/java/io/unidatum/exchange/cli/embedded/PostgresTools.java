@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * PostgreSQL's programs. Root may run them: the server, which refuses to be root, then runs in a user namespace in
- * which it is nobody.
+ * Runs PostgreSQL's programs. They refuse to run as root, so when root starts them, they run as an unmapped user in a
+ * new user namespace.
  */
 final class PostgresTools {
     static final String INSTEAD = "set POSTGRES_HOST to use your own server";
@@ -19,7 +19,6 @@ final class PostgresTools {
 
     private final Path folder;
 
-    /** Names the programs' folder; nothing is done yet. */
     PostgresTools(final Path binaries) {
         this.folder = binaries.resolve("postgres-18");
     }
@@ -30,7 +29,7 @@ final class PostgresTools {
         Binaries.unpack("postgres-linux-" + architecture + ".txz", folder, INSTEAD);
     }
 
-    /** Makes a data folder. */
+    /** Creates a data folder, replacing any existing one. */
     void initialise(final Path data, final String user, final String password, final String database)
             throws IOException {
         FileTree.delete(data);
@@ -57,12 +56,12 @@ final class PostgresTools {
         }
     }
 
-    /** Carries out one statement on a data folder whose server does not run. */
+    /** Executes one statement in single-user mode. The server must be stopped. */
     void sql(final Path data, final String statement) throws IOException {
         run(data.getParent(), statement + "\n", "postgres", "--single", "-D", data.toString(), "postgres");
     }
 
-    /** The command that runs a program. Its process is the program itself. */
+    /** Returns the command for a tool. The resulting process is the tool itself, not a wrapper. */
     List<String> command(final String tool, final List<String> arguments) {
         final List<String> command = new ArrayList<>();
         if ("root".equals(System.getProperty("user.name"))) {

@@ -12,7 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A Redis server of our own. */
+/** An embedded Redis server. */
 public final class RedisServer {
     private static final String INSTEAD = "set REDIS_HOST to use your own server";
     private static final int TIMEOUT_MS = 1_000;
@@ -23,7 +23,7 @@ public final class RedisServer {
     private final int port;
     private final String password;
 
-    /** Describes a server, whose password is empty for none; nothing is done yet. */
+    /** Configures a server without starting it. An empty password disables authentication. */
     public RedisServer(
             final Path binaries, final Path folder, final String host, final int port, final String password) {
         this.binary = binaries.resolve("redis-6.2").resolve("redis-server");
@@ -34,9 +34,9 @@ public final class RedisServer {
     }
 
     /**
-     * Unpacks the server and writes its configuration.
+     * Extracts the server and writes its configuration.
      *
-     * @throws UserError if it cannot.
+     * @throws UserError if either step fails.
      */
     public void prepare() {
         final String resource =
@@ -63,7 +63,7 @@ public final class RedisServer {
                         ""));
     }
 
-    /** The command that starts it. Its process is the server itself. */
+    /** Returns the start command. The resulting process is the server itself, not a wrapper. */
     public List<String> command() {
         return List.of(binary.toString(), configuration().toString());
     }

@@ -1,5 +1,6 @@
 /**
- * PostgreSQL and Redis for {@code exchange run}: their binaries come with the distribution, are unpacked into the data
- * folder and run as processes of their own, in the background of no terminal and under the launcher's supervision.
+ * Embedded PostgreSQL and Redis for {@code exchange run}. Their binaries ship with the distribution and are extracted
+ * into the data folder unless the build has prepared them. They run as separate processes, detached from the terminal
+ * and supervised by the launcher.
  */
 package io.unidatum.exchange.cli.embedded;

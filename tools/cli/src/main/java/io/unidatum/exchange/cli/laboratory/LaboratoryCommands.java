@@ -13,7 +13,7 @@ import io.unidatum.exchange.cli.run.DownCommand;
 import io.unidatum.exchange.cli.run.RunCommand;
 import java.util.List;
 
-/** The commands of development and tests. */
+/** Registers the development and test commands with the launcher. */
 public final class LaboratoryCommands implements AddedCommands {
     @Override
     public List<Class<?>> commands() {

@@ -1,5 +1,5 @@
 /**
- * What the laboratory's distribution has beyond production's: the exchange on one machine with embedded servers, a
- * market to play on it, benchmarks and drills. The launcher finds these commands as a service.
+ * The commands that the development distribution adds to the production one: a single-machine exchange with embedded
+ * servers, market simulation, benchmarks and drills. The launcher discovers them through the service loader.
  */
 package io.unidatum.exchange.cli.laboratory;

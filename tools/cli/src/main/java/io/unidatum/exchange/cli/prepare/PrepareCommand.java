@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 
-/** {@code exchange prepare}: part of the build. Does nothing when what it makes is up to date. */
+/** {@code exchange prepare}: a build step that speeds up later starts. Does nothing if its output is up to date. */
 @Command(
         name = "prepare",
         hidden = true,
@@ -22,7 +22,7 @@ public final class PrepareCommand extends BaseCommand {
         try {
             new PostgresTemplate(home.resolve("embedded")).prepare();
         } catch (final UserError ex) {
-            // Not on this machine: 'run' will say so if it needs the server.
+            // PostgreSQL is unavailable here; 'run' reports the error if it needs the server.
             warn("PostgreSQL is not prepared: " + ex.getMessage());
         }
         try {

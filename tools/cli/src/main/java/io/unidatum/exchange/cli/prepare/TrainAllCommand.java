@@ -8,7 +8,7 @@ import io.unidatum.exchange.devnet.DecoinDevnet;
 import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import picocli.CommandLine.Command;
 
-/** {@code exchange train-all}: what {@code train} does, and the development DeCoin node with it. */
+/** {@code exchange train-all}: like {@code train}, but also loads the development DeCoin node's classes. */
 @Command(
         name = "train-all",
         hidden = true,

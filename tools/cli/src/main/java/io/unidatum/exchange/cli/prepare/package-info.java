@@ -1,7 +1,7 @@
 /**
- * What the build does once so that every start is quick: PostgreSQL unpacked and its first data folder made, and the
- * classes that the processes load put into a file that JVMs share (class data sharing).
+ * Build steps that speed up start-up: extracting PostgreSQL, creating its template data folder, and writing a class
+ * data sharing archive.
  *
- * <p>All of it is optional: without it everything works, and starts slower.
+ * <p>All are optional; without them the exchange only starts more slowly.
  */
 package io.unidatum.exchange.cli.prepare;

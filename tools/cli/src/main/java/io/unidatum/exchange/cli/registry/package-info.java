@@ -1,5 +1,5 @@
 /**
- * The registries of benchmarks and drills: what is on the class path as a service is found, listed and run by name.
+ * Discovers benchmarks and drills through the service loader, lists them and runs them by name.
  *
  * <p>Start with {@link io.unidatum.exchange.runtime.task.Task}.
  */

@@ -4,7 +4,10 @@ import io.unidatum.exchange.cli.rest.BookLevel;
 import io.unidatum.exchange.cli.rest.TopOfBook;
 import java.util.List;
 
-/** A row of a LOBSTER order book file, from 1: the book, best levels first, after the message of the same row. */
+/**
+ * A row of a LOBSTER order book file: the book, best levels first, after the message with the same row number. Rows are
+ * numbered from 1.
+ */
 record BookRow(long row, List<BookLevel> asks, List<BookLevel> bids) {
     /** The best prices of the row. */
     TopOfBook top() {

@@ -36,7 +36,7 @@ final class CsvRows implements AutoCloseable {
         records = parser.iterator();
     }
 
-    /** The next row, null at the end. An empty last line is none. */
+    /** Returns the next row, or null at the end of the file. An empty last line is ignored. */
     CSVRecord next() {
         try {
             if (!records.hasNext()) {

@@ -8,8 +8,8 @@ import java.util.List;
 import org.apache.commons.csv.CSVRecord;
 
 /**
- * Reads a LOBSTER order book file row by row: for each level ask price, ask size, bid price, bid size, prices in
- * 1/10,000 dollar. A level of size 0, or with one of the file's dummy prices, is not there. Not thread safe.
+ * Reads a LOBSTER order book file row by row. Each level has ask price, ask size, bid price and bid size, with prices
+ * in 1/10,000 dollar. Levels with size 0 or a dummy price are skipped. Not thread safe.
  */
 final class LobsterBook implements AutoCloseable {
     private static final int COLUMNS_PER_LEVEL = 4;
@@ -25,10 +25,9 @@ final class LobsterBook implements AutoCloseable {
     }
 
     /**
-     * The next row.
+     * Returns the next row, or null at the end of the file.
      *
-     * @return null at the end.
-     * @throws io.unidatum.exchange.cli.base.UserError that names the line if it is not a book.
+     * @throws io.unidatum.exchange.cli.base.UserError if the row is malformed; the message gives the line number.
      */
     BookRow next() {
         final CSVRecord record = rows.next();

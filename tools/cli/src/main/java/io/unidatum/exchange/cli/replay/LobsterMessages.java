@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import org.apache.commons.csv.CSVRecord;
 
 /**
- * Reads a LOBSTER message file row by row: time, type, order id, size, price in 1/10,000 dollar, direction of the
- * resting order. Further columns are passed over. Not thread safe.
+ * Reads a LOBSTER message file row by row: time, type, order id, size, price in 1/10,000 dollar, and the side of the
+ * resting order. Additional columns are ignored. Not thread safe.
  */
 final class LobsterMessages implements AutoCloseable {
     private static final int COLUMNS = 6;
@@ -24,10 +24,9 @@ final class LobsterMessages implements AutoCloseable {
     }
 
     /**
-     * The next message.
+     * Returns the next message, or null at the end of the file.
      *
-     * @return null at the end.
-     * @throws io.unidatum.exchange.cli.base.UserError that names the line if it is not a message.
+     * @throws io.unidatum.exchange.cli.base.UserError if the row is malformed; the message gives the line number.
      */
     LobsterMessage next() {
         final CSVRecord record = rows.next();

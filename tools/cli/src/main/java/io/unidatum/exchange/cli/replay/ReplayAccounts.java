@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.replay;
 
-/** The test accounts that act in a replay, each in its turn: makers' and takers' apart. Not thread safe. */
+/** Assigns test accounts round-robin, from separate pools for makers and takers. Not thread safe. */
 final class ReplayAccounts {
     private static final long FIRST_MAKER = 1081;
     private static final int MAKERS = 8;
@@ -18,7 +18,7 @@ final class ReplayAccounts {
         return FIRST_TAKER + takers++ % TAKERS;
     }
 
-    /** Every account that may have something resting. */
+    /** Returns every account that the replay uses. */
     static long[] all() {
         final long[] accounts = new long[MAKERS + TAKERS];
         for (int i = 0; i < MAKERS; i++) {

@@ -29,7 +29,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code exchange replay}: a recorded order flow through the running exchange. */
+/** {@code exchange replay}: sends a recorded order flow through the running exchange. */
 @Command(
         name = "replay",
         description = {
@@ -133,12 +133,12 @@ public final class ReplayCommand extends BaseCommand implements LooksAtRunning {
                 return new ReplayOptions(file, bookFile, symbol, unit, window, effectiveRate);
             }
         } catch (final NumberFormatException | ArithmeticException ex) {
-            // Said below.
+            // Reported below.
         }
         throw new UserError("--size-unit is not a positive number of at most 8 decimals: " + sizeUnit);
     }
 
-    /** Instrument sequence of the book, which must be empty: what test accounts have in it is cancelled. */
+    /** Cancels the test accounts' orders, waits for the book to be empty and returns its instrument sequence. */
     private long emptyBook(final RestClient rest, final PrintWriter out) {
         final int cancelled = TestTraders.cancelAll(rest, TestTraders.allAccounts(), symbol);
         if (cancelled > 0) {
@@ -166,7 +166,7 @@ public final class ReplayCommand extends BaseCommand implements LooksAtRunning {
         }
     }
 
-    /** Market data comes a moment after the answers: a book read too early is of before the cancels. */
+    /** Waits for market data to catch up. It lags the responses, so an earlier read could predate the cancels. */
     private static void awaitMarketData(final RestClient rest, final long deadlineNs) {
         final long wanted = rest.call(RestRequest.get("/health", 0))
                 .body()
@@ -184,7 +184,7 @@ public final class ReplayCommand extends BaseCommand implements LooksAtRunning {
         }
     }
 
-    /** What is wrong with the published book, held against the one that the answers tell; empty if nothing is. */
+    /** Compares the published book with the one derived from responses. Returns the problem, or an empty string. */
     private String problem(
             final RestClient rest, final ReplayedBook book, final TopStream tops, final MarketStream stream) {
         final long deadlineNs = System.nanoTime() + SETTLE_NS;

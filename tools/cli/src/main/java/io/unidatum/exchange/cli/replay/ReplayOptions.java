@@ -3,10 +3,10 @@ package io.unidatum.exchange.cli.replay;
 import java.nio.file.Path;
 
 /**
- * What to replay, and how.
+ * The options of a replay.
  *
- * @param book LOBSTER order book file, or null.
- * @param sizeUnit quantity of one share, with 8 decimals.
- * @param ratePerSecond requests a second at most.
+ * @param book the LOBSTER order book file, or null.
+ * @param sizeUnit the quantity of one share, with 8 decimals.
+ * @param ratePerSecond the maximum request rate.
  */
 record ReplayOptions(Path messages, Path book, String symbol, long sizeUnit, int window, int ratePerSecond) {}

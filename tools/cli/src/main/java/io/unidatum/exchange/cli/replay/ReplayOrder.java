@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.replay;
 
-/** An order of the recording and what became of it here. Quantities and price with 8 decimals. Not thread safe. */
+/** The state of a recorded order during replay. Quantities and price have 8 decimals. Not thread safe. */
 final class ReplayOrder {
     private final String clientOrderId;
     private final long account;
@@ -36,17 +36,17 @@ final class ReplayOrder {
         return price;
     }
 
-    /** In total, what was executed included. */
+    /** Returns the total quantity, including the executed part. */
     long quantity() {
         return quantity;
     }
 
-    /** What the recording says is still open. */
+    /** Returns the remaining quantity according to the recording. */
     long leaves() {
         return quantity - executed;
     }
 
-    /** The exchange's id, null until the exchange has given it. */
+    /** Returns the exchange's order id, or null until the order is acknowledged. */
     String orderId() {
         return orderId;
     }
@@ -55,7 +55,7 @@ final class ReplayOrder {
         orderId = id;
     }
 
-    /** Nothing is open any more, or never was. */
+    /** Returns whether the order was filled, cancelled or rejected. */
     boolean isGone() {
         return gone;
     }

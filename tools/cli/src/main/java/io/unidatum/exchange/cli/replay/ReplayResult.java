@@ -1,11 +1,11 @@
 package io.unidatum.exchange.cli.replay;
 
 /**
- * What a replay came to.
+ * The statistics of a replay.
  *
- * @param unknownOrders messages about orders from before the file that no seeded level stands for.
- * @param outOfOrder answers whose effect came before that of an earlier message.
- * @param elapsedNs from the first message to the last answer.
+ * @param unknownOrders messages about orders that predate the file and match no seeded level.
+ * @param outOfOrder requests that took effect before an earlier request.
+ * @param elapsedNs the time from the first message to the last response.
  */
 record ReplayResult(
         long messages,

@@ -3,7 +3,7 @@ package io.unidatum.exchange.cli.replay;
 import io.unidatum.exchange.cli.rest.RestRequest;
 
 /**
- * What one message asks of the exchange.
+ * The exchange request for one recorded message.
  *
  * @param request to send, null for {@link Kind#NONE}.
  * @param order concerned, null for {@link Kind#NONE} and {@link Kind#TAKE}.
@@ -14,13 +14,13 @@ record ReplayStep(Kind kind, RestRequest request, ReplayOrder order, long quanti
     static final ReplayStep NOTHING = new ReplayStep(Kind.NONE, null, null, 0, 0);
 
     enum Kind {
-        /** Nothing: the message is one of those that are passed over. */
+        /** The message is skipped. */
         NONE,
         /** A new order that rests. */
         PLACE,
         /** An order that executes against the book at once. */
         TAKE,
-        /** An order is made smaller in its place. */
+        /** An order's quantity is reduced in place. */
         REDUCE,
         /** An order is cancelled. */
         CANCEL

@@ -9,9 +9,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The book as the exchange's own answers tell it: each says what was filled, what rests, what was cancelled. It also
- * counts the book events, so that it can be held against published market data of the same instrument sequence. Not
- * thread safe.
+ * The order book reconstructed from the exchange's responses. It also counts book events, so that it can be compared
+ * with published market data at the same instrument sequence. Not thread safe.
  */
 final class ReplayedBook {
     private final TreeMap<Long, Long> bids = new TreeMap<>(Comparator.reverseOrder());
@@ -22,7 +21,7 @@ final class ReplayedBook {
         sequence = instrumentSequence;
     }
 
-    /** Instrument sequence after the last answer. */
+    /** Returns the instrument sequence after the last response. */
     long sequence() {
         return sequence;
     }
@@ -39,7 +38,7 @@ final class ReplayedBook {
         return asks;
     }
 
-    /** An order was accepted: it has traded, and may rest. */
+    /** Applies the fills of an accepted order and adds any resting remainder. */
     void onPlaced(final boolean buy, final long price, final long quantity, final JsonNode order) {
         final Map<Long, Long> opposite = buy ? asks : bids;
         long filled = 0;
@@ -65,13 +64,12 @@ final class ReplayedBook {
         sequence++;
     }
 
-    /** An open order was made smaller. */
     void onReduced(final ReplayStep step) {
         change(step.order().isBuy() ? bids : asks, step.order().price(), step.newQuantity() - step.quantity());
         sequence++;
     }
 
-    /** An amount with 8 decimals. */
+    /** Parses a field as an amount with 8 decimals; a missing field is 0. */
     static long amount(final JsonNode node, final String field) {
         final String text = node.path(field).asText("");
         return text.isEmpty() ? 0 : Decimal8.parse(text);

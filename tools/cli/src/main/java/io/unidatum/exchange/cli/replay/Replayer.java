@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Sends a recording through the exchange in order, several requests on the way at a time, and takes the answers in the
- * same order: so the book after every message is known exactly, though nobody waited for it. Not thread safe.
+ * Sends a recording to the exchange with several requests in flight, and processes the responses in request order. This
+ * yields the exact book after every message without waiting for each round trip. Not thread safe.
  */
 final class Replayer {
     private static final int PRINTED = 20;
@@ -62,9 +62,9 @@ final class Replayer {
     }
 
     /**
-     * Replays.
+     * Runs the replay.
      *
-     * @throws UserError if a file is no recording, or the exchange goes away.
+     * @throws UserError if a file is malformed or the exchange stops responding.
      */
     ReplayResult run() throws IOException {
         try (LobsterMessages file = new LobsterMessages(options.messages());
@@ -79,7 +79,7 @@ final class Replayer {
             sendDueNs = startNs;
             for (LobsterMessage message = file.next(); message != null; message = file.next()) {
                 messages++;
-                // The first row of the book is what the first message left behind: it is in the seed.
+                // The first book row already reflects the first message, so the seed includes its effect.
                 final boolean seeded = rows != null && message.row() == 1;
                 send(message.row(), seeded ? ReplayStep.NOTHING : translator.step(message));
             }
@@ -125,7 +125,7 @@ final class Replayer {
             return;
         }
         if (step.kind() == ReplayStep.Kind.REDUCE && step.order().orderId() == null) {
-            // Its order was refused, and that was said.
+            // The order was rejected, which has already been reported.
             inFlight.add(new Sent(row, ReplayStep.NOTHING, null));
             return;
         }
@@ -134,7 +134,7 @@ final class Replayer {
         inFlight.add(new Sent(row, step, client.send(request(step))));
     }
 
-    /** An order is amended by the exchange's id, for which its answer must be there. */
+    /** An amendment needs the exchange's order id, so it must wait for the response to the order. */
     private boolean isReady(final ReplayStep step) {
         return step.kind() != ReplayStep.Kind.REDUCE || step.order().orderId() != null || inFlight.isEmpty();
     }
@@ -158,7 +158,7 @@ final class Replayer {
             LockSupport.parkNanos(sendDueNs - nowNs);
             nowNs = System.nanoTime();
         }
-        // What was missed is not made up for: that would be a burst.
+        // Catch up by at most 50 ms after a delay, to avoid a burst.
         sendDueNs = Math.max(sendDueNs + intervalNs, nowNs - TimeUnit.MILLISECONDS.toNanos(50));
     }
 
@@ -189,7 +189,7 @@ final class Replayer {
             RestAnswer answer = sent.answer().join();
             final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
             while (answer.isTransient() && System.nanoTime() - deadlineNs < 0) {
-                // The same idempotency key: however often it is sent, it has one effect.
+                // The retry reuses the idempotency key, so the request takes effect at most once.
                 LockSupport.parkNanos(Math.max(RETRY_NS, TimeUnit.SECONDS.toNanos(answer.retryAfterSeconds())));
                 answer = client.send(request(sent.step())).join();
             }

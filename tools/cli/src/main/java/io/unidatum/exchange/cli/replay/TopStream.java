@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Holds the published best prices against the expected ones of the same instrument sequence. Each may come first.
+ * Compares the published best prices with the expected ones at the same instrument sequence. Either may arrive first.
  * Thread safe.
  */
 final class TopStream {
@@ -18,7 +18,7 @@ final class TopStream {
     private long compared;
     private String difference = "";
 
-    /** What the book should be after an answer. */
+    /** Records the expected top of the book after a response. */
     synchronized void expect(final long sequence, final TopOfBook top) {
         if (published.containsKey(sequence)) {
             compare(sequence, top, published.remove(sequence));
@@ -27,7 +27,7 @@ final class TopStream {
         }
     }
 
-    /** A message of the channel {@code orderbook}. */
+    /** Handles a WebSocket message; only the {@code orderbook} channel is used. */
     synchronized void onMessage(final JsonNode message) {
         if (!"orderbook".equals(message.path("type").asText())) {
             return;
@@ -48,12 +48,12 @@ final class TopStream {
         return publishedSequence;
     }
 
-    /** Published states that were compared. */
+    /** Returns the number of published states that were compared. */
     synchronized long compared() {
         return compared;
     }
 
-    /** The first difference in words; empty if there was none. */
+    /** Describes the first difference, or returns an empty string if there was none. */
     synchronized String difference() {
         return difference;
     }

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Makes requests of a recording's messages. New orders rest for one of a few makers' accounts; executions are immediate
- * orders of takers' accounts, so that nobody meets himself. What the recording says of orders from before its beginning
- * is done to the order that stands for their whole price level. Not thread safe.
+ * Translates recorded messages into requests. New orders use maker accounts, and executions become IOC orders from
+ * taker accounts, which avoids self-trades. A message about an order that predates the recording is applied to the
+ * seeded order that represents its price level. Not thread safe.
  */
 final class Translator {
     private final Map<Long, ReplayOrder> byId = new HashMap<>();
@@ -27,10 +27,10 @@ final class Translator {
     private long unknownOrders;
 
     /**
-     * Constructs a translator.
+     * Creates a translator.
      *
-     * @param run a few letters that no other run has, for client order ids and idempotency keys.
-     * @param sizeUnit quantity of one share, with 8 decimals.
+     * @param run a prefix, unique to this run, for client order ids and idempotency keys.
+     * @param sizeUnit the quantity of one share, with 8 decimals.
      */
     Translator(final ReplayAccounts accounts, final String symbol, final String run, final long sizeUnit) {
         this.accounts = accounts;
@@ -39,12 +39,12 @@ final class Translator {
         this.sizeUnit = sizeUnit;
     }
 
-    /** Messages about orders that nobody placed and whose price was not seeded. */
+    /** Returns the number of messages that matched neither an open order nor a seeded level. */
     long unknownOrders() {
         return unknownOrders;
     }
 
-    /** One order for each level of a book. */
+    /** Returns the steps that place one order per level of the book. */
     List<ReplayStep> seed(final BookRow row) {
         final List<ReplayStep> steps = new ArrayList<>();
         row.bids().forEach(level -> steps.add(seed(level, true)));
@@ -114,7 +114,7 @@ final class Translator {
         }
         final long before = order.quantity();
         order.reduceBy(size);
-        // The path is completed with the exchange's id by the sender, who may have to wait for it.
+        // The sender appends the exchange's order id to the path once it is known.
         final ObjectNode body = JsonNodeFactory.instance.objectNode();
         body.put("quantity", Decimal8.format(order.quantity()));
         return new ReplayStep(
@@ -145,7 +145,7 @@ final class Translator {
         return ReplayStep.NOTHING;
     }
 
-    /** The order that a message means; null if there is none. */
+    /** Returns the open order that a message refers to, or null. */
     private ReplayOrder find(final LobsterMessage message) {
         final ReplayOrder known = byId.get(message.orderId());
         final ReplayOrder order =

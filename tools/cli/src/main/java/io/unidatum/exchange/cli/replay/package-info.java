@@ -1,9 +1,9 @@
 /**
- * {@code exchange replay}: a recorded order flow in LOBSTER's format, sent through the running exchange and compared
- * with the recorded book after every message.
+ * {@code exchange replay}: sends a recorded order flow in LOBSTER format through the running exchange, and compares the
+ * result with the recorded book after every message.
  *
  * <p>{@link io.unidatum.exchange.cli.replay.LobsterMessages} and {@link io.unidatum.exchange.cli.replay.LobsterBook}
- * read the files, {@link io.unidatum.exchange.cli.replay.Translator} makes requests of the messages,
- * {@link io.unidatum.exchange.cli.replay.ReplayedBook} is the book as the exchange's answers tell it.
+ * read the files, {@link io.unidatum.exchange.cli.replay.Translator} turns messages into requests, and
+ * {@link io.unidatum.exchange.cli.replay.ReplayedBook} reconstructs the book from the responses.
  */
 package io.unidatum.exchange.cli.replay;

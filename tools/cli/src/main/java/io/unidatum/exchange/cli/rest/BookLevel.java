@@ -8,7 +8,7 @@ import java.util.TreeMap;
 public record BookLevel(long price, long quantity) {
     public static final BookLevel NONE = new BookLevel(0, 0);
 
-    /** The first level of a side that has quantities by price, best first; {@link #NONE} if it is empty. */
+    /** Returns the first level of a price-to-quantity map sorted best first, or {@link #NONE} if it is empty. */
     public static BookLevel bestOf(final TreeMap<Long, Long> side) {
         final Map.Entry<Long, Long> best = side.firstEntry();
         return best == null ? NONE : new BookLevel(best.getKey(), best.getValue());

@@ -17,14 +17,14 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Market data over WebSocket. Messages come on a thread of its own, one at a time, in order. */
+/** A WebSocket market data client. Messages are delivered in order on a single dedicated thread. */
 public final class MarketStream implements AutoCloseable {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final int MAX_MESSAGE = 16 * 1024 * 1024;
     private static final long TIMEOUT_S = 20;
 
     private final Vertx vertx;
-    // Held on to: Vert.x closes a client that nobody refers to any more, and its sockets with it.
+    // Keep a reference: Vert.x closes an unreachable client together with its sockets.
     private final WebSocketClient client;
     private final WebSocket socket;
     private volatile String problem = "";
@@ -37,9 +37,8 @@ public final class MarketStream implements AutoCloseable {
     }
 
     /**
-     * Connects.
+     * Opens a stream with no subscriptions.
      *
-     * @return the open stream, subscribed to nothing yet.
      * @throws UserError if the gateway cannot be reached.
      */
     public static MarketStream connect(final String host, final int port, final Consumer<JsonNode> handler) {
@@ -79,7 +78,7 @@ public final class MarketStream implements AutoCloseable {
         socket.writeTextMessage(message.toString());
     }
 
-    /** What has ended the stream, in words for people; empty while it is open. */
+    /** Describes the stream's most recent error, or returns an empty string if there was none. */
     public String problem() {
         return problem;
     }

@@ -14,9 +14,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends requests one behind the other on a single HTTP/2 connection without waiting for answers: the gateway reads them
- * in the order in which they were sent, and so takes them to the cluster in that order. Thread safe; the order is that
- * of the calls.
+ * Pipelines requests on a single HTTP/2 connection without waiting for responses. The gateway reads them, and forwards
+ * them to the cluster, in the order of the calls. Thread safe.
  */
 public final class OrderedRestClient implements AutoCloseable {
     private static final int CONNECT_TIMEOUT_MS = 5_000;
@@ -24,7 +23,7 @@ public final class OrderedRestClient implements AutoCloseable {
     private final Vertx vertx;
     private final HttpClientAgent client;
     private final HttpClientConnection connection;
-    // Lives on the event loop.
+    // Accessed only on the event loop.
     private Future<Void> lastSent = Future.succeededFuture();
 
     private OrderedRestClient(final Vertx vertx, final HttpClientAgent client, final HttpClientConnection connection) {
@@ -34,7 +33,7 @@ public final class OrderedRestClient implements AutoCloseable {
     }
 
     /**
-     * Connects.
+     * Connects to the gateway.
      *
      * @throws UserError if the gateway cannot be reached.
      */
@@ -60,7 +59,7 @@ public final class OrderedRestClient implements AutoCloseable {
         }
     }
 
-    /** Sends a request behind those that were sent before. */
+    /** Sends a request after all previously submitted ones. */
     public CompletableFuture<RestAnswer> send(final RestRequest request) {
         final Promise<RestAnswer> answer = Promise.promise();
         vertx.runOnContext(

@@ -6,16 +6,13 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * A book as the public interfaces tell it: snapshots, and changed levels with quantity 0 for those that are gone. Not
- * thread safe.
- */
+/** An order book built from public snapshots and level updates, where quantity 0 removes a level. Not thread safe. */
 public final class PublicBook {
     private final TreeMap<Long, Long> bids = new TreeMap<>(Comparator.reverseOrder());
     private final TreeMap<Long, Long> asks = new TreeMap<>();
     private long sequence;
 
-    /** Takes in a message of the channel {@code orderbook}, or a REST answer into an empty book. */
+    /** Applies a message from the {@code orderbook} channel, or a REST response if this book is empty. */
     public void apply(final JsonNode message) {
         if (message.path("snapshot").asBoolean(false)) {
             bids.clear();
@@ -36,12 +33,12 @@ public final class PublicBook {
         return new TopOfBook(BookLevel.bestOf(bids), BookLevel.bestOf(asks));
     }
 
-    /** Buyers, best first: quantity by price, both with 8 decimals. */
+    /** Returns the bid quantities by price, best first, both with 8 decimals. */
     public Map<Long, Long> bids() {
         return bids;
     }
 
-    /** Sellers, best first: quantity by price, both with 8 decimals. */
+    /** Returns the ask quantities by price, best first, both with 8 decimals. */
     public Map<Long, Long> asks() {
         return asks;
     }

@@ -3,33 +3,33 @@ package io.unidatum.exchange.cli.rest;
 import com.fasterxml.jackson.databind.JsonNode;
 
 /**
- * What the exchange answered.
+ * A REST response from the exchange.
  *
- * @param body JSON; an empty object if there was none.
- * @param retryAfterSeconds of the header, 0 if it was not there.
+ * @param body the JSON body, or an empty object if there was none.
+ * @param retryAfterSeconds the {@code Retry-After} header, or 0 if absent.
  */
 public record RestAnswer(int status, JsonNode body, int retryAfterSeconds) {
     public static final int TOO_MANY = 429;
 
-    /** Not accepted at present. */
+    /** The exchange is temporarily not accepting requests. */
     public static final int UNAVAILABLE = 503;
 
-    /** No answer of the cluster in time. */
+    /** The cluster did not respond in time, so the outcome is unknown. */
     public static final int IN_DOUBT = 504;
 
     private static final int FIRST_ERROR = 300;
 
-    /** Whether the request had its effect: true for 2xx. */
+    /** Returns true for a 2xx status. */
     public boolean isOk() {
         return status < FIRST_ERROR;
     }
 
-    /** Whether the same request may be answered otherwise in a moment: true for 429, 503 and 504. */
+    /** Returns whether a retry may succeed: true for 429, 503 and 504. */
     public boolean isTransient() {
         return status == TOO_MANY || status == UNAVAILABLE || status == IN_DOUBT;
     }
 
-    /** The error in words: status, code and message. */
+    /** Formats the status, error code and message. */
     public String error() {
         final JsonNode error = body.path("error");
         return status + " " + error.path("code").asText("") + " "

@@ -38,7 +38,7 @@ public final class RestClient implements AutoCloseable {
     private final String host;
     private final int port;
 
-    /** A client with at most so many connections; nothing is connected yet. */
+    /** Creates a client that opens up to {@code connections} connections on demand. */
     public RestClient(final String host, final int port, final int connections) {
         this.host = host;
         this.port = port;
@@ -51,7 +51,7 @@ public final class RestClient implements AutoCloseable {
                 new PoolOptions().setHttp1MaxSize(connections).setMaxWaitQueueSize(MAX_WAITING));
     }
 
-    /** Sends a request; fails if the exchange cannot be reached or does not answer in 30 s. */
+    /** Sends a request. The future fails if the exchange is unreachable or does not respond within 30 s. */
     public CompletableFuture<RestAnswer> send(final RestRequest request) {
         return client.request(options(request))
                 .compose(open -> exchange(open, request))
@@ -60,9 +60,9 @@ public final class RestClient implements AutoCloseable {
     }
 
     /**
-     * Sends a request and waits.
+     * Sends a request and waits for the response.
      *
-     * @throws UserError if the exchange cannot be reached or does not answer.
+     * @throws UserError if the exchange is unreachable or does not respond.
      */
     public RestAnswer call(final RestRequest request) {
         try {
@@ -74,11 +74,10 @@ public final class RestClient implements AutoCloseable {
     }
 
     /**
-     * Asks and waits.
+     * Sends a GET request and returns the response body.
      *
-     * @param account that asks; 0 for none.
-     * @return the answer's body.
-     * @throws UserError if the exchange cannot be reached or answers with an error.
+     * @param account the test account, or 0 for an anonymous request.
+     * @throws UserError if the exchange is unreachable or returns an error.
      */
     public JsonNode get(final String path, final long account) {
         final RestAnswer answer = call(RestRequest.get(path, account));
@@ -123,7 +122,7 @@ public final class RestClient implements AutoCloseable {
         return options;
     }
 
-    /** On the event loop: the body is asked for before it can arrive, later it might be lost. */
+    /** Must run on the event loop, so that the body handler is attached before any data arrives and is lost. */
     static Future<RestAnswer> exchange(final HttpClientRequest open, final RestRequest request) {
         final Future<HttpClientResponse> sent =
                 request.body() == null ? open.send() : open.send(request.body().toString());

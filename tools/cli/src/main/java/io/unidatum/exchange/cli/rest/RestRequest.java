@@ -5,14 +5,14 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A request to the exchange in a test account's name.
+ * A REST request on behalf of a test account.
  *
- * @param account that acts; 0 for none.
- * @param body or null.
- * @param idempotencyKey under which it may be sent again without a second effect; null for none.
+ * @param account the test account, or 0 for an anonymous request.
+ * @param body the JSON body, or null.
+ * @param idempotencyKey the key that makes retries safe, or null.
  */
 public record RestRequest(String method, String path, long account, JsonNode body, String idempotencyKey) {
-    /** A question of an account; 0 for none. */
+    /** Creates a GET request; account 0 makes it anonymous. */
     public static RestRequest get(final String path, final long account) {
         return new RestRequest("GET", path, account, null, null);
     }
@@ -22,7 +22,7 @@ public record RestRequest(String method, String path, long account, JsonNode bod
         return URLEncoder.encode(value, StandardCharsets.UTF_8);
     }
 
-    /** A symbol as it stands in a path: DEC/USD becomes DEC-USD. */
+    /** Converts a symbol to its form in a URL path: DEC/USD becomes DEC-USD. */
     public static String pathOf(final String symbol) {
         return symbol.replace('/', '-');
     }

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 
-/** What the commands that trade for test accounts have in common. Stateless. */
+/** Helpers for the commands that trade with test accounts. Stateless. */
 public final class TestTraders {
     private static final long FIRST_ACCOUNT = 1001;
     private static final long LAST_ACCOUNT = 1100;

@@ -1,6 +1,5 @@
 /**
- * The exchange's public interfaces seen from outside: a REST client and a follower of market data over WebSocket, for
- * the commands that play a trader's part.
+ * REST and WebSocket market data clients, for the commands that act as traders.
  *
  * <p>Start with {@link io.unidatum.exchange.cli.rest.RestClient}.
  */

@@ -4,7 +4,7 @@ import java.io.PrintWriter;
 import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
 
-/** What {@code run} tells people while it works. Thread safe; every line is flushed. */
+/** Prints the progress messages of {@code run}. Thread safe; every line is flushed. */
 final class Console {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
 
@@ -19,7 +19,7 @@ final class Console {
         out.flush();
     }
 
-    /** Prints a line with the time of day, for what happens by itself. */
+    /** Prints a timestamped line for an asynchronous event. */
     void event(final String text) {
         line(LocalTime.now().format(TIME) + " " + text);
     }

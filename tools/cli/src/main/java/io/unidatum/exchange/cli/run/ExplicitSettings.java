@@ -12,8 +12,8 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
- * The settings of one command as text, for handing them on to the processes that it starts, and which of them were
- * given rather than left at their default. Secrets are left out: processes find them where this one did.
+ * A command's settings as text, to be passed to its child processes, and the names of those that were set explicitly.
+ * Secrets are omitted; child processes read them from the same source as this process.
  */
 public final class ExplicitSettings {
     private final Map<String, String> values;
@@ -24,7 +24,7 @@ public final class ExplicitSettings {
         this.given = given;
     }
 
-    /** Collects the settings of a command from its arguments, and else from the source. */
+    /** Collects a command's settings from its arguments, falling back to the source. */
     public static ExplicitSettings of(final ParseResult result, final SettingSource source) {
         final Map<String, String> values = new LinkedHashMap<>();
         final Set<String> given = new HashSet<>();
@@ -50,7 +50,7 @@ public final class ExplicitSettings {
         return given.contains(name);
     }
 
-    /** A copy of all settings that have a value: texts by name. */
+    /** Returns a copy of all settings that have a value, by name. */
     public Map<String, String> values() {
         return new LinkedHashMap<>(values);
     }

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Ends the processes of an exchange whose launcher is gone: those of the pid file, and no other that has their pid
- * now.
+ * Stops the processes left behind by a launcher that has exited. Only processes in the pid file are signalled, never
+ * unrelated ones that have reused a pid.
  */
 final class Leftovers {
     private static final long POLL_MS = 50;
@@ -25,9 +25,9 @@ final class Leftovers {
     }
 
     /**
-     * Ends them: the databases last, as they are what the others write to.
+     * Stops the processes. The databases stop last, because the others write to them.
      *
-     * @param timeout for each of the two steps, after which what is left is killed.
+     * @param timeout the grace period of each of the two steps, after which remaining processes are killed.
      */
     void end(final Duration timeout) {
         final Map<String, ProcessIdentity> living = pids.living();

@@ -19,22 +19,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The development Ethereum node of a local exchange, and how the exchange takes deposits from it. */
+/** The development Ethereum node of a local exchange, and the network configuration that connects them. */
 record LocalEthereum(Path program, Path folder, String host, int port) {
     private static final String GENESIS_S = "1700000000";
     private static final BigInteger PLENTY = BigInteger.TEN.pow(26);
     private static final BigInteger PLENTY_OF_DOLLARS = BigInteger.TEN.pow(17);
 
     /**
-     * Looks whether there can be one.
+     * Returns the node, or empty if this exchange runs without one.
      *
-     * @param folder of its state.
-     * @param port that is free.
-     * @throws UserError if the program that was named is not there.
+     * @param folder the folder for the node's state.
+     * @param port a free port.
+     * @throws UserError if the configured program does not exist.
      */
     static Optional<LocalEthereum> find(
             final EthereumSettings settings, final Path folder, final String host, final int port) {
-        // An exchange that began without it stays as it is: its ETH and USD are booked by hand.
+        // Do not add a node to an exchange created without one: its ETH and USD are booked manually.
         if (settings.program == null && !Files.exists(folder) && Files.exists(folder.resolveSibling("node-0"))) {
             return Optional.empty();
         }
@@ -58,12 +58,15 @@ record LocalEthereum(Path program, Path folder, String host, int port) {
         final List<String> command = new ArrayList<>(EthereumDevnet.command(program, bindHost, port));
         command.addAll(
                 List.of("--quiet", "--state", folder.resolve("state.json").toString(), "--state-interval", "5"));
-        // So that its chain is the same one after a restart, and its old blocks can still be traced.
+        // Keep the same genesis block across restarts, and keep old blocks traceable.
         command.addAll(List.of("--timestamp", GENESIS_S, "--preserve-historical-states"));
         return command;
     }
 
-    /** Whether the node answers; the exchange has there what test accounts have at the exchange then. */
+    /**
+     * Returns whether the node responds. On a new chain, also funds the exchange's wallets to back the test accounts'
+     * balances.
+     */
     boolean isReady() {
         try {
             final EthereumDevnet node = EthereumDevnet.at(URI.create(url()));
@@ -81,9 +84,9 @@ record LocalEthereum(Path program, Path folder, String host, int port) {
     }
 
     /**
-     * Writes the file that the ledger adapter reads: ether, and the test token as dollars.
+     * Writes the ledger adapter's networks file, which maps ether to ETH and the test token to USD.
      *
-     * @param seedFile of the vault.
+     * @param seedFile the vault's seed file.
      */
     void describe(final Path seedFile) {
         try {

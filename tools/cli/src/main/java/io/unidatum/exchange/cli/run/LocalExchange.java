@@ -28,8 +28,8 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
- * Which processes make up the exchange on this machine, and how each is started: the same commands that production
- * runs, with every setting handed to them in the environment. Immutable.
+ * Defines the processes of a single-machine exchange and how to start them. They run the same commands as in
+ * production, with all settings passed in the environment. Immutable.
  */
 final class LocalExchange {
     private static final int STOP_FIRST = 1;
@@ -37,7 +37,7 @@ final class LocalExchange {
     private static final int STOP_NODES = 3;
     private static final int STOP_SERVERS = 4;
 
-    /** Those who only record or settle what happened: on a busy machine they wait for those who trade, and catch up. */
+    /** Processes off the trading path. They run at a lower priority, and catch up when the machine is less busy. */
     private static final Set<String> PATIENT = Set.of(
             ProcessNames.LEDGER, ProcessNames.ACCOUNTS, ProcessNames.VAULT, ProcessNames.GATE, ProcessNames.DEVNET);
 
@@ -59,9 +59,9 @@ final class LocalExchange {
         this.given = given;
         this.folder = folder;
         this.host = options.network.connectHost();
-        // Scripts that run several exchanges side by side give each its ports, but need not know of this one.
+        // Fall back to a free port, so that scripts that run several exchanges need not set this one.
         this.accountsPort = port("ACCOUNTS_PORT", options.accounts.get().port);
-        // Anybody makes money on the development node.
+        // Anyone can mint funds on the development node, so it is used only with test accounts.
         this.ethereum = given.isGiven("NETWORKS_FILE") || !testAccounts()
                 ? Optional.empty()
                 : LocalEthereum.find(
@@ -94,7 +94,7 @@ final class LocalExchange {
         return members;
     }
 
-    /** All settings that the processes get, as texts by name; no secrets. */
+    /** Returns the settings passed to the processes, by name, without secrets. */
     Map<String, String> settings() {
         return Map.copyOf(environment);
     }
@@ -111,17 +111,17 @@ final class LocalExchange {
         return !given.isGiven("DECOIN_NODE_URL");
     }
 
-    /** The development Ethereum node; empty if there is no program for it, or the networks are the operator's. */
+    /** Returns the development Ethereum node; empty if anvil is missing or not used, as with {@code NETWORKS_FILE}. */
     Optional<LocalEthereum> ethereum() {
         return ethereum;
     }
 
-    /** Whether there is a network to pay on, and no vault yet. */
+    /** Returns whether to start a vault: a network has payouts and no external vault is configured. */
     boolean ownVault() {
         return ownVault;
     }
 
-    /** Whether several ledger adapters need a gate before the DeCoin node, and there is none yet. */
+    /** Returns whether to start a DeCoin gate: there are several ledger adapters and no external gate. */
     boolean ownGate() {
         return options.decoin.isOn() && options.copies.ledgers > 1 && !given.isGiven("DECOIN_GATE_URL");
     }
@@ -134,19 +134,19 @@ final class LocalExchange {
         return restUrl(0);
     }
 
-    /** The URLs of the gateways' REST interfaces, the first copy first. */
+    /** Returns the gateways' REST URLs in instance order. */
     List<String> restUrls() {
         return each(options.copies.gateways, this::restUrl);
     }
 
-    /** The URLs of the gateways' WebSocket interfaces, the first copy first. */
+    /** Returns the gateways' WebSocket URLs in instance order. */
     List<String> webSocketUrls() {
         return each(
                 options.copies.gateways,
                 copy -> (isTls() ? "wss://" : "ws://") + host + ":" + (options.gateway.ctx.webSocketPort + copy));
     }
 
-    /** Host and port of the gateways' binary interfaces, the first copy first; none if they are closed. */
+    /** Returns the gateways' binary endpoints in instance order; empty if the binary port is disabled. */
     List<String> binaryAddresses() {
         final BinaryContext binary = options.binary.get();
         final TlsFiles files = options.data.tls(binary.certFile, binary.keyFile);
@@ -155,7 +155,7 @@ final class LocalExchange {
                 : List.of();
     }
 
-    /** Host and port at which the gateways take orders over FIX, the first copy first; none if FIX is closed. */
+    /** Returns the gateways' FIX order entry endpoints in instance order; empty if FIX is disabled. */
     List<String> fixAddresses() {
         final FixContext fix = options.fix.get();
         final TlsFiles files = options.data.tls(fix.certFile, fix.keyFile);
@@ -166,7 +166,7 @@ final class LocalExchange {
                 : List.of();
     }
 
-    /** Each copy of the gateway has several. */
+    /** Returns a gateway instance's FIX ports, one per {@link FixPurpose}. */
     private List<Integer> fixPorts(final int copy) {
         return FixPurpose.ports(options.fix.get().port + FixPurpose.values().length * copy);
     }
@@ -175,7 +175,7 @@ final class LocalExchange {
         return (isTls() ? "https://" : "http://") + host + ":" + (options.gateway.ctx.restPort + copy);
     }
 
-    /** The host:port at which a gateway answers for the inside, in the clear. */
+    /** Returns the host:port of a gateway's internal plaintext status endpoint. */
     String gatewayStatus(final int copy) {
         return host + ":" + (options.tls.healthPort(options.gateway) + copy);
     }
@@ -275,12 +275,12 @@ final class LocalExchange {
                 name, STOP_NODES, options.firstSite.isSet() ? "standby" : "node", () -> Health.of(member.status())
                         .ok());
         spec.environment().put("CLUSTER_MEMBER_ID", Integer.toString(member.memberId()));
-        // CLUSTER_DIR would be the same one for all members.
+        // Override CLUSTER_DIR, which all members would otherwise share.
         spec.environment().put("CLUSTER_DIR", folder.root().resolve(name).toString());
         return spec;
     }
 
-    /** How to start each copy of gateway, market data publisher and ledger adapter. */
+    /** Returns the specifications of all gateway, market data, ledger, accounts and vault instances. */
     List<ProcessSpec> copies() {
         final List<ProcessSpec> specs = new ArrayList<>();
         for (int copy = 0; copy < options.copies.gateways; copy++) {
@@ -336,7 +336,7 @@ final class LocalExchange {
 
     ProcessSpec gate() {
         final String status = host + ":" + options.gate.get().statusPort;
-        // Degraded is ready: the node may be away.
+        // A degraded gate counts as ready, because the DeCoin node may be unavailable.
         return component(ProcessNames.GATE, STOP_SERVERS, ProcessNames.GATE, () -> Health.of(status)
                 .ok());
     }
@@ -369,7 +369,7 @@ final class LocalExchange {
             final String name, final int stopStep, final String command, final BooleanSupplier ready) {
         final List<String> words = List.of(launcher().toString(), command);
         final Map<String, String> own = new HashMap<>(environment);
-        // For the launcher, which chooses the JVM's options.
+        // The launcher script reads this to choose the JVM options.
         own.put("EXCHANGE_SHARED_MACHINE", "true");
         return new ProcessSpec(
                 name,
@@ -422,7 +422,7 @@ final class LocalExchange {
         unlessGiven(values, "LEDGER_STATUS", endpoints(options.ledger.adapter.statusPort, options.copies.ledgers));
         unlessGiven(values, "ACCOUNTS_PORT", Integer.toString(accountsPort));
         unlessGiven(values, "ACCOUNTS_STATUS", endpoints(accountsPort, 1));
-        // Browsers make passkeys for names, not for addresses.
+        // Browsers create passkeys only for host names, not for IP addresses.
         unlessGiven(values, "PUBLIC_URL", restUrl().replace("//127.0.0.1:", "//localhost:"));
         if (testAccounts()) {
             unlessGiven(values, "SIGN_UP", "true");

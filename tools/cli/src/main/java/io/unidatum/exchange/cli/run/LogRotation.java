@@ -26,7 +26,7 @@ final class LogRotation {
         this.maxBytes = maxBytes;
     }
 
-    /** Looks at each log once. */
+    /** Rotates every log that exceeds the size limit. */
     void run() {
         try (Stream<Path> files = Files.list(folder)) {
             final List<Path> logs =

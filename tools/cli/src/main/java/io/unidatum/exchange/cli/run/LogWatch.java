@@ -6,7 +6,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Rotates logs now and then, on a thread of its own. */
+/** Rotates logs periodically on a background thread. */
 final class LogWatch implements AutoCloseable {
     private static final long INTERVAL_S = 10;
 

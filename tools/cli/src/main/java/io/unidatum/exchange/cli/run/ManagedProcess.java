@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** One process under supervision: the one that runs now and how often it died before. Guarded by its supervisor. */
+/** A supervised process and its count of consecutive exits. Guarded by the supervisor's lock. */
 final class ManagedProcess {
-    /** Starts a process apart from the terminal's group, so that Ctrl-C reaches the launcher alone. */
+    /** Starts a process outside the terminal's process group, so that Ctrl-C reaches only the launcher. */
     private static final Path SETSID = Path.of("/usr/bin/setsid");
 
     private final ProcessSpec spec;
@@ -34,7 +34,9 @@ final class ManagedProcess {
         return process != null && process.isAlive();
     }
 
-    /** Counts a death and returns how many there were in a row; a long enough life starts the count afresh. */
+    /**
+     * Records an exit and returns the number of consecutive exits. An uptime above {@code steadyNs} resets the count.
+     */
     int died(final long steadyNs) {
         if (System.nanoTime() - startedNs > steadyNs) {
             deaths = 0;

@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * How to start, watch and stop one process.
+ * Describes how to start, monitor and stop one process.
  *
- * @param stopStep processes stop step by step, the lowest first, those of one step together.
- * @param stopSignal name of the signal that asks it to stop: TERM or INT.
- * @param environment what is added to this process's own.
- * @param ready tells whether it serves; asked again and again from one thread, answers within seconds.
+ * @param stopStep the shutdown order: lower steps stop first, and processes in the same step stop together.
+ * @param stopSignal the signal for a graceful stop: TERM or INT.
+ * @param environment variables added to the inherited environment.
+ * @param ready the readiness probe; it is polled from one thread and must return within seconds.
  */
 public record ProcessSpec(
         String name,

@@ -22,7 +22,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code exchange run}: everything on this machine. */
+/** {@code exchange run}: runs the whole exchange on the local machine. */
 @Command(
         name = "run",
         description = {
@@ -74,11 +74,11 @@ public final class RunCommand extends BaseCommand implements ReportsSettings {
         final LogWatch logs = LogWatch.begin(folder.logs(), options.run.logBytes());
         try {
             new StartSequence(options, exchange, folder, supervisor, console).run(secrets);
-            // Until a signal: the hook then stops everything while this thread goes on waiting.
+            // Block indefinitely; on a signal, the shutdown hook stops the processes.
             new CountDownLatch(1).await();
         } catch (final RuntimeException ex) {
             if (!unhook(hook)) {
-                // A signal came while things were starting: the hook is stopping them.
+                // A signal arrived during start-up, and the hook is already stopping the processes.
                 hook.join();
                 return 1;
             }
@@ -112,7 +112,7 @@ public final class RunCommand extends BaseCommand implements ReportsSettings {
         return Duration.ofSeconds(options.run.stopTimeoutSeconds);
     }
 
-    /** A process that refuses its settings would be restarted again and again, with the reason only in its log. */
+    /** Validates settings up front. Otherwise a process would restart in a loop, with the reason only in its log. */
     private void checkSettings(final LocalExchange exchange) {
         final List<String> processes = new ArrayList<>(List.of("node", "gateway", "ledger", "accounts"));
         if (exchange.ownVault()) {
@@ -149,7 +149,7 @@ public final class RunCommand extends BaseCommand implements ReportsSettings {
         try {
             lock.channel().close();
         } catch (final java.io.IOException ex) {
-            // The lock ends with the process at the latest.
+            // The lock is released when the process exits.
         }
     }
 }

@@ -10,13 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** The keys and secrets of a local exchange. Made on the first run, in files that only their owner can read. */
+/** The keys and secrets of a local exchange. They are generated on the first run, in owner-only files. */
 record RunSecrets(Ed25519Key operator, Ed25519Key gateway, Ed25519Key adapter, Ed25519Key node, Ed25519Key accounts) {
     private static final int PASSWORD_BYTES = 16;
     private static final int MASTER_SECRET_BYTES = 32;
 
     /**
-     * Loads what is there and makes what is missing.
+     * Loads the existing secrets and generates the missing ones.
      *
      * @throws UserError if a file can be neither read nor written.
      */

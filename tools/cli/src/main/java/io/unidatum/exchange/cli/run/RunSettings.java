@@ -6,7 +6,7 @@ import io.unidatum.exchange.runtime.settings.Setting;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** How `run` looks after the processes that it starts. Not to be changed afterwards. */
+/** The process supervision settings of {@code run}. Do not modify them after parsing. */
 public final class RunSettings extends SettingGroup {
     @Setting(name = "RESTART", text = "Whether `run` restarts processes that have died")
     public boolean restart = true;

@@ -2,11 +2,11 @@ package io.unidatum.exchange.cli.run;
 
 import java.io.IOException;
 
-/** Sends signals by name, which the JDK cannot. */
+/** Sends signals by name, which the JDK does not support. */
 final class Signals {
     private Signals() {}
 
-    /** Sends TERM or INT; a process that cannot get it by name is asked to terminate. */
+    /** Sends TERM or INT, falling back to TERM if the {@code kill} command fails. */
     static void send(final ProcessHandle handle, final String signal) {
         if (!signal.equals("TERM")) {
             try {
@@ -18,7 +18,7 @@ final class Signals {
                     return;
                 }
             } catch (final IOException ex) {
-                // No shell: TERM below will have to do.
+                // No shell is available; fall back to TERM.
             } catch (final InterruptedException ex) {
                 Thread.currentThread().interrupt();
             }

@@ -25,8 +25,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Starts everything, as much as possible at once: nothing waits but for what it needs. Tells progress, and at the end
- * what can be done with it.
+ * Starts all processes in parallel, with each step waiting only for its dependencies. Prints progress and then the
+ * welcome message.
  */
 final class StartSequence {
     private static final long POLL_MS = 50;
@@ -103,7 +103,7 @@ final class StartSequence {
         new Welcome(options, exchange, folder).print(console, elapsed());
     }
 
-    /** PostgreSQL and Redis: whoever needs them waits for them. */
+    /** Starts PostgreSQL and Redis. Processes that depend on them wait for them on their own. */
     private Void servers(final ExecutorService executor) throws InterruptedException {
         final Optional<RedisServer> redis = exchange.redisServer();
         final CompletableFuture<Void> redisReady = CompletableFuture.runAsync(
@@ -168,7 +168,8 @@ final class StartSequence {
     }
 
     /**
-     * Waits until all is well, or for a while until at least orders are accepted: a DeCoin node may be away for days.
+     * Waits until the exchange is healthy. After a timeout, accepting orders is enough, because a DeCoin node can be
+     * down for days.
      */
     private void awaitHealthy() throws InterruptedException {
         final long healthyByNs = System.nanoTime() + HEALTHY_TIMEOUT_NS;

@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Starts processes, starts those again that die, and stops all of them step by step. Every process is in the pid file
- * from just after its start until it is known to have ended, as long as that file can be written. Thread safe.
+ * Starts processes, restarts those that exit, and stops them in stages. Provided that the pid file is writable, it
+ * lists each process from just after its start until it is known to have exited. Thread safe.
  */
 public final class Supervisor implements AutoCloseable {
     private static final long STEADY_NS = TimeUnit.SECONDS.toNanos(60);
@@ -34,10 +34,10 @@ public final class Supervisor implements AutoCloseable {
     private boolean stopping;
 
     /**
-     * Constructs a supervisor without processes.
+     * Creates a supervisor with no processes.
      *
-     * @param console takes one line for people at a time, from any thread.
-     * @param backoff how long to wait before the first time.
+     * @param console receives status lines, from any thread.
+     * @param backoff the delay before the first restart.
      */
     public Supervisor(
             final PidFile pids,
@@ -97,9 +97,9 @@ public final class Supervisor implements AutoCloseable {
     }
 
     /**
-     * Stops all processes: asks those of one step to stop, waits, kills what is left, then the next step.
+     * Stops all processes step by step. Each step signals its processes, waits, and kills those that remain.
      *
-     * @param timeout for each step.
+     * @param timeout the grace period of each step.
      */
     public void stop(final Duration timeout) {
         synchronized (this) {
@@ -190,7 +190,9 @@ public final class Supervisor implements AutoCloseable {
         }
     }
 
-    /** A full disk or a folder that is gone must not keep a process from being started again, or from being stopped. */
+    /**
+     * Updates the pid file and only reports failures: a full disk or missing folder must not prevent a restart or stop.
+     */
     private void list(final Runnable change) {
         try {
             change.run();

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What {@code run} prints when everything is ready: where things are, and commands to copy. */
+/** Prints the endpoints and example commands once {@code run} is ready. */
 final class Welcome {
     private final RunOptions options;
     private final LocalExchange exchange;
@@ -68,7 +68,7 @@ final class Welcome {
         lines.forEach(console::line);
     }
 
-    /** The launcher as typed in another terminal, where it need not be on the PATH. */
+    /** Returns the launcher command for use in another terminal, where it may not be on the PATH. */
     private String command() {
         final Path here = Path.of("").toAbsolutePath();
         final Path script = Distribution.home().orElse(here).resolve("bin").resolve("exchange");

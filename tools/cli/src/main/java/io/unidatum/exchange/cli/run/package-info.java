@@ -1,9 +1,8 @@
 /**
- * {@code exchange run}: the whole exchange on one machine, each part a process of its own, started, watched and stopped
- * by this one; and the commands that stop it or erase its data.
+ * {@code exchange run}, which starts, supervises and stops all processes of a single-machine exchange, and the commands
+ * that stop that exchange or erase its data.
  *
- * <p>{@link io.unidatum.exchange.cli.run.RunCommand} is where it starts; {@link
- * io.unidatum.exchange.cli.run.Supervisor} looks after the processes; {@link
- * io.unidatum.exchange.cli.running.DataFolder} says where things are.
+ * <p>Start with {@link io.unidatum.exchange.cli.run.RunCommand}. {@link io.unidatum.exchange.cli.run.Supervisor}
+ * manages the processes, and {@link io.unidatum.exchange.cli.running.DataFolder} defines the file layout.
  */
 package io.unidatum.exchange.cli.run;
