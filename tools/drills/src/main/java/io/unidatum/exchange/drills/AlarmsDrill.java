@@ -21,13 +21,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Each alarm must fire in a real Prometheus when its cause is there, and end when the runbook has been followed. */
+/** Checks against a real Prometheus that each alert fires on its cause and resolves when the runbook is followed. */
 final class AlarmsDrill {
     static final int FACTOR = 10;
     private static final int ACCOUNTS = 20;
     private static final int REQUESTS_PER_SECOND = 30;
     private static final String BACKUPS = "BACKUP_STATUS_PORT";
-    /** What the rule file says to change with the settings. */
+    /** Shortened intervals in seconds. The alert thresholds that depend on these settings are adjusted to match. */
     private static final Map<String, Integer> INTERVALS = Map.of("SNAPSHOT_INTERVAL_S", 30, "BACKUP_INTERVAL_S", 30);
 
     private AlarmsDrill() {}
@@ -95,7 +95,7 @@ final class AlarmsDrill {
             case CLOCKS -> equipment.wish(Equipment.Part.CLOCKS);
             case SLOW_DISKS -> equipment.wish(Equipment.Part.SLOW_DISKS);
             case BACKUPS -> {
-                // The machine has it, or not.
+                // There is nothing to set up: this only requires an installed pg_dump.
             }
         }
     }
@@ -106,7 +106,7 @@ final class AlarmsDrill {
         settings.put("RECONCILE_INTERVAL_S", "10");
         settings.put(BACKUPS, Integer.toString(FreePorts.contiguous(1)));
         settings.put("WEBHOOKS_PORT", Integer.toString(FreePorts.contiguous(1)));
-        // As in production. With 0 a node's heartbeats wait for its disk, too.
+        // Use the production level. At level 0, a slow disk also delays a node's heartbeats.
         settings.put("FILE_SYNC_LEVEL", "1");
         return settings;
     }

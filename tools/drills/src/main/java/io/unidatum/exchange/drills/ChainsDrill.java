@@ -35,13 +35,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * Ether and tokens come and go while everything fails: nobody may be credited or paid twice, or not at all. Random
- * contracts and awkward tokens deposit too, and the nodes respond as other clients do.
+ * Deposits and withdraws ether and tokens while faults are injected, and checks that each transfer is credited or paid
+ * exactly once. Deposits also come from random contracts and non-standard tokens, and the nodes imitate the quirks of
+ * other Ethereum clients.
  */
 final class ChainsDrill implements AutoCloseable {
     static final int PAYMENTS = 1_000;
 
-    /** The last kind of fault. */
+    /** The number of the power cut fault; all other faults have lower numbers. */
     private static final int POWER_CUT = 10;
 
     private static final int CONFIRMATIONS = 8;
@@ -81,7 +82,7 @@ final class ChainsDrill implements AutoCloseable {
         nodes.forEach(FaultyNode::close);
     }
 
-    /** With {@code cutsPower}, that is the only fault. */
+    /** Runs the drill. If {@code cutsPower} is true, power cuts are the only fault. */
     static int run(final String name, final boolean cutsPower) throws Exception {
         if (EthereumDevnet.program(null).isEmpty()) {
             new Console(name).line("skipped: there is no anvil: npm install -g " + EthereumDevnet.PACKAGE);
@@ -93,7 +94,7 @@ final class ChainsDrill implements AutoCloseable {
             run.equipment().need(Equipment.Part.POWER);
         }
         return run.play((targets, folder, console) -> {
-            // The exchange's own node stands still for seconds whenever it saves a chain that is as busy as this one.
+            // Use a separate node: the exchange's own node stalls for seconds whenever it saves such a busy chain.
             try (EthereumDevnet node =
                             EthereumDevnet.launch(EthereumDevnet.program(null).orElseThrow());
                     ChainsDrill drill = new ChainsDrill(targets, node, console)) {
@@ -158,7 +159,7 @@ final class ChainsDrill implements AutoCloseable {
         return console.verdict(verdict, "Everybody was credited and paid once.");
     }
 
-    /** One thread sends both, since they share a sender's nonces. */
+    /** Sends both loads from one thread, because they share a sender's nonces. */
     private static Void send(final ChainLoad load, final AwkwardDeposits awkward)
             throws IOException, InterruptedException {
         for (int sent = 1; sent <= load.transfers().size(); sent++) {
@@ -170,14 +171,14 @@ final class ChainsDrill implements AutoCloseable {
         return null;
     }
 
-    /** The pauses between retries have grown to minutes by now, so they are started afresh. */
+    /** Unpauses the token and resets the retry backoff, which has grown to minutes by now. */
     private void unpause(final AwkwardDeposits awkward) throws IOException, SQLException {
         awkward.unpause();
         database.execute("UPDATE held_items SET attempts = 1 WHERE kind = 'deposit'");
         database.execute("UPDATE network_doubts SET attempts = 0, retry_at = now()");
     }
 
-    /** One of the nodes has a quirk until the next fault has passed. */
+    /** Makes a randomly chosen node imitate a client quirk until the next fault is over. */
     private void imitate(final Quirk quirk) {
         final int which = random.nextInt(nodes.size());
         console.line("node " + which + " imitates " + quirk);
@@ -185,7 +186,7 @@ final class ChainsDrill implements AutoCloseable {
         nodes.get(which).imitate(quirk);
     }
 
-    /** The ledger adapter gets two nodes, and the chain a block every second. */
+    /** Configures the ledger adapter with two nodes, and starts mining one block per second. */
     private AwkwardDeposits prepare() throws IOException {
         node.call("anvil_loadState", exchange.ethereum().orElseThrow().call("anvil_dumpState"));
         final AwkwardDeposits awkward =
@@ -212,7 +213,7 @@ final class ChainsDrill implements AutoCloseable {
         return awkward;
     }
 
-    /** Anvil's own timer loses blocks when it meets a reorganisation. */
+    /** Mines one block. Anvil's own timer is not used, because it loses blocks during a reorg. */
     private void mine() {
         try {
             synchronized (node) {
@@ -270,7 +271,7 @@ final class ChainsDrill implements AutoCloseable {
         exchange.processes().awaitRestart(process, pid, HEALED);
     }
 
-    /** As customers do whose transactions the chain has dropped. */
+    /** Resends the deposits that the chain dropped, as customers would, and returns their number. */
     private int sendAgain(final ChainLoad load) throws IOException {
         node.call("anvil_dropAllTransactions");
         final List<Transfer> missing = new ArrayList<>(load.transfers());
@@ -284,7 +285,7 @@ final class ChainsDrill implements AutoCloseable {
         return missing.size();
     }
 
-    /** How long it takes, without faults, from the block that makes a deposit certain until it is in the books. */
+    /** Measures, without faults, the delay from a deposit's final confirmation to its credit in the ledger. */
     private List<Long> creditDelays() throws Exception {
         Await.until(
                 "all ordinary deposits are swept",

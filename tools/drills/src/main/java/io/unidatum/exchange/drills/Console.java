@@ -4,7 +4,7 @@ import io.unidatum.exchange.drills.judge.Verdict;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** Tells a person how a drill goes on, and scripts what it came to. Thread safe. */
+/** Prints a drill's progress messages and machine-readable figures. Thread safe. */
 final class Console {
     private final String drill;
     private final long startNs = System.nanoTime();
@@ -29,7 +29,7 @@ final class Console {
         plain("FIGURE drill." + drill + "." + name + " " + value + " " + unit);
     }
 
-    /** Prints the verdict, and returns whether nothing was wrong. */
+    /** Prints the verdict and returns true if there were no violations. */
     boolean verdict(final Verdict verdict, final String ifClean) {
         plain("\n" + verdict + "\n");
         plain(verdict.isClean() ? ifClean : "THE DRILL HAS FAILED.");
@@ -37,7 +37,7 @@ final class Console {
         return verdict.isClean();
     }
 
-    /** All that was printed so far. */
+    /** Returns all output so far. */
     synchronized String told() {
         return told.toString();
     }

@@ -11,9 +11,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Every server is behind a first host that does not answer at all, and is then lost itself. */
+/** Lists an unresponsive host before each server's real address, and then fails the server itself. */
 final class DeadHostDrill {
-    /** So begins what the exchange, and not the client, rejected over that port. */
+    /** The prefix of rejection codes that the exchange returned over the binary port. */
     private static final String BINARY = "binary ";
 
     private static final Duration LASTS = Duration.ofSeconds(3);

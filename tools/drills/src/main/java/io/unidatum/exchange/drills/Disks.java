@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** File systems of their own for the folders of the nodes, and of other servers. Used by one thread. */
+/** Dedicated file systems for the data folders of the nodes and other servers. Not thread safe. */
 final class Disks implements AutoCloseable {
     private static final int SMALL_MEGABYTES = 1_024;
     private static final int IMAGE_MEGABYTES = 8 * 1_024;
     private static final Duration RESTARTED = Duration.ofSeconds(120);
-    /** What else keeps state: each in a folder of its name. */
+    /** The other stateful processes. Each keeps its state in a folder named after it. */
     private static final List<String> SERVERS = List.of("postgres", "redis", "vault", "decoin-gate");
 
     private final Path folder;
@@ -33,10 +33,10 @@ final class Disks implements AutoCloseable {
     }
 
     /**
-     * Mounts one for each node of an exchange that does not run yet.
+     * Mounts a disk for each node. Call before the exchange starts.
      *
-     * @param folder to mount them in, each by its node's name.
-     * @param kind of the parts that are disks.
+     * @param folder the parent of the mount points, which are named after the nodes.
+     * @param kind the type of disk.
      */
     static Disks mount(final Path folder, final RunningExchange exchange, final Equipment.Part kind, final long seed) {
         final Disks disks = new Disks(folder, seed);
@@ -62,7 +62,7 @@ final class Disks implements AutoCloseable {
         }
     }
 
-    /** Moves the other servers of a running exchange to a disk that can lose its power. */
+    /** Moves the other servers of a running exchange to a disk that supports power cuts. */
     void moveServers(final RunningExchange exchange) {
         final Processes processes = exchange.processes();
         final Map<String, Long> pids = processes.all();
@@ -76,7 +76,7 @@ final class Disks implements AutoCloseable {
         Await.until("the exchange is healthy again", RESTARTED, exchange::isHealthy);
     }
 
-    /** The disks that can lose their power, by the processes that use them. */
+    /** Returns the disks that support power cuts, by process name. */
     Map<String, VolatileDisk> volatileOf() {
         return volatileOf;
     }

@@ -9,8 +9,8 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 
 /**
- * Where a drill's exchange keeps its state: a new folder a run in {@code FOLDER}, which stays, or elsewhere, which is
- * erased.
+ * The state folder of one drill run. It is created under {@code FOLDER} and kept if that is set; otherwise it is
+ * temporary and deleted on close.
  */
 record DrillFolder(Path path, boolean temporary) implements AutoCloseable {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");

@@ -10,24 +10,21 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 
-/**
- * One run of a drill, from nothing to its verdict: starts an exchange of its own, lets the drill do to it what it does,
- * and cleans up.
- */
+/** One run of a drill: starts a dedicated exchange, runs the scenario against it and cleans up. */
 final class DrillRun {
-    /** What a drill does to a running exchange; returns whether the exchange kept its promises. */
+    /** A drill's actions on a running exchange. Returns true if all checks passed. */
     @FunctionalInterface
     interface Play {
         boolean run(DrillTargets targets, Path folder, Console console) throws Exception;
     }
 
-    /** What a drill does while a load runs, which is judged afterwards. */
+    /** A drill's actions under the standard load, whose history is verified afterwards. */
     @FunctionalInterface
     interface Body {
         void run(DrillSession session, DrillTargets targets) throws Exception;
     }
 
-    /** Exit code of a drill that lacks what it needs. */
+    /** The exit code of a drill whose prerequisites are missing. */
     static final int SKIPPED = 77;
 
     private static final int FAILED = 1;
@@ -45,24 +42,24 @@ final class DrillRun {
         this.settings.putAll(settings);
     }
 
-    /** What the drill cannot do without, or does more with. */
+    /** Returns the drill's required and optional equipment. */
     Equipment equipment() {
         return equipment;
     }
 
-    /** Sets what is done to the exchange before it starts. */
+    /** Sets an action to run before the exchange starts. */
     DrillRun prepare(final Consumer<RunningExchange> what) {
         preparation = what;
         return this;
     }
 
-    /** Sets what is done once the exchange is ready, before any load. */
+    /** Sets an action to run once the exchange is ready, before the load starts. */
     DrillRun onStarted(final Consumer<RunningExchange> what) {
         onStarted = what;
         return this;
     }
 
-    /** Has the exchange started from another distribution than the drill's own. */
+    /** Starts the exchange with the launcher of a different distribution. */
     DrillRun startBy(final Path otherLauncher) {
         launcher = otherLauncher;
         return this;
@@ -80,7 +77,7 @@ final class DrillRun {
                 DrillSettings.number("SEED", ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE), 0);
         try (DrillFolder folder = DrillFolder.create(name + "-drill");
                 Equipment used = equipment) {
-            // Disks first: who waits for one that stands still cannot be ended.
+            // Release the disks first: a process blocked on a frozen disk cannot be killed.
             final SignalCleanup cleanup = new SignalCleanup(equipment, this::endExchange, folder);
             try {
                 settings.putAll(used.connect());
@@ -111,9 +108,9 @@ final class DrillRun {
         }
     }
 
-    /** Runs the drill under load, judges everything, and returns its exit code. */
+    /** Runs the drill under load, verifies the results and returns the exit code. */
     int run(final Body body) throws Exception {
-        // The judge reconciles at the end; before, it would only take the processor from the rest.
+        // The final verification reconciles; periodic runs would only compete for CPU time.
         settings.putIfAbsent("RECONCILE_INTERVAL_S", "0");
         return play((targets, folder, console) -> {
             final LoadSettings load = DrillSettings.load(name, targets.seed());
@@ -127,7 +124,7 @@ final class DrillRun {
         });
     }
 
-    /** How long service may be away depends on the machine: it is a promise only where somebody says so. */
+    /** Checks outage durations only if SERVICE_BACK_MS is set, because they depend on the machine. */
     private static void judgeTime(final DrillSession session) {
         final long limitMs = DrillSettings.number(DrillSettings.SERVICE_BACK_MS, 0, 0);
         if (limitMs > 0) {
@@ -141,7 +138,7 @@ final class DrillRun {
         }
     }
 
-    /** What stops a drill on its way is a violation like others, and the rest is judged all the same. */
+    /** Runs the drill's body. An abort is recorded as a violation, so that the remaining checks still run. */
     private static void carryOut(final Body body, final DrillSession session, final DrillTargets targets)
             throws Exception {
         try {

@@ -27,21 +27,21 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A running exchange under load: faults are injected one after the other, each healed before the next; at the end the
- * load stops and everything is judged. Used by one thread.
+ * A running exchange under load. Faults are injected one at a time, and each is healed before the next. At the end, the
+ * load stops and the results are verified. Not thread safe.
  */
 public final class DrillSession implements AutoCloseable {
-    /** A part of the judgement. */
+    /** One step of the final verification. */
     @FunctionalInterface
     private interface Step {
         void run() throws IOException, SQLException;
     }
 
-    /** A figure for scripts. */
+    /** A machine-readable result. */
     record Figure(String name, long value, String unit) {}
 
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
-    /** How long a fault waits for the load to be at its full rate. */
+    /** The maximum wait for the load to reach its full rate before a fault. */
     private static final Duration FULL_LOAD = Duration.ofSeconds(10);
 
     private static final int ORDERS_BETWEEN = 100;
@@ -63,7 +63,7 @@ public final class DrillSession implements AutoCloseable {
     private long requestsPerSecond;
     private boolean judgesCustody;
 
-    /** Begins to load an exchange. */
+    /** Starts the load on the exchange. */
     DrillSession(final RunningExchange exchange, final LoadSettings settings, final Path folder, final Console console)
             throws IOException {
         this.exchange = exchange;
@@ -79,13 +79,13 @@ public final class DrillSession implements AutoCloseable {
         startNs = System.nanoTime();
     }
 
-    /** Begins to load an exchange, telling on standard output how it goes on. */
+    /** Starts the load on the exchange, and reports progress on standard output. */
     public static DrillSession begin(final RunningExchange exchange, final LoadSettings settings, final Path folder)
             throws IOException {
         return new DrillSession(exchange, settings, folder, new Console("session"));
     }
 
-    /** Lets a fault happen, heals it, and waits until all is well again. */
+    /** Injects a fault, heals it after the given duration, and waits until the exchange is healthy. */
     public void inject(final Fault fault, final Duration lasts) {
         awaitOrders();
         final int inFlight = load.counts().inFlight();
@@ -119,37 +119,37 @@ public final class DrillSession implements AutoCloseable {
         fault.checkHealed(verdict);
     }
 
-    /** Waits, but not for long, until the load is as fast as it should be when the next fault strikes. */
+    /** Waits a limited time for the load to reach its target rate before the next fault. */
     void awaitFullLoad() {
         fullLoad.await(FULL_LOAD);
     }
 
-    /** Custody on the DeCoin node's chain is to be judged, too. */
+    /** Includes on-chain DeCoin custody in the final verification. */
     public void withCustody() {
         judgesCustody = true;
     }
 
-    /** Tells of something that happened by itself. */
+    /** Prints a progress message. */
     void note(final String text) {
         console.line(text);
     }
 
-    /** Adds a figure of this drill alone. */
+    /** Adds a drill-specific figure. */
     void figure(final String figure, final long value, final String unit) {
         figures.add(new Figure(figure, value, unit));
     }
 
-    /** Figures of this drill alone, in the order in which they were added. */
+    /** Returns the drill-specific figures in insertion order. */
     List<Figure> figures() {
         return List.copyOf(figures);
     }
 
-    /** Leaves the exchange in peace. */
+    /** Waits for the given time while the load continues. */
     public void quiet(final Duration time) {
         rest(time, System.nanoTime());
     }
 
-    /** Goes on without a fault until the load has sent so many requests. */
+    /** Waits until the load has sent the given total number of requests. */
     void reach(final long requests) {
         Await.until(
                 "the load has sent " + requests + " requests",
@@ -172,7 +172,7 @@ public final class DrillSession implements AutoCloseable {
         return load.settings().rate();
     }
 
-    /** Requests a second that the load sent while it ran, without its warm-up; 0 before it has stopped. */
+    /** Returns the achieved request rate, excluding warm-up, or 0 if the load has not stopped yet. */
     long requestsPerSecond() {
         return requestsPerSecond;
     }
@@ -182,24 +182,23 @@ public final class DrillSession implements AutoCloseable {
         return fullLoad.lowest();
     }
 
-    /** The load, which knows what it was promised so far. */
     public RacingLoad load() {
         return load;
     }
 
-    /** What the faults did so far, one entry for each. */
+    /** Returns one result for each fault injected so far. */
     List<Round> rounds() {
         return List.copyOf(rounds);
     }
 
-    /** The verdict, to which a drill may add what else it holds against the exchange. */
+    /** Returns the verdict, to which a drill may add its own checks. */
     public Verdict verdict() {
         return verdict;
     }
 
     /**
-     * Stops the load, waits until its last answer is in and judges. What cannot be judged, because a part of the
-     * exchange is down or disagrees for good, is a violation like others; the rest is judged all the same.
+     * Stops the load, waits for outstanding responses and runs all checks. A check that cannot complete, because a
+     * component is down or never converges, counts as a violation and does not prevent the others.
      */
     public Verdict judge() {
         load.stop();
@@ -216,7 +215,7 @@ public final class DrillSession implements AutoCloseable {
                     .toList();
             new HistoryJudge(exchange, TIMEOUT).judge(operations, gateways, verdict);
         });
-        // The ledger has come to its end now; before, it could seem to be at rest.
+        // Check custody only after the ledger has caught up; before that, settlement could falsely appear idle.
         if (judgesCustody) {
             step("custody can be judged", () -> new CustodyJudge(exchange, TIMEOUT).judge(verdict));
         }
@@ -256,7 +255,7 @@ public final class DrillSession implements AutoCloseable {
         exchange.cluster().awaitWhole(TIMEOUT);
     }
 
-    /** What each gateway says of the exchange: what is looked at next may be asked of any. */
+    /** Returns the health reported by every gateway, because later checks may query any of them. */
     private Stream<JsonNode> health() {
         return IntStream.range(0, exchange.copies("GATEWAYS")).mapToObj(exchange::health);
     }

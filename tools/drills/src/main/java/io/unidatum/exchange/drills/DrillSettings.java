@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a drill reads from the environment. */
+/** Reads a drill's settings from the environment. */
 final class DrillSettings {
     static final String SERVICE_BACK_MS = "SERVICE_BACK_MS";
     private static final int ACCOUNTS = 20;
@@ -14,7 +14,7 @@ final class DrillSettings {
 
     private DrillSettings() {}
 
-    /** The settings of a drill under load, with the drill's own before them. */
+    /** Returns the help lines of the drill's own settings, followed by those of the standard load. */
     static List<String> lines(final String... own) {
         final List<String> lines = new ArrayList<>(List.of(own));
         lines.add("RATE        requests per second; default: what this machine is measured to sustain");
@@ -27,9 +27,9 @@ final class DrillSettings {
     }
 
     /**
-     * How the exchange is loaded.
+     * Returns the load settings.
      *
-     * @param name whose first letter begins the ids of the load's requests.
+     * @param name the load's name, whose first letter prefixes its request ids.
      */
     static LoadSettings load(final String name, final long seed) {
         return LoadSettings.of(
@@ -46,10 +46,9 @@ final class DrillSettings {
     }
 
     /**
-     * A whole number.
+     * Returns an integer setting, or {@code otherwise} if it is not set.
      *
-     * @param otherwise its value when it is not given.
-     * @throws IllegalArgumentException if it is given and is none.
+     * @throws IllegalArgumentException if the value is not an integer or is below the minimum.
      */
     static long number(final String name, final long otherwise, final long least) {
         final String text = System.getenv(name);
@@ -62,13 +61,14 @@ final class DrillSettings {
                 return value;
             }
         } catch (final NumberFormatException ex) {
-            // Said below.
+            // Reported below.
         }
         throw new IllegalArgumentException(name + "=" + text + " must be a whole number from " + least + " on");
     }
 
     /**
-     * Where a drill's report goes: {@code REPORT}, a file or a folder, or {@code FOLDER}, or among the temporary files.
+     * Returns the path of the report: {@code REPORT} (a file or folder) if set, otherwise a file in {@code FOLDER} or
+     * in the temporary folder.
      */
     static Path reportFile(final String drill) {
         final String name = "drill-" + drill + ".html";

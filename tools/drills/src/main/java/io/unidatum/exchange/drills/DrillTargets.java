@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Where faults happen.
+ * The exchange and the equipment into which faults are injected.
  *
- * @param network of its nodes; null if they have none of their own.
- * @param disks of its nodes; null if they have none of their own.
- * @param clocks of its nodes; null if they have none of their own.
- * @param slowDisks disks that can be slow; null if there are none.
+ * @param network the nodes' private network, or null.
+ * @param disks the nodes' dedicated disks, or null.
+ * @param clocks the nodes' adjustable clocks, or null.
+ * @param slowDisks the nodes' adjustable write delays, or null.
  */
 record DrillTargets(
         RunningExchange exchange,
@@ -33,7 +33,7 @@ record DrillTargets(
         return exchange.cluster().leader(TIMEOUT);
     }
 
-    /** The name of any follower's process. */
+    /** Returns the process name of a random follower. */
     String follower() {
         final List<String> followers = exchange.cluster().followers(TIMEOUT);
         return followers.get(random.nextInt(followers.size()));
@@ -52,7 +52,7 @@ record DrillTargets(
         return disks == null ? exchange.dataFolder().resolve(node) : disks.dataOf(node);
     }
 
-    /** The first of what a setting says how many there are of, or any other. */
+    /** Returns the process name of a random instance; {@code setting} names the setting for the instance count. */
     String anyCopy(final String name, final String setting) {
         final int copy = random.nextInt(exchange.copies(setting));
         return copy == 0 ? name : name + "-" + copy;

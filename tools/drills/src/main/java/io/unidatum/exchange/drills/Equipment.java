@@ -17,23 +17,23 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What a drill has the nodes run on, beside this machine: a network, disks and clocks of their own. What it only wishes
- * for is left out where the machine does not let it. Used by one thread.
+ * The fault injection facilities of a drill: a private network, dedicated disks and adjustable clocks. Optional parts
+ * are omitted if the machine does not support them. Not thread safe.
  */
 final class Equipment implements AutoCloseable {
-    /** What there is to have. */
+    /** The available facilities. */
     enum Part {
-        /** A network in which each node has a machine's place. */
+        /** A separate network namespace for each node. */
         NETWORK,
         /** Small disks, in memory. */
         SMALL_DISKS,
-        /** Disks that can stand still. */
+        /** Disks that can be frozen. */
         DISK_IMAGES,
-        /** Disks that can also lose their power, for all that keeps state. The nodes flush what they write. */
+        /** Disks that also support power cuts, for all stateful processes. The nodes flush their writes. */
         POWER,
         /** Clocks that can be set. */
         CLOCKS,
-        /** Disks that can be slow, whichever they are. */
+        /** Adjustable write delays, which work with any type of disk. */
         SLOW_DISKS
     }
 
@@ -44,18 +44,18 @@ final class Equipment implements AutoCloseable {
     private SteppedClocks clocks;
     private SlowDisks slowDisks;
 
-    /** The drill cannot do without it. */
+    /** Marks a part as required. */
     void need(final Part part) {
         needed.add(part);
         used.add(part);
     }
 
-    /** The drill does more with it. */
+    /** Marks a part as optional. */
     void wish(final Part part) {
         used.add(part);
     }
 
-    /** Why the drill cannot run here; empty if everything that it needs is there. */
+    /** Drops unsupported optional parts. Returns the reason if a required part is unsupported. */
     Optional<String> whyNot(final Console console) {
         for (final Part part : Part.values()) {
             final Optional<String> reason = used.contains(part) ? whyNot(part) : Optional.empty();
@@ -70,7 +70,7 @@ final class Equipment implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** Makes the network, and returns the settings of an exchange that runs on all this. */
+    /** Creates the network if it is used, and returns the exchange settings that the equipment requires. */
     Map<String, String> connect() {
         final Map<String, String> settings = new HashMap<>();
         if (used.contains(Part.NETWORK)) {
@@ -83,7 +83,7 @@ final class Equipment implements AutoCloseable {
         return settings;
     }
 
-    /** Gives the rest to the nodes of an exchange that does not run yet. */
+    /** Attaches the equipment to the nodes. Call before the exchange starts. */
     void place(final RunningExchange exchange, final Path folder, final long seed) {
         if (network != null) {
             network.place(exchange);
@@ -102,7 +102,7 @@ final class Equipment implements AutoCloseable {
         }
     }
 
-    /** Gives the other servers their disk: the first start makes their folders anew. */
+    /** Moves the other servers to their disk. This must follow the first start, which recreates their folders. */
     void onStarted(final RunningExchange exchange) {
         if (used.contains(Part.POWER)) {
             disks.moveServers(exchange);

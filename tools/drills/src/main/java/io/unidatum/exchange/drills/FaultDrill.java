@@ -9,15 +9,15 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A drill that lets the same kind of fault happen to a loaded exchange several times, then judges. */
+/** A drill that repeatedly injects one kind of fault into an exchange under load, then verifies the results. */
 final class FaultDrill {
-    /** Makes a fault. */
+    /** A factory of faults. */
     @FunctionalInterface
     interface FaultSource {
-        /** Makes the next fault, which has not happened yet. */
+        /** Creates the next fault without injecting it. */
         Fault next(DrillTargets targets);
 
-        /** A source that makes one kind after the other, over and over. */
+        /** Returns a source that cycles through the given sources. */
         static FaultSource inTurn(final FaultSource... kinds) {
             final AtomicInteger turn = new AtomicInteger();
             return targets -> kinds[turn.getAndIncrement() % kinds.length].next(targets);
@@ -41,7 +41,7 @@ final class FaultDrill {
         this.faults = faults;
     }
 
-    /** Sets how often the fault happens unless DRILLS says otherwise. */
+    /** Sets the default number of faults, which DRILLS overrides. */
     FaultDrill rounds(final int count) {
         rounds = count;
         return this;
@@ -53,19 +53,19 @@ final class FaultDrill {
         return this;
     }
 
-    /** Sets settings of the exchange. */
+    /** Sets the exchange's configuration. */
     FaultDrill settings(final Map<String, String> values) {
         settings = values;
         return this;
     }
 
-    /** Names equipment that the nodes need. */
+    /** Adds required equipment. */
     FaultDrill needs(final Equipment.Part part) {
         needs.add(part);
         return this;
     }
 
-    /** Demands that no client sees an error. */
+    /** Requires that no client sees an error. */
     FaultDrill unnoticed() {
         unnoticed = true;
         return this;

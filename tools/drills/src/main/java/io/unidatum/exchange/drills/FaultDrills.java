@@ -20,15 +20,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** All drills by their names. */
+/** The catalogue of drills. */
 public final class FaultDrills implements TaskCatalogue {
-    /** What a drill does under its name; returns the exit code. */
+    /** Runs the drill of the given name and returns its exit code. */
     @FunctionalInterface
     interface Run {
         int run(String name) throws Exception;
     }
 
-    /** Longer than every time-out by which others notice that a process is gone. */
+    /** A pause that exceeds every failure detection timeout. */
     private static final Duration LONG_PAUSE = Duration.ofSeconds(15);
 
     private static final Duration SOME_TIME = Duration.ofSeconds(10);

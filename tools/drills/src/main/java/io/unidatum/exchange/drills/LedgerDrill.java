@@ -15,12 +15,11 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The ledger adapter, PostgreSQL and the DeCoin node are killed and frozen at random under load, whether or not they
- * have recovered from the last time; afterwards nothing that was acknowledged may be missing or doubled in PostgreSQL,
- * and nothing on chain.
+ * Randomly kills and pauses the ledger adapter, PostgreSQL and the DeCoin node under load, without waiting for them to
+ * recover. Afterwards, no acknowledged operation may be missing or duplicated in PostgreSQL or on chain.
  */
 final class LedgerDrill {
-    /** What goes wrong meanwhile. */
+    /** Injects faults while deposits and withdrawals are running. */
     @FunctionalInterface
     interface Faults {
         void strike() throws IOException, InterruptedException;
@@ -28,7 +27,7 @@ final class LedgerDrill {
 
     static final long MINUTES = 10;
     private static final List<String> PARTS = List.of("ledger", "postgres", "decoin-devnet");
-    /** They do nothing but pay in and out. */
+    /** The first of the accounts that only deposit and withdraw. */
     private static final int FIRST_FUNDS_ACCOUNT = 1_061;
 
     private static final int FUNDS_ACCOUNTS = 20;
@@ -47,7 +46,7 @@ final class LedgerDrill {
                                 session, targets.exchange(), targets.random(), TimeUnit.MINUTES.toNanos(minutes))));
     }
 
-    /** Has accounts deposit and withdraw while faults strike, and judges what became of the money. */
+    /** Runs deposits and withdrawals during the faults, and then verifies them. */
     static void withFunds(final DrillSession session, final DrillTargets targets, final Faults faults)
             throws Exception {
         final RunningExchange exchange = targets.exchange();

@@ -14,7 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 
-/** What can happen to the disks and clocks of nodes that have their own. */
+/** Creates disk and clock faults for the nodes. */
 final class MachineFaults {
     private static final List<Duration> STEPS = List.of(
             Duration.ofSeconds(2),

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** Faults of all kinds, drawn at random for a given time, some two at once. */
+/** Injects random faults of all kinds for a given time, sometimes two at once. */
 final class NemesisDrill {
     static final long MINUTES = 30;
     private static final List<String> OTHERS = List.of("postgres", "redis", "decoin-devnet");

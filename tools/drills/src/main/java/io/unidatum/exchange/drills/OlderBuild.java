@@ -9,17 +9,16 @@ import java.util.List;
 import org.agrona.IoUtil;
 
 /**
- * Another build of the exchange: a distribution that is there, or a commit that is built beside the checkout.
+ * Another build of the exchange: an existing distribution, or a commit built in a temporary Git worktree.
  *
- * @param launcher its {@code bin/exchange}.
+ * @param launcher the build's {@code bin/exchange}.
  */
 record OlderBuild(Path launcher, Path repository, Path checkout) implements AutoCloseable {
     /**
-     * Finds or makes it.
+     * Locates or compiles a build. Closing it deletes any temporary worktree.
      *
-     * @param from a distribution's folder, or a commit.
-     * @return the build; what was made for it goes when it is closed.
-     * @throws IllegalArgumentException if it is neither.
+     * @param from a distribution folder or a commit.
+     * @throws IllegalArgumentException if {@code from} is neither.
      */
     static OlderBuild of(final String from) throws IOException, InterruptedException {
         final Path given = Path.of(from).resolve("bin").resolve("exchange");

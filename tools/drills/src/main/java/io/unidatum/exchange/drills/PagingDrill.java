@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** All trades are read page by page while more come in and the gateway that answers dies; none may be missing. */
+/** Pages through all trades while new ones arrive and the serving gateway is killed. No trade may be missed. */
 final class PagingDrill {
     static final long TRADES = 1_000_000;
     private static final int KILLS = 3;

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * All machines with a disk lose their power at once, over and over, while accounts trade, deposit and withdraw. The
- * gateways stay up: whatever they have told anybody must still be true afterwards.
+ * Repeatedly cuts power to all stateful processes at once, while accounts trade, deposit and withdraw. The gateways
+ * stay up, and everything that they acknowledged must survive.
  */
 final class PowerCutDrill {
     static final int CUTS = 10;
@@ -20,7 +20,7 @@ final class PowerCutDrill {
 
     static int run(final String name) throws Exception {
         final long cuts = DrillSettings.number("DRILLS", CUTS, 1);
-        // So that cuts meet snapshots that are being written, or deleted.
+        // Take frequent snapshots, so that some cuts interrupt writing or deleting one.
         final DrillRun run = new DrillRun(name, Map.of("SNAPSHOT_INTERVAL_S", "15"));
         run.equipment().need(Equipment.Part.POWER);
         return run.run((session, targets) -> LedgerDrill.withFunds(session, targets, () -> {

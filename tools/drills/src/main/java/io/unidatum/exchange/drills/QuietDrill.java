@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A loaded exchange to which nothing happens: counts elections that nobody needed. */
+/** Runs the exchange under load without faults and counts spurious elections. */
 final class QuietDrill {
     static final long MINUTES = 30;
     private static final Duration GLANCE = Duration.ofSeconds(5);

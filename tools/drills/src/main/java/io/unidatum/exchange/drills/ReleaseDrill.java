@@ -77,7 +77,7 @@ final class ReleaseDrill {
         return chosen.stream().distinct().toList();
     }
 
-    /** Runs every part, also after a failure, and returns whether all have passed. */
+    /** Runs every part, even after a failure, and returns whether all passed. */
     static boolean runParts(
             final List<ReleasePart> parts, final Path launcher, final DrillFolder folder, final Console console)
             throws InterruptedException {

@@ -4,11 +4,11 @@ import io.unidatum.exchange.drills.load.LoadSettings;
 import java.util.Map;
 
 /**
- * All nodes are lost with their data, and come back from a backup that was made under load: what was acknowledged
- * before it is there, what came later is named, and the restored exchange trades, settles, takes deposits and pays on.
+ * Destroys all nodes and their data, then restores a backup taken under load. Writes acknowledged before the backup
+ * must survive, and later ones must be reported as lost. Trading, settlement, deposits and withdrawals must resume.
  */
 final class RestoreDrill {
-    /** Other accounts trade afterwards: what the first had in doubt is no matter of theirs. */
+    /** Different accounts trade after the restore, so that earlier in-doubt requests do not affect their history. */
     private static final int FIRST_ACCOUNT_AFTERWARDS = 1_051;
 
     private RestoreDrill() {}

@@ -16,7 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** Programs made for other exchanges send orders again after time-outs while leaders die; none may be there twice. */
+/** Common spot API clients retry orders after timeouts while leaders are killed. No order may be duplicated. */
 final class RetriesDrill {
     static final int ORDERS = 10_000;
     private static final int TRADERS = 8;

@@ -1,10 +1,10 @@
 package io.unidatum.exchange.drills;
 
 /**
- * What one fault did.
+ * The measured effect of one fault.
  *
- * @param serviceBackMs milliseconds until orders were acknowledged again.
- * @param inFlight requests that were without an answer when it struck.
- * @param healedMs milliseconds from healing it until all was well again.
+ * @param serviceBackMs the time until orders were acknowledged again.
+ * @param inFlight the number of requests in flight when the fault began.
+ * @param healedMs the time from healing the fault until the exchange was healthy.
  */
 record Round(String description, long serviceBackMs, int inFlight, long healedMs) {}

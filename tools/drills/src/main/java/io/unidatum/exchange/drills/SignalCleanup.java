@@ -1,21 +1,21 @@
 package io.unidatum.exchange.drills;
 
-/** Cleans up if a drill is ended by a signal, such as Ctrl-C: its blocks are never left then. */
+/** Releases resources when a signal such as Ctrl-C terminates a drill, in which case finally blocks do not run. */
 final class SignalCleanup {
     private final Thread hook;
 
-    /** Begins to watch; what is given is closed in turn. */
+    /** Registers a shutdown hook that closes the resources in order. */
     SignalCleanup(final AutoCloseable... belongings) {
         hook = new Thread(() -> closeAll(belongings), "signal-cleanup");
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
-    /** The drill has ended by itself, and cleans up by itself. */
+    /** Removes the hook, once the drill has finished and can do its own cleanup. */
     void cancel() {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (final IllegalStateException ex) {
-            // The signal came first.
+            // The JVM is already shutting down.
         }
     }
 

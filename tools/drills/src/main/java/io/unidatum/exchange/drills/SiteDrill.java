@@ -37,8 +37,8 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /**
- * The first site is lost under load, burnt down or cut off, and the second takes over: it has what it says it has, the
- * first does not go on beside it, and nobody is credited or paid twice. Used by one thread.
+ * Destroys or isolates the first site under load and promotes the second. Checks that the reported data loss is
+ * accurate, that the first site stops, and that nothing is credited or paid twice. Not thread safe.
  */
 final class SiteDrill implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
@@ -123,7 +123,7 @@ final class SiteDrill implements AutoCloseable {
         }
     }
 
-    /** Returns what was asked of the first site, and what it answered. */
+    /** Runs the load, fails the first site and returns the history of requests to that site. */
     private List<Operation> loadAndLose(final long seed, final Path history) throws IOException, InterruptedException {
         try (RacingLoad load = new RacingLoad(first, DrillSettings.load("before", seed), history)) {
             load.start();
@@ -183,7 +183,7 @@ final class SiteDrill implements AutoCloseable {
         console.line("kill -9 of the whole first site: " + String.join(", ", all));
     }
 
-    /** To the first site, processes that are dead look the same as those that it cannot reach. */
+    /** Simulates a partition by killing the first site's peers, which it cannot distinguish from unreachable ones. */
     private void cutOff() throws InterruptedException {
         final List<String> leased = leased(first);
         final List<ProcessHandle> handles = leased.stream()
@@ -197,7 +197,7 @@ final class SiteDrill implements AutoCloseable {
         site.killWitness();
         faultMs = System.currentTimeMillis();
         console.line("the first site reaches neither the second nor the witness");
-        // Long enough to pay out what the second site will never hear of.
+        // Allow time for payouts that are never replicated to the second site.
         TimeUnit.MILLISECONDS.sleep(SiteLease.LENGTH.toMillis() / 2);
         funds.stop();
         Await.until("the first site stops by itself", TIMEOUT, () -> handles.stream()
@@ -208,7 +208,7 @@ final class SiteDrill implements AutoCloseable {
         Await.until("the standbys answer", TIMEOUT, () -> site.standbys().allMatch(health -> health.has("role")));
     }
 
-    /** Returns the processes that run again nevertheless. */
+    /** Lets the first site restart, and returns the processes that wrongly started despite the takeover. */
     private List<String> reconnectFirst() throws IOException {
         site.reinstallWitness();
         final List<String> leased = leased(first);

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What a drill under load has come to: for people, as figures for scripts, and as a report to keep. */
+/** Reports the results of a drill under load as text, as machine-readable figures and as an HTML file. */
 final class Summary {
     private static final String PAGE = """
             <!DOCTYPE html>
@@ -16,7 +16,7 @@ final class Summary {
 
     private Summary() {}
 
-    /** Prints it, and returns whether nothing was wrong. */
+    /** Prints the results, writes the report and returns true if there were no violations. */
     static boolean print(final String name, final DrillSession session, final Console console) throws IOException {
         final Verdict verdict = session.verdict();
         final List<Long> backMs =

@@ -22,8 +22,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The loss of all nodes with their data, and the way back that docs/backup.md describes: the nodes from a backup,
- * then PostgreSQL from an older one. Used by one thread.
+ * Simulates the loss of all nodes and their data, and follows the recovery in docs/backup.md: the nodes are restored
+ * from a backup, then PostgreSQL from an older one. Not thread safe.
  */
 final class TotalLoss {
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
@@ -50,7 +50,7 @@ final class TotalLoss {
         history = folder.resolve("history-before.jsonl");
     }
 
-    /** Loads the exchange, has backups made on the way, and lets it happen under load. Returns the load's rate. */
+    /** Starts the load, takes the backups and destroys the nodes. Returns the load's rate. */
     int happen(final LoadSettings settings) throws IOException, SQLException {
         try (RacingLoad load = new RacingLoad(exchange, settings, history)) {
             load.start();
@@ -84,7 +84,7 @@ final class TotalLoss {
         }
     }
 
-    /** Brings the exchange back. */
+    /** Restores the nodes and PostgreSQL, and restarts the exchange. */
     void restore() throws IOException, SQLException {
         readers.begin();
         exchange.run(0, "restore", backup.toString());
@@ -118,20 +118,22 @@ final class TotalLoss {
         console.plain(exchange.run(0, "settlement", "adopt"));
     }
 
-    /** Adds to a session's verdict and figures what became of what was acknowledged. */
+    /** Verifies the writes acknowledged before the loss, and adds the results to the session. */
     void judge(final DrillSession session) throws IOException {
         LostTimeJudge.judge(HistoryFile.read(history), restored, stored, list, session.verdict())
                 .figures()
                 .forEach((figure, writes) -> session.figure(figure, writes, "writes"));
     }
 
-    /** The records are from the backup, the chain is not: nothing may be paid until a person has looked. */
+    /**
+     * Waits for settlement to stop: the chain is ahead of the restored records, so payouts need an operator's review.
+     */
     private void awaitStop() {
         Await.until("settlement stops, since the chain knows more than the records", TIMEOUT, () -> "STOPPED"
                 .equals(exchange.ledgerHealth().path("decoin").path("state").asText()));
     }
 
-    /** Pays in and out once more, and judges that and what was paid before. */
+    /** Runs new deposits and withdrawals, and verifies both them and those from before the loss. */
     void judgeFunds(final DrillSession session) throws SQLException {
         new FundsJudge(exchange, TIMEOUT).judgeAfter(funds, session.verdict());
     }

@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/** The steps of a rolling upgrade, as docs/upgrade.md has them, with leaders killed while the builds are mixed. */
+/** Performs the rolling upgrade of docs/upgrade.md, and kills leaders while the cluster runs mixed builds. */
 final class Upgrade {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration LEADER_DOWN = Duration.ofSeconds(2);
@@ -33,16 +33,15 @@ final class Upgrade {
     }
 
     /**
-     * Upgrades every process, then the events' encoding.
+     * Upgrades every process, then the encoding version.
      *
-     * @param withReturn whether a reader and a node first go back to the old build, as whoever is in doubt would do.
+     * @param withRollback whether to also roll a gateway and a node back to the old build and upgrade them again.
      */
     void run(final DrillTargets targets, final boolean withReturn) {
         final int version = version(0);
         exchange.run(0, "admin", "snapshot");
         if (withReturn) {
-            // Development's stand-in for the chain belongs to the build: adapters ask it what older ones did not
-            // answer.
+            // Upgrade the development DeCoin node first: new adapters use requests that older builds do not support.
             forward("the DeCoin node of development", "decoin-devnet");
         }
         for (final String part : parts(exchange)) {
@@ -80,7 +79,7 @@ final class Upgrade {
         session.verdict().check("no client saw an error, except while nodes were killed", clientErrors);
     }
 
-    /** Runs faults that are no part of an upgrade, and that clients are bound to notice. */
+    /** Injects faults that are not part of an upgrade, and ignores the client errors that they cause. */
     private void withOutage(final Runnable faults) {
         session.load().drain(TIMEOUT);
         clientErrors.addAll(session.load().counts().errors());
@@ -112,13 +111,13 @@ final class Upgrade {
         return exchange.nodeHealth(member).path("encodingVersion").asInt();
     }
 
-    /** From its next start on it is of the next build, as the exchange's own settings say. */
+    /** Restarts a process on the new build, without setting overrides. */
     private void forward(final String who, final String part) {
         exchange.processes().startBy(part, prefix, Map.of());
         session.inject(new Stop(exchange, who + ", to be upgraded", part), Duration.ZERO);
     }
 
-    /** Every process that can be upgraded without a stop. Ledgers come first: new gateways need their new tables. */
+    /** Returns the processes of a rolling upgrade. Ledgers come first, because new gateways need their new tables. */
     static List<String> parts(final RunningExchange exchange) {
         final List<String> parts = new ArrayList<>(RunningExchange.NODES);
         Map.of("gateway", "GATEWAYS", "market-data", "MARKET_DATA_PUBLISHERS", "ledger", "LEDGERS")

@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A rolling upgrade under load: every process is restarted on the next build, one at a time, those that read the
- * journal first, the leader last; then the next version of the events' encoding is switched on.
+ * A rolling upgrade under load. Each process is restarted on the new build in turn, journal readers first and the
+ * leader last. The next encoding version is then enabled.
  */
 final class UpgradeDrill {
     private static final String JAVA_OPTIONS = "EXCHANGE_JAVA_OPTS";
@@ -30,10 +30,10 @@ final class UpgradeDrill {
         }
     }
 
-    /** Without another build, this one passes for the next as soon as a process is restarted. */
+    /** Rehearses without an older build: a system property makes restarted processes behave as the next build. */
     private static int rehearse(final String name) throws Exception {
         final Map<String, String> settings = new HashMap<>(RunningExchange.copies(2, 2, 2));
-        // The operator's commands are of the next build from the beginning; so would be what is not told otherwise.
+        // The next build is the default, including for operator commands. Processes start with an override.
         final String options = System.getenv().getOrDefault(JAVA_OPTIONS, "");
         settings.put(JAVA_OPTIONS, (options + " " + NEXT_BUILD).strip());
         final Map<String, String> present = Map.of(JAVA_OPTIONS, options);
@@ -43,9 +43,9 @@ final class UpgradeDrill {
                 .run((session, targets) -> new Upgrade(session, targets.exchange(), "", present).run(targets, false));
     }
 
-    /** The launcher starts a process by its own program's path, which another one's takes the place of. */
+    /** Returns a command prefix that replaces {@code bin/exchange} in a command with the given launcher. */
     private static String swapTo(final Path launcher) {
-        // The launcher need not be the first word: some processes are started by nice.
+        // Check every argument, because some commands start with nice.
         return "sh -c 'for word; do shift; case $word in */bin/exchange) word=\"" + launcher
                 + "\";; esac; set -- \"$@\" \"$word\"; done; exec \"$@\"' sh";
     }

@@ -1,2 +1,5 @@
-/** Drills: a running exchange under load, a fault, and a verdict. Each is found as a service and run by its name. */
+/**
+ * Drills inject faults into a running exchange under load and verify the results. They are discovered through the
+ * service loader and run by name.
+ */
 package io.unidatum.exchange.drills;

@@ -6,23 +6,22 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A fault, the alarms that it must set off, and the steps of the runbook that must end them.
+ * A fault, the alerts that it must fire, and the runbook steps that must resolve them.
  *
- * <p>Some alarms look back over minutes: they linger, and nobody waits for their end before the next case.
+ * <p>Alerts with a lookback window of several minutes linger; the next case starts without waiting for them to resolve.
  */
 public final class AlarmCase {
-    /** What somebody does to the exchange, or for it. */
+    /** Injects a fault or performs a runbook step. */
     @FunctionalInterface
     interface Action {
-        /** Does it. */
         void on(AlarmTestExchange target) throws Exception;
     }
 
     /**
-     * One thing that is done.
+     * One step of a case.
      *
-     * @param text what happens, or the runbook's own words.
-     * @param fires alarms that must fire before the next act.
+     * @param text a description of the fault, or a quotation from the runbook.
+     * @param fires the alerts that must fire before the next step.
      */
     record Act(String text, Action action, List<String> fires) {}
 
@@ -32,7 +31,7 @@ public final class AlarmCase {
 
     private AlarmCase() {}
 
-    /** Begins with a fault that sets off alarms. */
+    /** Creates a case from a fault and the alerts that it must fire. */
     static AlarmCase when(final String what, final Action fault, final String... fires) {
         final AlarmCase begun = new AlarmCase();
         begun.acts.add(new Act(what, fault, List.of(fires)));
@@ -40,39 +39,38 @@ public final class AlarmCase {
     }
 
     /**
-     * Adds what the runbook says.
+     * Adds a runbook step.
      *
-     * @param words of the runbook, or of the page that it leads to; a test looks for them there.
-     * @param fires further alarms that the step sets off, for example since the node comes back empty.
+     * @param words a quotation from the runbook or a page that it links to; a test verifies it.
+     * @param fires further alerts that the step causes, for example because a node restarts empty.
      */
     AlarmCase follow(final String words, final Action step, final String... fires) {
         acts.add(new Act(words, step, List.of(fires)));
         return this;
     }
 
-    /** Names alarms that look back over minutes. */
+    /** Marks alerts that take minutes to resolve because of their lookback window. */
     AlarmCase lingers(final String... alarms) {
         lingering.addAll(List.of(alarms));
         return this;
     }
 
-    /** Names what it cannot do without. */
+    /** Adds a prerequisite. */
     AlarmCase needs(final AlarmTestExchange.Need need) {
         needs.add(need);
         return this;
     }
 
-    /** The names of the alarms that it sets off. */
+    /** Returns the names of the alerts that this case fires. */
     public List<String> alarms() {
         return acts.stream().flatMap(act -> act.fires().stream()).toList();
     }
 
-    /** What it cannot do without. */
     public Set<AlarmTestExchange.Need> needs() {
         return needs;
     }
 
-    /** The runbook's words that are followed, as they are written there. */
+    /** Returns the runbook quotations of this case's steps. */
     List<String> words() {
         return acts.stream().skip(1).map(Act::text).toList();
     }
@@ -81,7 +79,7 @@ public final class AlarmCase {
         return acts;
     }
 
-    /** Whose end is waited for before the next case. */
+    /** Returns the alerts that must resolve before the next case starts. */
     List<String> passing() {
         return alarms().stream().filter(alarm -> !lingering.contains(alarm)).toList();
     }

@@ -2,11 +2,11 @@ package io.unidatum.exchange.drills.alarm;
 
 import java.util.List;
 
-/** How each alarm is caused. */
+/** The list of cases that trigger the alerts. */
 public final class AlarmCases {
     private AlarmCases() {}
 
-    /** All cases, in the order that they are best run in. */
+    /** Returns all cases in their preferred execution order. */
     public static List<AlarmCase> all() {
         return List.of(
                 NodeCases.needlessElection(),

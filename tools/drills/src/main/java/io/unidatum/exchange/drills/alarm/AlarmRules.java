@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The project's alert rules, as they are or in a hurry. */
+/** Loads the project's alert rules, optionally with shortened durations. */
 public final class AlarmRules {
     private static final Pattern NAME = Pattern.compile("(?m)^ *- alert: (\\w+)$");
     private static final Pattern FOR = Pattern.compile("(?m)^( *for: )(\\d+)([sm])$");
@@ -19,7 +19,7 @@ public final class AlarmRules {
 
     private AlarmRules() {}
 
-    /** The names of all alarms, in the file's order. */
+    /** Returns the names of all alerts in file order. */
     public static List<String> names() {
         return NAME.matcher(resource("alerts.yml"))
                 .results()
@@ -28,11 +28,10 @@ public final class AlarmRules {
     }
 
     /**
-     * The rules for an exchange with short intervals, watched by somebody who has little time.
+     * Returns the rule file with shorter durations. The conditions are unchanged except for interval thresholds.
      *
-     * @param factor that the time is divided by for which a condition must hold.
-     * @param intervals the exchange's settings, in seconds, that the file says to change limits with.
-     * @return the file's text; the conditions are the same but for these limits.
+     * @param factor the divisor applied to each rule's {@code for} duration.
+     * @param intervals the interval settings, in seconds, on which some thresholds depend.
      */
     public static String quickened(final int factor, final Map<String, Integer> intervals) {
         final String rules = FOR.matcher(resource("alerts.yml")).replaceAll(wait -> {

@@ -17,15 +17,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Where faults happen and the runbook is followed. Used by one thread. */
+/** The exchange on which alert cases inject faults and perform runbook steps. Not thread safe. */
 public final class AlarmTestExchange implements AutoCloseable {
-    /** What some cases cannot do without. */
+    /** The prerequisites that a case can have. */
     public enum Need {
-        /** Disks that can stand still, or have little room. */
+        /** Disks that can be frozen or filled. */
         DISKS,
         /** Clocks that can be set. */
         CLOCKS,
-        /** Disks that can be slow. */
+        /** Disks with adjustable write delays. */
         SLOW_DISKS,
         /** A development Ethereum node. */
         ETHEREUM,
@@ -43,11 +43,11 @@ public final class AlarmTestExchange implements AutoCloseable {
     private final Deque<Fault> faults = new ArrayDeque<>();
 
     /**
-     * Sets it.
+     * Wraps a running exchange and its equipment.
      *
-     * @param disks where each node's disk is mounted by its name; null if they have none.
-     * @param clocks of the nodes; null if they have none.
-     * @param slowDisks of the nodes; null if they have none.
+     * @param disks the parent folder of the nodes' mount points, or null.
+     * @param clocks the nodes' adjustable clocks, or null.
+     * @param slowDisks the nodes' adjustable write delays, or null.
      */
     public AlarmTestExchange(
             final RunningExchange exchange,
@@ -62,7 +62,7 @@ public final class AlarmTestExchange implements AutoCloseable {
         this.notes = notes;
     }
 
-    /** Whether a case can have what it needs here. */
+    /** Returns whether a prerequisite is available. */
     public boolean has(final Need need) {
         return switch (need) {
             case DISKS -> disks != null;
@@ -108,12 +108,12 @@ public final class AlarmTestExchange implements AutoCloseable {
         fault.begin();
     }
 
-    /** Kills a process of which there is no other copy, until it is healed. */
+    /** Kills the only instance of a process, which stays down until the fault is healed. */
     void killOnly(final String process) {
         begin(new Kill(exchange, "the only one", List.of(process)));
     }
 
-    /** Ends what goes wrong, the last fault first. */
+    /** Heals all active faults in reverse order. */
     void heal() {
         while (!faults.isEmpty()) {
             healLast();
@@ -124,7 +124,7 @@ public final class AlarmTestExchange implements AutoCloseable {
         faults.pop().heal();
     }
 
-    /** Starts a process again, with other settings. */
+    /** Restarts a process with additional settings. */
     void restart(final String process, final Map<String, String> settings) {
         final Processes processes = exchange.processes();
         final long pid = processes.pid(process);
@@ -137,7 +137,7 @@ public final class AlarmTestExchange implements AutoCloseable {
         notes.accept(text);
     }
 
-    /** Waits until a process says in {@code /health} what the runbook promises. */
+    /** Waits until a field of a process's {@code /health} contains the given text. */
     void awaitSaid(final Health health, final String field, final String part) {
         Await.until(
                 "/health says '" + part + "' under " + field,
@@ -147,7 +147,7 @@ public final class AlarmTestExchange implements AutoCloseable {
                 + health.ask().at(field).asText().lines().findFirst().orElse(""));
     }
 
-    /** Waits until a process's log has what the runbook promises. */
+    /** Waits until a process's log contains the given text. */
     void awaitLogged(final String process, final String part) {
         final Path log = exchange.dataFolder().resolve("logs").resolve(process + ".log");
         Await.until(
@@ -155,7 +155,7 @@ public final class AlarmTestExchange implements AutoCloseable {
         notes.accept("the log of " + process + " says: " + part);
     }
 
-    /** Runs a command as operators do, whatever comes of it. */
+    /** Runs an operator command, checks its exit code and prints the first lines of its output. */
     void operate(final int expectedExit, final String... arguments) {
         exchange.run(expectedExit, arguments).lines().limit(4).forEach(line -> notes.accept("  " + line));
     }
@@ -165,10 +165,9 @@ public final class AlarmTestExchange implements AutoCloseable {
         heal();
     }
 
-    /** Somebody's {@code /health}. */
+    /** Fetches a process's {@code /health}. */
     @FunctionalInterface
     interface Health {
-        /** Asks for it. */
         JsonNode ask();
     }
 }

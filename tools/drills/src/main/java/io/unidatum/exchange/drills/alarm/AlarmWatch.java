@@ -11,16 +11,16 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Causes alarms and follows their runbook, with an eye on Prometheus. Used by one thread. */
+/** Runs alert cases and tracks the alert states in Prometheus. Not thread safe. */
 public final class AlarmWatch {
     private static final long GLANCE_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final Duration QUIET = Duration.ofSeconds(60);
     private static final Duration NOTICED = Duration.ofMinutes(3);
-    /** The longest time for which a condition must hold in production. */
+    /** The longest {@code for} duration in the production rules. */
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(15);
 
     private static final Duration GOES = Duration.ofMinutes(4);
-    /** Longer than the five minutes that some conditions look back. */
+    /** This exceeds the five-minute lookback window of some rules. */
     private static final Duration LINGERS = Duration.ofMinutes(8);
 
     private static final Duration HEALTHY = Duration.ofMinutes(2);
@@ -44,17 +44,17 @@ public final class AlarmWatch {
         this.log = log;
     }
 
-    /** What was seen of each alarm, by its name. */
+    /** Returns the observations by alert name. */
     public Map<String, Sighting> sightings() {
         return sightings;
     }
 
-    /** What went wrong besides the alarms, in words. */
+    /** Returns descriptions of other problems, such as failed steps. */
     public List<String> problems() {
         return problems;
     }
 
-    /** Lets a fault happen, and follows the runbook to the end. */
+    /** Injects a case's fault and performs all its runbook steps. */
     public void run(final AlarmCase chosen) {
         if (!await(QUIET, alerts -> chosen.alarms().stream()
                 .allMatch(alarm -> "inactive".equals(alerts.getOrDefault(alarm, "inactive"))))) {
@@ -85,7 +85,7 @@ public final class AlarmWatch {
         recover(chosen);
     }
 
-    /** Waits for the end of those that look back over minutes. */
+    /** Waits for the lingering alerts to resolve. */
     public void finish() {
         await(LINGERS, alerts -> watched.stream().noneMatch(Sighting::isFiring));
     }
@@ -101,7 +101,7 @@ public final class AlarmWatch {
         }
     }
 
-    /** Whatever the runbook has left undone would spoil the next case. */
+    /** Heals any faults that the runbook steps left active, so that they do not affect the next case. */
     private void recover(final AlarmCase chosen) {
         try {
             target.heal();

@@ -6,17 +6,17 @@ import io.unidatum.exchange.drills.fault.SlowDisk;
 import java.time.Duration;
 import java.util.List;
 
-/** Nodes' disks that are nearly full, or slow. */
+/** Alert cases for nearly full and slow node disks. */
 final class DiskCases {
-    /** Too little for a snapshot. */
+    /** The remaining free space, which is too little for a snapshot. */
     private static final int LEFT_MEGABYTES = 20;
 
     private static final Duration LATE = Duration.ofMillis(400);
-    /** The archive answers between two writes, and whoever begins a snapshot asks it several times. */
+    /** Starting a snapshot takes several archive requests, and the archive responds only between writes. */
     private static final Duration VERY_LATE = Duration.ofMillis(800);
 
     private static final int KILOBYTES_A_SECOND = 400;
-    /** Some 6 MB of events. */
+    /** Cancelling this many orders produces about 6 MB of events. */
     private static final int MANY_ORDERS = 60_000;
 
     private DiskCases() {}
@@ -41,7 +41,7 @@ final class DiskCases {
                 .needs(AlarmTestExchange.Need.DISKS);
     }
 
-    /** With two of three a command is committed only once one of them has it on its disk, whoever leads. */
+    /** Slows two of the three nodes, so that every commit waits for a slow disk regardless of the leader. */
     static AlarmCase lateWrites() {
         return AlarmCase.when(
                         "each write to the disks of the leader and a follower takes " + LATE.toMillis() + " ms longer",
@@ -64,7 +64,7 @@ final class DiskCases {
                 .needs(AlarmTestExchange.Need.SLOW_DISKS);
     }
 
-    /** One node alone would keep nobody from reading the others' journals. */
+    /** Slows all nodes, because readers could otherwise use a healthy node's journal. */
     static AlarmCase slowJournals() {
         return AlarmCase.when(
                         MANY_ORDERS + " orders are cancelled at once while the nodes' disks write " + KILOBYTES_A_SECOND

@@ -5,7 +5,7 @@ import io.unidatum.exchange.drills.fault.Kill;
 import java.util.List;
 import java.util.Map;
 
-/** Gateways, market data and Redis that are dead, and processes that lack files or memory. */
+/** Alert cases for gateway, market data and Redis outages, and for file descriptor and heap exhaustion. */
 final class EdgeCases {
     private static final String MARKET_DATA = "market-data";
 

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A ledger that nobody writes, reconciles or backs up. */
+/** Alert cases in which the ledger is not written, reconciled or backed up. */
 final class LedgerCases {
     private static final String END_BLOCKERS = """
             SELECT count(pg_terminate_backend(blocker)) FROM
@@ -52,7 +52,7 @@ final class LedgerCases {
                 .follow("locks of other queries (`pg_stat_activity`)", LedgerCases::endBlockers);
     }
 
-    /** Nobody has an hour: the adapter's clock is set ahead. */
+    /** Advances the adapter's clock instead of waiting for an hour. */
     static AlarmCase noReconciliation() {
         return AlarmCase.when(
                         "reconciliation has been off for more than an hour",

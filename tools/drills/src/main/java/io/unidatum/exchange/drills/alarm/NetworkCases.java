@@ -10,7 +10,7 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 
-/** An Ethereum node that is dead, and one that forgets blocks. */
+/** Alert cases for an Ethereum node outage, a reorg that drops a deposit, and a frozen deposit address. */
 final class NetworkCases {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

@@ -16,24 +16,24 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 
-/** Nodes that are dead, damaged, frozen for moments, wrong about the time, or asked by programs that should not. */
+/** Alert cases for node outages, corruption, brief pauses, clock skew and misbehaving cluster clients. */
 final class NodeCases {
     private static final Duration WRONG_BY = Duration.ofSeconds(10);
-    /** With those of the exchange more than 180, and less than the 200 that there can be. */
+    /** Together with the exchange's own sessions, this is above 180 but below the limit of 200. */
     private static final int MANY_SESSIONS = 184;
 
-    /** Longer than the heartbeat timeout, and shorter than Prometheus waits for an answer. */
+    /** This pause is longer than the heartbeat timeout but shorter than the scrape timeout. */
     private static final Duration MOMENT = Duration.ofMillis(1_400);
 
     private static final Duration RARELY = Duration.ofSeconds(20);
-    /** An election right after a start is nothing unusual. */
+    /** The required node uptime; elections shortly after a start are expected and do not fire the alert. */
     private static final Duration SETTLED = Duration.ofSeconds(605);
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private NodeCases() {}
 
-    /** Comes first: nothing else may keep a node from answering Prometheus for ten minutes. */
+    /** This case must run first, because the alert requires ten minutes without a failed node scrape. */
     static AlarmCase needlessElection() {
         return AlarmCase.when(
                         "the leader freezes for " + MOMENT.toMillis() + " ms now and then",

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Batches of orders as fast as they are answered. None of the orders rests. */
+/** Sends batches of IOC orders back to back. */
 final class OrderFlood implements Fault {
-    /** Orders of one batch. */
+    /** The number of orders per batch. */
     static final int BATCH = 64;
 
     private static final int FIRST_ACCOUNT = 1_041;
@@ -32,7 +32,7 @@ final class OrderFlood implements Fault {
         this.clients = clients;
     }
 
-    /** A batch with as many orders as it may have, all the same. */
+    /** Builds a maximum-size batch of identical orders. */
     static ObjectNode batch(final ObjectNode order) {
         final ObjectNode batch = MAPPER.createObjectNode();
         final ArrayNode orders = batch.putArray("orders");
@@ -62,7 +62,7 @@ final class OrderFlood implements Fault {
             try {
                 trader.post("/api/v1/orders/batch", batch, name + i);
             } catch (final RuntimeException ex) {
-                // Some faults leave requests without an answer.
+                // Some faults cause requests to fail; pause and continue.
                 LockSupport.parkNanos(RETRY_NS);
             }
         }

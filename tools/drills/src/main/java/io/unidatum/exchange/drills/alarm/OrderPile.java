@@ -10,7 +10,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Thousands of one account's orders rest in the book until one command cancels them: megabytes of events at once. */
+/** Places thousands of orders for one account and cancels them with one command, which emits megabytes of events. */
 final class OrderPile {
     private static final int ACCOUNT = 1_040;
     private static final int CLIENTS = 8;
@@ -24,7 +24,7 @@ final class OrderPile {
         this.orders = orders;
     }
 
-    /** Returns once they rest. */
+    /** Places the orders and waits for their acknowledgements. */
     void place() throws Exception {
         final ObjectNode batch = OrderFlood.batch(Trader.limit("DEC/USD", "buy", "0.1", "50"));
         final String name = "pile-" + System.nanoTime() + "-";
@@ -46,7 +46,7 @@ final class OrderPile {
         }
     }
 
-    /** Returns at once: the answer comes when the journal has room for all of it. */
+    /** Sends the mass cancel asynchronously; the response is delayed until the journal has accepted all its events. */
     void cancel() {
         trader.cancelAllAsync();
     }

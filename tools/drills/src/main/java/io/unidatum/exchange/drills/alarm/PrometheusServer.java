@@ -14,7 +14,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** A Prometheus of the drill's own, with the project's configuration and rules. Used by one thread. */
+/** A dedicated Prometheus server with the project's configuration and rules. Not thread safe. */
 public final class PrometheusServer implements AutoCloseable {
     private static final String PROGRAM = "prometheus";
     private static final Duration STARTS = Duration.ofSeconds(60);
@@ -61,7 +61,7 @@ public final class PrometheusServer implements AutoCloseable {
         });
     }
 
-    /** Why Prometheus cannot run here; empty if it can. */
+    /** Returns the reason that Prometheus is unavailable, or empty if it can run. */
     public static Optional<String> whyNot() {
         try {
             final Process version = new ProcessBuilder(PROGRAM, "--version")

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A DeCoin node that is dead, jammed or comes back empty, and wallets that lack money. */
+/** Alert cases for a DeCoin node that is down, jammed or reset, and for underfunded wallets. */
 final class SettlementCases {
     private static final Pattern ADDRESS = Pattern.compile("DEC[0-9a-f]{40}");
 
@@ -27,7 +27,7 @@ final class SettlementCases {
                 .follow("start the node or correct `DECOIN_NODE_URL`", AlarmTestExchange::heal);
     }
 
-    /** A new chain is empty, so the wallets lack all that customers own. */
+    /** Jams the node and restarts it with an empty chain, which leaves the wallets without any customer funds. */
     static AlarmCase jammedNode() {
         return AlarmCase.when(
                         "the DeCoin node is jammed",

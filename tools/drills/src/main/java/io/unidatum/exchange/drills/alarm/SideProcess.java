@@ -8,7 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A process that {@code exchange run} does not start runs beside it, as on a host of its own, during one case. */
+/** Runs, for one case, an additional process that {@code exchange run} does not start. */
 final class SideProcess implements Fault {
     private final RunningExchange exchange;
     private final String job;
@@ -32,12 +32,12 @@ final class SideProcess implements Fault {
         return new SideProcess(exchange, "WEBHOOKS_PORT", "webhooks", "--webhooks-gateway-url", gateway);
     }
 
-    /** A missing node if it does not answer. */
+    /** Returns the process's health, or a {@code MissingNode} if it does not respond. */
     JsonNode health() {
         return exchange.getJson("http://" + address + "/health");
     }
 
-    /** Has Prometheus watch it from now on. Until it answers it counts as gone. */
+    /** Adds the process to the scrape targets. Prometheus reports it as down until it responds. */
     void watch() throws IOException {
         Files.writeString(targetFile(), "- labels: {job: " + job + "}\n  targets: ['" + address + "']\n");
     }

@@ -2,7 +2,7 @@ package io.unidatum.exchange.drills.alarm;
 
 import java.util.concurrent.TimeUnit;
 
-/** What was seen of one alarm. Used by one thread. */
+/** Records when one alert fired and resolved. Not thread safe. */
 public final class Sighting {
     private final String alarm;
     private final long causedNs;
@@ -22,7 +22,7 @@ public final class Sighting {
         return alarm;
     }
 
-    /** Whether the alarm fired and went away again. */
+    /** Returns whether the alert both fired and resolved. */
     public boolean isComplete() {
         return hasFired() && isGone();
     }
@@ -44,7 +44,10 @@ public final class Sighting {
         stepNs = nowNs;
     }
 
-    /** It may go and come while a fault lasts: only what comes after a step is its end, and nothing its beginning. */
+    /**
+     * Records the current state. An alert may flap during a fault, so firing counts only before the first runbook step,
+     * and resolving only after it.
+     */
     void update(final boolean isFiringNow, final long nowNs) {
         final boolean isDealtWith = stepNs != 0;
         if (isFiringNow) {

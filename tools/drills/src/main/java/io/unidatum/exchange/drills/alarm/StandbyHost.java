@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** A standby follows the exchange, as on another site, until it is no longer needed. */
+/** Runs a standby that replicates the exchange, as a second site would. */
 final class StandbyHost implements Fault {
     private final RunningExchange exchange;
     private final Path folder;
@@ -31,7 +31,7 @@ final class StandbyHost implements Fault {
         return exchange.getJson("http://" + own.status() + "/health");
     }
 
-    /** Has Prometheus watch it from now on. */
+    /** Adds the standby to the Prometheus scrape targets. */
     void watch() throws IOException {
         Files.writeString(
                 folder.resolveSibling("prometheus/targets/exchange-standby.yml"),

@@ -31,7 +31,7 @@ final class WitnessHost implements Fault {
         return exchange.getJson("http://" + address() + "/health");
     }
 
-    /** Has Prometheus watch it from now on. */
+    /** Adds the witness to the Prometheus scrape targets. */
     void watch() throws IOException {
         Files.writeString(targets, "- labels: {job: witness}\n  targets: ['" + address() + "']\n");
     }

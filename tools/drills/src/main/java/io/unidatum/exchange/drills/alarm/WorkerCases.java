@@ -8,7 +8,7 @@ import com.sun.jdi.connect.IllegalConnectorArgumentsException;
 import java.io.IOException;
 import java.util.Map;
 
-/** A worker thread that stops in a running process. Every call has a deadline, so it takes a debugger to cause this. */
+/** The alert case for a stuck worker thread. Every call has a deadline, so a debugger is used to suspend the thread. */
 final class WorkerCases {
     private static final String LEDGER = "ledger";
     private static final String WORKER = "withdrawal-checks";

@@ -1,6 +1,6 @@
 /**
- * Real faults for the alarms of {@code deploy/observability}, a real Prometheus that must notice each, and the steps of
- * the runbook that must end it.
+ * Tests the alerts in {@code deploy/observability}: each must fire in a real Prometheus on a real fault, and resolve
+ * after its runbook steps.
  *
  * <p>Start with {@link io.unidatum.exchange.drills.alarm.AlarmCases}.
  */

@@ -6,36 +6,24 @@ import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * An API key as its owner was given it.
- *
- * @param secret as hex digits.
- */
+/** The id and hex-encoded secret of an API key. */
 public record ApiKey(String id, String secret) {
     private static final Pattern ID = Pattern.compile("X-API-Key: *(\\S+)");
     private static final Pattern SECRET = Pattern.compile("secret: *(\\S+)");
 
-    /** Has the operator's command make one. */
+    /** Creates a key with {@code exchange admin api-key}. */
     public static ApiKey make(final RunningExchange exchange, final long account) {
         final String text = exchange.run(0, "admin", "api-key", Long.toString(account));
         return new ApiKey(find(ID, text), find(SECRET, text));
     }
 
-    /**
-     * Signs for the exchange's own API.
-     *
-     * @return the signature as hex digits.
-     */
+    /** Returns the hex signature for the native API. */
     public String sign(final String text) {
         return HexFormat.of()
                 .formatHex(Hmac.of(HexFormat.of().parseHex(secret), text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /**
-     * Signs for the common spot API, where the secret's digits are the key.
-     *
-     * @return the signature as hex digits.
-     */
+    /** Returns the hex signature for the common spot API, which uses the secret's hex text as the HMAC key. */
     public String signSpot(final String text) {
         return Hmac.sign(secret, text);
     }

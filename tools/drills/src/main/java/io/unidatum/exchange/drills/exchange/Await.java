@@ -6,16 +6,16 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Waiting for a condition, by polling. */
+/** Waits for conditions by polling. */
 public final class Await {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private Await() {}
 
     /**
-     * Waits.
+     * Waits until the condition is true. An exception from the condition ends the wait immediately.
      *
-     * @throws IllegalStateException if it does not in time, or if the condition throws: at once.
+     * @throws IllegalStateException on timeout or interrupt.
      */
     public static void until(final String what, final Duration atMost, final Callable<Boolean> condition) {
         final long startNs = System.nanoTime();
@@ -30,7 +30,7 @@ public final class Await {
         }
     }
 
-    /** Waits, and says in words what was waited for in vain; returns an empty list if the condition became true. */
+    /** Like {@link #until}, but returns the failure message instead of throwing. The list is empty on success. */
     public static List<String> problems(final String what, final Duration atMost, final Callable<Boolean> condition) {
         try {
             until(what, atMost, condition);

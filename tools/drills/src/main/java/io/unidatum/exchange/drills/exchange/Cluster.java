@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 
-/** Who leads the cluster, and how far its members are, by what each says of itself. Thread safe. */
+/** Determines the cluster's leader and each member's progress from their health endpoints. Thread safe. */
 public final class Cluster {
     private static final int MEMBERS = RunningExchange.NODES.size();
 
@@ -16,7 +16,7 @@ public final class Cluster {
         this.exchange = exchange;
     }
 
-    /** The member that leads in the latest term; empty if none says that it leads. */
+    /** Returns the member that claims leadership in the highest term, or empty if none does. */
     public OptionalInt leaderNow() {
         int leader = -1;
         long latest = -1;
@@ -31,22 +31,14 @@ public final class Cluster {
         return leader < 0 ? OptionalInt.empty() : OptionalInt.of(leader);
     }
 
-    /**
-     * Waits for a leader.
-     *
-     * @return its process's name.
-     */
+    /** Waits for a leader and returns its process name. */
     public String leader(final Duration atMost) {
         Await.until("there is a leader", atMost, () -> leaderNow().isPresent());
         final OptionalInt leader = leaderNow();
         return leader.isPresent() ? name(leader.getAsInt()) : leader(atMost);
     }
 
-    /**
-     * Waits for a leader.
-     *
-     * @return the other processes' names.
-     */
+    /** Waits for a leader and returns the process names of the other nodes. */
     public List<String> followers(final Duration atMost) {
         final List<String> names = new ArrayList<>(RunningExchange.NODES);
         names.remove(leader(atMost));
@@ -54,11 +46,10 @@ public final class Cluster {
     }
 
     /**
-     * Elections that members took part in since they were started, those included that confirmed the leader: a follower
-     * alone that misses its leader's heartbeat begins one, too.
+     * Returns the sum of the members' election counts since they started. This includes elections that kept the leader,
+     * such as those started by a single follower that missed a heartbeat.
      *
-     * @return sum over all members.
-     * @throws IllegalStateException if a member does not say.
+     * @throws IllegalStateException if a member does not report its count.
      */
     public long elections() {
         long sum = 0;
@@ -72,7 +63,7 @@ public final class Cluster {
         return sum;
     }
 
-    /** Waits until every member serves, and has what the furthest had when it was asked first. */
+    /** Waits until every member responds and has reached the highest sequence seen at the start of the call. */
     public void awaitWhole(final Duration atMost) {
         long sequence = 0;
         for (int member = 0; member < MEMBERS; member++) {

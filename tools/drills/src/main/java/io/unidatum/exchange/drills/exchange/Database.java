@@ -9,29 +9,20 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Questions to the ledger in PostgreSQL. A connection a question, since the server may be killed in between. */
+/** Queries the ledger database. Each query opens a new connection, because the server may have been killed. */
 public final class Database {
     private final RunningExchange exchange;
 
-    /** Creates it; connects when asked. */
     public Database(final RunningExchange exchange) {
         this.exchange = exchange;
     }
 
-    /**
-     * One number.
-     *
-     * @param sql that gives it in the first column of the first row.
-     */
+    /** Returns the first column of the query's first row as a number. */
     public long number(final String sql) throws SQLException {
         return first(sql, row -> row.getLong(1));
     }
 
-    /**
-     * Something that has no answer.
-     *
-     * @param sql of one statement or several.
-     */
+    /** Executes one or more statements and ignores their results. */
     public void execute(final String sql) throws SQLException {
         try (Connection connection = exchange.database();
                 Statement statement = connection.createStatement()) {
@@ -39,16 +30,12 @@ public final class Database {
         }
     }
 
-    /**
-     * A text.
-     *
-     * @param sql that gives it in the first column of the first row.
-     */
+    /** Returns the first column of the query's first row as text. */
     public String text(final String sql) throws SQLException {
         return first(sql, row -> row.getString(1));
     }
 
-    /** First column to second column. */
+    /** Returns a map from the query's first column, which must be unique, to its second. */
     public Map<String, String> pairs(final String sql) throws SQLException {
         try (Connection connection = exchange.database();
                 Statement statement = connection.createStatement();
@@ -63,7 +50,7 @@ public final class Database {
         }
     }
 
-    /** The journal sequence that the ledger has reached; 0 if the server does not answer. */
+    /** Returns the ledger's journal sequence, or 0 if the query fails. */
     public long sequence() {
         try {
             return number("SELECT sequence FROM journal_position WHERE consumer = 'ledger'");

@@ -15,8 +15,8 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 
 /**
- * A backup of the exchange's own PostgreSQL server, made while it serves by its functions for that: its files, with the
- * write-ahead log that goes with them. Used by one thread.
+ * An online base backup of the embedded PostgreSQL server: its data files and the matching write-ahead log, taken with
+ * the low-level backup API. Not thread safe.
  */
 public final class DatabaseBackup {
     private static final String LOG = "pg_wal";
@@ -27,7 +27,7 @@ public final class DatabaseBackup {
         this.folder = folder;
     }
 
-    /** Makes one. */
+    /** Takes a backup into the given folder. */
     public static DatabaseBackup take(final RunningExchange exchange, final Path folder)
             throws IOException, SQLException {
         final Path data = exchange.dataFolder().resolve("postgres");
@@ -36,7 +36,7 @@ public final class DatabaseBackup {
             copy(data, folder);
             final String label =
                     Sql.find(connection, "SELECT labelfile FROM pg_backup_stop(false)", row -> row.getString(1));
-            // Up to its end the server needs the log to make the files agree with each other.
+            // Recovery needs the WAL up to the end of the backup to make the files consistent.
             copy(data.resolve(LOG), folder.resolve(LOG));
             Files.writeString(folder.resolve("backup_label"), label);
         }
@@ -44,14 +44,14 @@ public final class DatabaseBackup {
         return new DatabaseBackup(folder);
     }
 
-    /** Puts it in the place of the server's data, which are kept beside it. The exchange must not run. */
+    /** Replaces the server's data folder with the backup, and renames the old one. The exchange must be stopped. */
     public void restore(final RunningExchange exchange) throws IOException {
         final Path data = exchange.dataFolder().resolve("postgres");
         Files.move(data, data.resolveSibling("postgres-before-restore"));
         Files.move(folder, data);
     }
 
-    /** Deletes a folder with all that is in it. */
+    /** Deletes a folder recursively. */
     public static void delete(final Path folder) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             for (final Path file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -60,7 +60,7 @@ public final class DatabaseBackup {
         }
     }
 
-    /** What goes away meanwhile is in the log. */
+    /** Copies a folder. Files that disappear during the copy are skipped, because WAL replay covers them. */
     private static void copy(final Path from, final Path to) throws IOException {
         Files.walkFileTree(from, new SimpleFileVisitor<>() {
             @Override
@@ -83,7 +83,7 @@ public final class DatabaseBackup {
                             StandardCopyOption.REPLACE_EXISTING,
                             StandardCopyOption.COPY_ATTRIBUTES);
                 } catch (final NoSuchFileException ex) {
-                    // It was deleted or renamed.
+                    // The server has deleted or renamed the file.
                 }
                 return FileVisitResult.CONTINUE;
             }

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.UUID;
 
-/** The development DeCoin node, as anybody can use it. */
+/** A client for the public API of the development DeCoin node. */
 public final class DecoinNode {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -30,16 +30,16 @@ public final class DecoinNode {
         return url;
     }
 
-    /** An answer's JSON; a missing node if there is none. */
+    /** Returns the JSON response, or a {@code MissingNode} if the request fails. */
     public JsonNode get(final String path) {
         return exchange.getJson(url + path);
     }
 
     /**
-     * Creates DEC and sends it to an address.
+     * Mints DEC to an address.
      *
-     * @param amount in base units.
-     * @return the transaction's id; empty if the node did not take it.
+     * @param amount the amount in base units.
+     * @return the transaction id, or an empty string if the node rejected the transaction.
      */
     public String pay(final String address, final long amount) {
         final ObjectNode transfer = MAPPER.createObjectNode()
@@ -56,7 +56,7 @@ public final class DecoinNode {
                 .asText();
     }
 
-    /** Sends base units from a wallet. Without development funding, the exchange counts only what was signed for. */
+    /** Sends base units from a new wallet. Without development funding, the exchange counts only signed transfers. */
     public void paySigned(final String address, final long amount) {
         final OutsideWallet wallet = new OutsideWallet();
         pay(wallet.address(), amount);
@@ -70,7 +70,7 @@ public final class DecoinNode {
         }
     }
 
-    /** Turns one of its switches. */
+    /** Sets fault injection switches on the node, given as a query string. */
     public void fault(final String switches) {
         post("/devnet/faults?" + switches, "{}");
     }

@@ -8,14 +8,14 @@ import java.net.ServerSocket;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Finds runs of ports that nobody uses, below the range from which the system hands out ports by itself. Tests that run
- * side by side have ranges of their own: what one has stopped must find its ports free when it starts again.
+ * Finds consecutive free ports below the ephemeral range. Parallel test JVMs use disjoint ranges, so that a stopped
+ * process finds its ports still free when it restarts.
  */
 public final class FreePorts {
     private static final int PORTS_OF_A_FORK = 1_000;
     private static final int FORKS_OF_A_LANE = 2;
 
-    /** 0 outside of tests. */
+    /** The number of the test JVM, or 0 outside tests. */
     private static final int FORK = Integer.getInteger("test.fork", 0);
 
     private static final int LOWEST = FORK == 0
@@ -28,11 +28,7 @@ public final class FreePorts {
 
     private FreePorts() {}
 
-    /**
-     * Finds a run of free ports, TCP and UDP.
-     *
-     * @return the first of them.
-     */
+    /** Returns the first of {@code count} consecutive ports that are free for both TCP and UDP. */
     public static int contiguous(final int count) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             final int first = ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST - count);

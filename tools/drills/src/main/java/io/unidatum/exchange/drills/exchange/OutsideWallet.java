@@ -15,7 +15,7 @@ import org.bouncycastle.crypto.signers.DSADigestSigner;
 import org.bouncycastle.crypto.signers.ECDSASigner;
 import org.bouncycastle.crypto.signers.PlainDSAEncoding;
 
-/** A new DeCoin wallet that is not the exchange's, for one signed transfer. */
+/** A new external DeCoin wallet that can sign a single transfer. */
 final class OutsideWallet {
     private static final ECDomainParameters CURVE = new ECDomainParameters(CustomNamedCurves.getByName("secp256k1"));
 

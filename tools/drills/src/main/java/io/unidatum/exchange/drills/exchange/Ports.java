@@ -4,12 +4,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/**
- * Where the parts of one exchange listen: a run of ports that nobody else uses, with room for several copies of each
- * part side by side.
- */
+/** The port layout of one exchange: a block of free ports with room for several instances of each component. */
 public record Ports(int first) {
-    /** How many copies of a part there is room for. */
+    /** The maximum number of instances per component. */
     public static final int COPIES = 4;
 
     private static final int RELAYS = 30;
@@ -38,7 +35,7 @@ public record Ports(int first) {
         return new Ports(FreePorts.contiguous(COUNT));
     }
 
-    /** Finds free ports beside these, which may not be in use yet. */
+    /** Finds a free block that does not overlap this one, whose ports may not be bound yet. */
     Ports others() {
         return Stream.generate(Ports::free)
                 .filter(other -> Math.abs(other.first - first) >= COUNT)
@@ -46,7 +43,7 @@ public record Ports(int first) {
                 .orElseThrow();
     }
 
-    /** Where a replica of PostgreSQL follows through a standby. */
+    /** Returns the port on which a standby relays PostgreSQL replication. */
     int relay(final int member) {
         return first + RELAYS + member;
     }
@@ -102,12 +99,12 @@ public record Ports(int first) {
         return first + DECOIN;
     }
 
-    /** The status port of the gate before the DeCoin node. */
+    /** The status port of the DeCoin gate. */
     public int gateStatus() {
         return first + GATE_STATUS;
     }
 
-    /** The port of people's accounts. */
+    /** The port of the accounts service. */
     public int accounts() {
         return first + ACCOUNTS;
     }
@@ -117,7 +114,7 @@ public record Ports(int first) {
         return first + PER_MEMBER * member + NODE_STATUS;
     }
 
-    /** The settings that say all this. */
+    /** Returns the exchange settings for this layout. */
     Map<String, String> settings(final String host) {
         final Map<String, String> settings = new HashMap<>();
         settings.put("BIND_HOST", host);

@@ -6,8 +6,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * What an operator keeps of PostgreSQL when it is restored: the database of before, under another name. Here the whole
- * server goes back, so the tables that are asked for are carried over. Used by one thread.
+ * Emulates the pre-restore database that an operator keeps under another name. The drill restores the whole server, so
+ * this class carries over the data that recovery reads. Not thread safe.
  */
 public final class PreviousLedger {
     private static final String NAME = "exchange_before_restore";
@@ -30,7 +30,7 @@ public final class PreviousLedger {
         }
     }
 
-    /** Puts them beside the restored ones. */
+    /** Writes the saved data to a second database on the restored server. */
     public void keep(final RunningExchange exchange) throws SQLException {
         new Database(exchange).execute("CREATE DATABASE " + NAME);
         try (Connection connection = exchange.database(NAME)) {

@@ -6,15 +6,11 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The launcher's list of the processes it started, one line each: name, pid, and when it began. */
+/** Parses the launcher's pid file, which has one line per process: name, pid and start time. */
 public final class ProcessList {
     private ProcessList() {}
 
-    /**
-     * Reads it.
-     *
-     * @return names to pids.
-     */
+    /** Returns the process ids by name. */
     public static Map<String, Long> read(final Path dataFolder) {
         return Unchecked.get(() -> {
             final Map<String, Long> pids = new HashMap<>();

@@ -13,15 +13,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The program that the launcher starts each process by ({@code PROCESS_WRAPPER}): it holds a process back for as long
- * as a drill wants it dead, and may put it into a network of its own. Thread safe.
+ * Manages the {@code PROCESS_WRAPPER} script through which the launcher starts each process. The script can block a
+ * start while a drill keeps the process down, or run it in a network namespace. Thread safe.
  */
 final class ProcessWrapper {
     private final Path folder;
     private final Map<String, String> prefixes = new HashMap<>();
     private final Map<String, Map<String, String>> settingsOf = new HashMap<>();
 
-    /** Creates it and writes the program. */
+    /** Writes the wrapper script into the folder. */
     ProcessWrapper(final Path folder) {
         this.folder = folder;
         try {
@@ -44,12 +44,12 @@ final class ProcessWrapper {
         return folder.resolve("wrapper");
     }
 
-    /** From now on a process of that name does not come up when the launcher starts it. */
+    /** Blocks future starts of the named process until it is released. */
     void hold(final String name) {
         Unchecked.run(() -> Files.writeString(holdFile(name), ""));
     }
 
-    /** It comes up now, or when it is started next. */
+    /** Allows a blocked or future start to proceed. */
     void release(final String name) {
         Unchecked.run(() -> Files.deleteIfExists(holdFile(name)));
     }
@@ -59,10 +59,10 @@ final class ProcessWrapper {
     }
 
     /**
-     * From its next start on, a process is started by a command, with settings of its own, and with these alone.
+     * Replaces a process's command prefix and setting overrides, effective at its next start.
      *
-     * @param prefix words before its command, as for a shell; may be empty.
-     * @param settings that are added to its own.
+     * @param prefix shell text to put before the command; may be empty.
+     * @param settings variables to add to the process's environment.
      */
     synchronized void startBy(final String name, final String prefix, final Map<String, String> settings) {
         prefixes.put(name, prefix);
@@ -70,14 +70,14 @@ final class ProcessWrapper {
         write(name);
     }
 
-    /** From its next start on, a process has more settings of its own. */
+    /** Adds setting overrides for a process, effective at its next start. */
     synchronized void addSettings(final String name, final Map<String, String> settings) {
         final Map<String, String> all = settingsOf.computeIfAbsent(name, key -> new TreeMap<>());
         settings.forEach((key, value) -> all.merge(key, value, (before, now) -> together(key, before, now)));
         write(name);
     }
 
-    /** Libraries that answer for the operating system stand side by side; any other setting replaces the last. */
+    /** Merges two values of a setting: LD_PRELOAD entries accumulate, and any other value is replaced. */
     private static String together(final String key, final String before, final String now) {
         if (!key.equals("LD_PRELOAD")) {
             return now;

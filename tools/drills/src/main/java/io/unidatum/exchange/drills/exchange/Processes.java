@@ -11,8 +11,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
- * The processes of one exchange, by the names that {@code status} shows, and what can be done to them. The launcher
- * starts each again that has died, unless it is held. Thread safe.
+ * Controls the processes of one exchange, by the names that {@code status} shows. The launcher restarts any process
+ * that exits, unless it is held. Thread safe.
  */
 public final class Processes {
     private static final long END_TIMEOUT_S = 60;
@@ -31,9 +31,9 @@ public final class Processes {
     }
 
     /**
-     * Pid of a running process.
+     * Returns the pid of a process.
      *
-     * @throws IllegalStateException if it does not run.
+     * @throws IllegalStateException if it is not running.
      */
     public long pid(final String name) {
         final Long pid = all().get(name);
@@ -43,13 +43,13 @@ public final class Processes {
         return pid;
     }
 
-    /** Whether a process runs again, under another pid than the one that was killed. */
+    /** Returns whether a process has a new pid and is not held. */
     public boolean isRestarted(final String name, final long oldPid) {
         final Long pid = all().get(name);
         return pid != null && pid != oldPid && !wrapper.isHeld(name);
     }
 
-    /** kill -9 of one process; returns once it is gone. */
+    /** Sends SIGKILL to a process and waits for it to exit. */
     public void kill(final String name) {
         ProcessHandle.of(pid(name)).ifPresent(handle -> {
             handle.destroyForcibly();
@@ -57,15 +57,15 @@ public final class Processes {
         });
     }
 
-    /** kill -9 of several processes in one moment; returns once they are gone. */
+    /** Sends SIGKILL to several processes at once and waits for them to exit. */
     public void kill(final List<String> names) {
         kill(handles(names).toList(), () -> {});
     }
 
     /**
-     * kill -9 of several processes and all that they have started; returns once they are gone.
+     * Sends SIGKILL to several processes and their descendants, and waits for them to exit.
      *
-     * @param unblock run after the signals: a process that waits for its disk does not die before that answers.
+     * @param unblock runs after the signals to end pending disk I/O, which would prevent a process from exiting.
      */
     public void killWithChildren(final List<String> names, final Runnable unblock) {
         kill(
@@ -85,7 +85,7 @@ public final class Processes {
         handles.forEach(Processes::awaitEnd);
     }
 
-    /** SIGTERM: asks one process to stop; returns once it has. */
+    /** Sends SIGTERM to a process and waits for it to exit. */
     public void terminate(final String name) {
         ProcessHandle.of(pid(name)).ifPresent(handle -> {
             handle.destroy();
@@ -93,7 +93,7 @@ public final class Processes {
         });
     }
 
-    /** From now on a process stays dead once it has died. */
+    /** Prevents a process from restarting until it is released. */
     public void hold(final String name) {
         wrapper.hold(name);
     }
@@ -104,21 +104,21 @@ public final class Processes {
     }
 
     /**
-     * From its next start on, a process is started by a command, with settings of its own, and with these alone.
+     * Replaces a process's command prefix and setting overrides, effective at its next start.
      *
-     * @param prefix words before its command, as for a shell; may be empty.
-     * @param settings that are added to its own.
+     * @param prefix shell text to put before the command; may be empty.
+     * @param settings variables to add to the process's environment.
      */
     public void startBy(final String name, final String prefix, final Map<String, String> settings) {
         wrapper.startBy(name, prefix, settings);
     }
 
-    /** From its next start on, a process has more settings of its own. */
+    /** Adds setting overrides for a process, effective at its next start. */
     public void addSettings(final String name, final Map<String, String> settings) {
         wrapper.addSettings(name, settings);
     }
 
-    /** Stops a process where it is, as if its machine had frozen, or lets it go on: SIGSTOP, SIGCONT. */
+    /** Suspends a process with SIGSTOP, or resumes it with SIGCONT. */
     public void freeze(final long pid, final boolean frozen) {
         Unchecked.run(() -> {
             // The shell has kill built in, whereas a minimal system lacks the program.

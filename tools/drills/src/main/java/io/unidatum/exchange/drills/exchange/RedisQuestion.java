@@ -8,18 +8,13 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** One question to Redis, in its own protocol; a connection a question, since the server may be killed in between. */
+/** A minimal Redis client. Each command opens a new connection, because the server may have been killed. */
 public final class RedisQuestion {
     private static final int TIMEOUT_MS = 5_000;
 
     private RedisQuestion() {}
 
-    /**
-     * Asks.
-     *
-     * @param words of a command that is answered by one string, such as {@code GET}.
-     * @return the answer; empty if there is none.
-     */
+    /** Executes a command that returns a single string, such as {@code GET}. A nil reply becomes an empty string. */
     public static String ask(final RunningExchange exchange, final String... words) throws IOException {
         try (Socket socket = new Socket()) {
             socket.connect(

@@ -26,8 +26,8 @@ import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The exchange as {@code exchange run} starts it: the real launcher of the distribution, on ports and a data folder of
- * its own. What a test does to it, an operator could do.
+ * An exchange started by the distribution's real {@code exchange run}, with its own ports and data folder. Tests
+ * control it only through means that an operator also has.
  */
 public final class RunningExchange implements AutoCloseable {
     /** Names of the three cluster members, as {@code status} shows them. */
@@ -50,7 +50,7 @@ public final class RunningExchange implements AutoCloseable {
     private int silentGateway;
 
     /**
-     * Creates it; nothing runs yet.
+     * Configures an exchange without starting it.
      *
      * @param launcherFile the distribution's {@code bin/exchange}.
      */
@@ -79,19 +79,15 @@ public final class RunningExchange implements AutoCloseable {
     }
 
     /**
-     * Lets operators' commands be those of another build, as in the middle of an upgrade.
+     * Runs operator commands from another build, as during an upgrade.
      *
-     * @param other distribution's {@code bin/exchange}.
+     * @param other that build's {@code bin/exchange}.
      */
     public void operateBy(final Path other) {
         operatorsFile = other;
     }
 
-    /**
-     * Settings for more than one of each.
-     *
-     * @return to be given with other settings.
-     */
+    /** Returns the settings for the given instance counts. */
     public static Map<String, String> copies(final int gateways, final int publishers, final int ledgers) {
         return Map.of(
                 "GATEWAYS", Integer.toString(gateways),
@@ -117,13 +113,13 @@ public final class RunningExchange implements AutoCloseable {
         return environment.get(name);
     }
 
-    /** Gives it a further setting before it starts. */
+    /** Adds a setting. Call before {@link #start}. */
     RunningExchange set(final String name, final Object value) {
         environment.put(name, value.toString());
         return this;
     }
 
-    /** Where each member of the cluster listens, in order. */
+    /** Returns the endpoints of the cluster members, in member order. */
     public List<MemberEndpoints> members() {
         return MemberEndpoints.parse(String.join(",", hosts), ports.first());
     }
@@ -137,21 +133,20 @@ public final class RunningExchange implements AutoCloseable {
     }
 
     /**
-     * How many copies of a part there are.
+     * Returns a component's instance count, which is at least 1.
      *
      * @param setting GATEWAYS, MARKET_DATA_PUBLISHERS or LEDGERS.
-     * @return 1 or more.
      */
     public int copies(final String setting) {
         return Integer.parseInt(environment.getOrDefault(setting, "1"));
     }
 
-    /** Has clients of the binary port try another one first, which does not answer. */
+    /** Makes binary clients try the given unresponsive port first. */
     public void silentGateway(final int port) {
         silentGateway = port;
     }
 
-    /** The port that clients of the binary port try first, in vain; empty if there is none. */
+    /** Returns the unresponsive port that binary clients try first, if any. */
     public OptionalInt silentGateway() {
         return silentGateway == 0 ? OptionalInt.empty() : OptionalInt.of(silentGateway);
     }
@@ -171,38 +166,37 @@ public final class RunningExchange implements AutoCloseable {
                 : Optional.empty());
     }
 
-    /** Where the development Ethereum node is described, if its program is installed. */
+    /** Returns the path of the networks file, which by default exists only if anvil is installed. */
     public Path networksFile() {
         return dataFolder().resolve(environment.getOrDefault("NETWORKS_FILE", "ethereum-devnet/networks.json"));
     }
 
-    /** The folder that holds its state. */
     public Path dataFolder() {
         return dataFolder;
     }
 
-    /** An HTTP client to share. */
+    /** Returns the shared HTTP client. */
     public HttpClient http() {
         return http;
     }
 
-    /** A test account at the first gateway. */
+    /** Returns a REST client for a test account on the first gateway. */
     public Trader trader(final long account) {
         return trader(account, 0);
     }
 
-    /** A test account at one of several gateways. */
+    /** Returns a REST client for a test account on the given gateway instance. */
     public Trader trader(final long account, final int copy) {
         return new Trader(http, host(), ports.rest(copy), account);
     }
 
-    /** Starts it and returns once the launcher says that all is ready. */
+    /** Starts the exchange and waits until the launcher reports that it is ready. */
     public void start() {
         final Path console = console();
         Unchecked.run(() -> {
             Files.createDirectories(dataFolder);
             launcher = command("run").redirectOutput(console.toFile()).start();
-            // A drill that is ended on its way takes its exchange with it.
+            // Stop the exchange if the drill is terminated early.
             Runtime.getRuntime().addShutdownHook(new Thread(launcher::destroy));
         });
         final long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_TIMEOUT_S);
@@ -225,28 +219,28 @@ public final class RunningExchange implements AutoCloseable {
         children.forEach(Processes::awaitEnd);
     }
 
-    /** kill -9 of the launcher alone: what it started lives on. */
+    /** Sends SIGKILL to the launcher only; its child processes keep running. */
     public void killLauncher() {
         launcher.destroyForcibly();
         Processes.awaitEnd(launcher.toHandle());
     }
 
-    /** The health of one of several market data publishers; a missing node if it does not answer. */
+    /** Returns a market data publisher's health, or a {@code MissingNode} if it does not respond. */
     public JsonNode marketDataHealth(final int copy) {
         return getJson("http://" + host() + ":" + ports.marketDataStatus(copy) + "/health");
     }
 
-    /** The first ledger adapter's own health; a missing node if it does not answer. */
+    /** Returns the first ledger adapter's health, or a {@code MissingNode} if it does not respond. */
     public JsonNode ledgerHealth() {
         return ledgerHealth(0);
     }
 
-    /** The health of one of several ledger adapters; a missing node if it does not answer. */
+    /** Returns a ledger adapter's health, or a {@code MissingNode} if it does not respond. */
     public JsonNode ledgerHealth(final int copy) {
         return getJson("http://" + host() + ":" + ports.ledgerStatus(copy) + "/health");
     }
 
-    /** The health of the gate before the DeCoin node; a missing node if it does not answer, or there is none. */
+    /** Returns the DeCoin gate's health, or a {@code MissingNode} if no gate responds. */
     public JsonNode gateHealth() {
         return getJson("http://" + host() + ":" + ports.gateStatus() + "/health");
     }
@@ -279,11 +273,7 @@ public final class RunningExchange implements AutoCloseable {
         });
     }
 
-    /**
-     * Starts a command of the distribution that goes on beside the exchange, with its settings.
-     *
-     * @return its process, to be ended.
-     */
+    /** Starts a long-running command with this exchange's settings. The caller must stop the process. */
     public Process launch(final Path output, final String... arguments) {
         return Unchecked.get(() -> {
             final Process process =
@@ -293,22 +283,22 @@ public final class RunningExchange implements AutoCloseable {
         });
     }
 
-    /** The first gateway's public health; a missing node if it does not answer. */
+    /** Returns the first gateway's health, or a {@code MissingNode} if it does not respond. */
     public JsonNode health() {
         return health(0);
     }
 
-    /** Whether the first gateway finds all parts well. */
+    /** Returns whether the first gateway reports the whole exchange as healthy. */
     public boolean isHealthy() {
         return health().path("status").asText().equals("healthy");
     }
 
-    /** What one of several gateways says of the exchange; a missing node if it does not answer. */
+    /** Returns the exchange's health as reported by a gateway, or a {@code MissingNode} if it does not respond. */
     public JsonNode health(final int copy) {
         return getJson(restUrl(copy) + "/health");
     }
 
-    /** A cluster member's own status; a missing node if it does not answer. */
+    /** Returns a cluster member's health, or a {@code MissingNode} if it does not respond. */
     public JsonNode nodeHealth(final int member) {
         return getJson("http://" + hosts.get(member) + ":" + ports.nodeStatus(member) + "/health");
     }
@@ -330,7 +320,7 @@ public final class RunningExchange implements AutoCloseable {
         return text.toString();
     }
 
-    /** Reads JSON from a URL; returns a missing node if nobody answers. */
+    /** Fetches JSON from a URL; returns a {@code MissingNode} if the request fails. */
     public JsonNode getJson(final String url) {
         try {
             return MAPPER.readTree(getText(url));
@@ -339,7 +329,7 @@ public final class RunningExchange implements AutoCloseable {
         }
     }
 
-    /** Reads text from a URL; returns an empty text if nobody answers. */
+    /** Fetches text from a URL; returns an empty string if the request fails. */
     private String getText(final String url) {
         try {
             final HttpRequest request = HttpRequest.newBuilder(URI.create(url))
@@ -359,7 +349,7 @@ public final class RunningExchange implements AutoCloseable {
         return database("exchange");
     }
 
-    /** Opens a new connection to a database beside the ledger. */
+    /** Opens a new connection to the named database on the ledger's server. */
     Connection database(final String name) throws SQLException {
         return DriverManager.getConnection(
                 "jdbc:postgresql://" + host() + ":" + ports.postgres() + "/" + name,
@@ -367,18 +357,18 @@ public final class RunningExchange implements AutoCloseable {
                 secret("postgres.password"));
     }
 
-    /** A secret that the launcher made. */
+    /** Reads a secret that the launcher generated. */
     public String secret(final String name) {
         return Unchecked.get(() ->
                 Files.readString(dataFolder.resolve("secrets").resolve(name)).strip());
     }
 
-    /** What the launcher has printed so far. */
+    /** Returns the launcher's output so far. */
     public String consoleText() {
         return text(console());
     }
 
-    /** What a process has logged so far. */
+    /** Returns the contents of a process's log. */
     public String log(final String process) {
         return text(dataFolder.resolve("logs").resolve(process + ".log"));
     }

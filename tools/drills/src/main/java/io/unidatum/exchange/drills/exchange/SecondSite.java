@@ -18,15 +18,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A second site and a witness for an exchange, set up as docs/second-site.md says. The chains' nodes stand for the
- * world outside: they belong to neither site. Used by one thread.
+ * A second site and a witness, set up as described in docs/second-site.md. The blockchain nodes represent the outside
+ * world and belong to neither site. Not thread safe.
  */
 public final class SecondSite implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
     private static final String HOST = "127.0.0.1";
     private static final String GATEWAY_KEY = "gateway.key";
 
-    /** Without it {@code run} takes no folder that has other files. */
+    /** The marker file without which {@code run} rejects a non-empty data folder. */
     private static final String FOLDER_MARK = ".exchange-data";
 
     private final RunningExchange first;
@@ -35,7 +35,7 @@ public final class SecondSite implements AutoCloseable {
     private final String witnessAddress;
     private Process witness;
 
-    /** Starts the witness, and gives the first site, which does not run yet, its settings. */
+    /** Starts the witness and configures both sites. Call before the first site starts. */
     public SecondSite(final RunningExchange first, final Path launcher) throws IOException {
         this.first = first;
         final Ports ports = first.ports().others();
@@ -57,7 +57,7 @@ public final class SecondSite implements AutoCloseable {
                 .set("DEPOSIT_CONFIRMATIONS", 1)
                 .set("RECONCILE_INTERVAL_S", 0);
         for (int member = 0; member < RunningExchange.NODES.size(); member++) {
-            // On hosts of their own they would all have the same.
+            // The standbys share a host here, so each needs a different relay port.
             second.processes()
                     .addSettings(
                             RunningExchange.NODES.get(member),
@@ -70,7 +70,7 @@ public final class SecondSite implements AutoCloseable {
         return second;
     }
 
-    /** Starts the site, once the first runs, and waits until it follows. */
+    /** Starts the second site and waits until it has caught up. The first site must be running. */
     public void start() throws IOException, SQLException {
         try (DirectoryStream<Path> files =
                 Files.newDirectoryStream(first.dataFolder().resolve("secrets"))) {
@@ -114,7 +114,7 @@ public final class SecondSite implements AutoCloseable {
                         && second.nodeHealth(0).path("postgresLagMs").asLong(Long.MAX_VALUE) < 1_000);
     }
 
-    /** What each standby says of itself. */
+    /** Returns the health of each standby. */
     public Stream<JsonNode> standbys() {
         return IntStream.range(0, RunningExchange.NODES.size()).mapToObj(second::nodeHealth);
     }

@@ -12,20 +12,20 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** One test account's view of the public REST interface, in development mode. Thread safe. */
+/** A REST client for one test account in development mode. Thread safe. */
 public final class Trader {
     /**
-     * An answer.
+     * A REST response.
      *
-     * @param body its JSON; null node if it has none.
+     * @param body the JSON body, or a {@code NullNode} if it is empty.
      */
     public record Answer(int status, JsonNode body) {
-        /** A field's text; empty if the field is not there. */
+        /** Returns a field's text, or an empty string if it is absent. */
         public String text(final String field) {
             return body.path(field).asText();
         }
 
-        /** The error's stable code; empty if the answer is no error. */
+        /** Returns the error code, or an empty string if the response is not an error. */
         public String errorCode() {
             return body.path("error").path("code").asText();
         }
@@ -58,12 +58,12 @@ public final class Trader {
                 .put("price", price);
     }
 
-    /** Places an order and waits for the answer. */
+    /** Places an order and waits for the response. */
     public Answer place(final ObjectNode order) {
         return send(request("/api/v1/orders").POST(body(order)).build());
     }
 
-    /** Places an order that belongs to a logical connection, and waits for the answer. */
+    /** Places an order on a logical connection and waits for the response. */
     public Answer place(final ObjectNode order, final long connectionId) {
         return send(request("/api/v1/orders")
                 .header("X-Connection-Id", Long.toString(connectionId))
@@ -71,12 +71,12 @@ public final class Trader {
                 .build());
     }
 
-    /** Cancels an order and waits for the answer. */
+    /** Cancels an order and waits for the response. */
     public Answer cancel(final String orderId) {
         return send(request("/api/v1/orders/" + orderId).DELETE().build());
     }
 
-    /** Cancels all orders of the account at once, without waiting for the answer. */
+    /** Cancels all of the account's orders without waiting for the response. */
     public CompletableFuture<Answer> cancelAllAsync() {
         return sendAsync(request("/api/v1/orders?all=true").DELETE().build());
     }
@@ -85,7 +85,7 @@ public final class Trader {
         return send(request(path).GET().build());
     }
 
-    /** Sends JSON under a request id of its own, so that it can be sent again. */
+    /** Posts JSON with an idempotency key, so that the request can be retried safely. */
     public Answer post(final String path, final ObjectNode json, final String idempotencyKey) {
         return send(request(path)
                 .header("Idempotency-Key", idempotencyKey)

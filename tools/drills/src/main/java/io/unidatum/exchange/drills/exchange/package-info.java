@@ -1,5 +1,5 @@
 /**
- * An exchange that really runs, as {@code exchange run} starts it, and what can be asked of it and done to it.
+ * Starts a real exchange with {@code exchange run}, and provides ways to query and control it.
  *
  * <p>Start with {@link io.unidatum.exchange.drills.exchange.RunningExchange}.
  */

@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * SIGSTOP of the active ledger adapter: another must take over. When the first wakes up it finds itself fenced: it must
- * stand by, and whatever it was about to write or post must not be done.
+ * Suspends the active ledger adapter with SIGSTOP, so that a standby must take over. When it resumes, it must be
+ * fenced: it becomes a standby, and its pending writes and transfers have no effect.
  */
 public final class AdapterPause implements Fault {
     private static final Duration TAKEN_OVER = Duration.ofSeconds(60);
@@ -27,11 +27,7 @@ public final class AdapterPause implements Fault {
     private long pid;
     private String holder;
 
-    /**
-     * Creates it.
-     *
-     * @param exchange with two ledger adapters or more.
-     */
+    /** Creates the fault for an exchange with at least two ledger adapters. */
     public AdapterPause(final RunningExchange exchange) {
         this.exchange = exchange;
         this.processes = exchange.processes();
@@ -63,7 +59,7 @@ public final class AdapterPause implements Fault {
         final List<String> wrong = new ArrayList<>();
         wrong.addAll(Await.problems("another ledger adapter is active", TAKEN_OVER, () -> !active().isEmpty()));
         wrong.addAll(Await.problems("another ledger adapter has written", TAKEN_OVER, () -> notes.ofActive() > 0));
-        // From here on the gate refuses what the one that sleeps may be about to post.
+        // Once the gate has the new term, it rejects any transfer from the suspended adapter.
         wrong.addAll(
                 Await.problems("the gate before the DeCoin node knows the new term", TAKEN_OVER, this::isGateClosed));
         verdict.check("a standby takes over from a ledger adapter that is paused, also at the gate", wrong);
@@ -100,7 +96,7 @@ public final class AdapterPause implements Fault {
         return victim == 0 ? "ledger" : "ledger-" + victim;
     }
 
-    /** The gate takes posts of the newest term alone, and that is not the victim's. */
+    /** Returns whether the gate enforces the latest term, and that term belongs to another adapter. */
     private boolean isGateClosed() throws SQLException {
         final JsonNode token = exchange.gateHealth().path("token");
         return !holder.equals(notes.active())

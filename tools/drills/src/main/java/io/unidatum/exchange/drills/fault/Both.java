@@ -2,11 +2,7 @@ package io.unidatum.exchange.drills.fault;
 
 import io.unidatum.exchange.drills.judge.Verdict;
 
-/**
- * Two faults at once.
- *
- * @param first begins first, and is healed first.
- */
+/** Combines two concurrent faults. The first is both injected and healed first. */
 public record Both(Fault first, Fault second) implements Fault {
     @Override
     public String description() {

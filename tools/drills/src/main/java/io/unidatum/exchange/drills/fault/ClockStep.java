@@ -6,10 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Somebody sets the clock of one node, and sets it right again when it is healed: two steps. Neither is a reason to
- * elect, nor to end a process.
- */
+/** Steps one node's clock, and steps it back when healed. Neither step may cause an election or a process exit. */
 public final class ClockStep implements Fault {
     private final RunningExchange exchange;
     private final SteppedClocks clocks;
@@ -20,12 +17,7 @@ public final class ClockStep implements Fault {
     private long pid;
     private long elections;
 
-    /**
-     * Creates it.
-     *
-     * @param exchange whose nodes have clocks of their own.
-     * @param step forward; negative for backward.
-     */
+    /** Creates the fault for an exchange whose nodes have adjustable clocks. A negative step sets the clock back. */
     public ClockStep(
             final RunningExchange exchange,
             final SteppedClocks clocks,

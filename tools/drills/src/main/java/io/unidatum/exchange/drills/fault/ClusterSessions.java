@@ -14,8 +14,8 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
- * Opens sessions with the cluster as any program can that reaches its ingress ports, under a key that the exchange does
- * not know. Used by one thread; each session by one at a time.
+ * Opens cluster sessions with an unregistered key, as any program with access to the ingress ports can. Neither this
+ * class nor its sessions are thread safe.
  */
 final class ClusterSessions implements AutoCloseable {
     private static final long TIMEOUT_NS = Duration.ofSeconds(20).toNanos();
@@ -58,10 +58,10 @@ final class ClusterSessions implements AutoCloseable {
         CloseHelper.quietCloseAll(aeron, driver);
     }
 
-    /** A session that is lost is missed where the cluster's are counted. */
+    /** Ignores client errors; a lost session shows in the cluster's session count. */
     private static void ignore(final Throwable error) {}
 
-    /** Proves who it is, which is nobody. */
+    /** Authenticates with a valid key that has no role. */
     private record Stranger(Ed25519Key key) implements CredentialsSupplier {
         @Override
         public byte[] encodedCredentials() {

@@ -10,16 +10,16 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Runs programs of the operating system. */
+/** Runs external commands. */
 final class Commands {
     private static final long TIMEOUT_S = 20;
 
     private Commands() {}
 
     /**
-     * Runs a program.
+     * Runs a command whose arguments are separated by spaces.
      *
-     * @throws IllegalStateException if it fails; the message says how.
+     * @throws IllegalStateException if the command fails.
      */
     static void run(final String words) {
         final List<String> command = List.of(words.split(" "));
@@ -54,10 +54,10 @@ final class Commands {
     }
 
     /**
-     * Builds one of this package's sources in C.
+     * Compiles one of this package's C sources.
      *
-     * @param name of the source, without the ending.
-     * @throws IllegalStateException if it cannot be built; the message says why.
+     * @param name the source file's name without its extension.
+     * @throws IllegalStateException if compilation fails.
      */
     static void compile(final String name, final Path result, final String options) {
         final Path source = result.resolveSibling(name + ".c");

@@ -25,7 +25,7 @@ import org.agrona.BitUtil;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** kill -9 of a node, and a bit of its log, its journal or a snapshot has changed when it comes again. */
+/** Kills a node and flips one bit in its Raft log, its journal or a snapshot before it restarts. */
 public final class DamagedFile extends Kill {
     private static final Duration REPAIRED = Duration.ofSeconds(180);
     private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
@@ -40,11 +40,7 @@ public final class DamagedFile extends Kill {
     private ByteBuffer damaged;
     private int loggedBefore;
 
-    /**
-     * Creates it.
-     *
-     * @param folder the node's.
-     */
+    /** Creates the fault; {@code folder} is the node's data folder. */
     public DamagedFile(
             final RunningExchange exchange, final String who, final String node, final Path folder, final long seed) {
         super(exchange, who, List.of(node));
@@ -77,7 +73,7 @@ public final class DamagedFile extends Kill {
         }
     }
 
-    /** A node finds damage that its start does not look at some seconds later, and then starts once more. */
+    /** Waits for the repair. Damage that start-up does not check is found seconds later and causes another restart. */
     @Override
     public void heal() {
         super.heal();
@@ -90,7 +86,10 @@ public final class DamagedFile extends Kill {
         });
     }
 
-    /** An old snapshot may be trimmed before anybody reads it, and a last frame may pass for torn. */
+    /**
+     * Checks that the node logged the damage, unless the file was trimmed first or the frame was erased as a torn
+     * write.
+     */
     @Override
     public void checkHealed(final Verdict verdict) {
         Unchecked.run(() -> {
@@ -107,7 +106,7 @@ public final class DamagedFile extends Kill {
         });
     }
 
-    /** In the content of any frame, if the file has one. */
+    /** Flips a payload bit in a random frame of the segment, if it has any frames. */
     private void changeABit(final Path segment) throws IOException {
         try (FileChannel channel = FileChannel.open(segment, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             final MappedByteBuffer bytes = channel.map(FileChannel.MapMode.READ_WRITE, 0, channel.size());

@@ -17,11 +17,7 @@ import java.nio.file.Path;
 public final class DamagedJournal extends Stop {
     private final Path archive;
 
-    /**
-     * Creates it.
-     *
-     * @param folder the node's.
-     */
+    /** Creates the fault; {@code folder} is the node's data folder. */
     public DamagedJournal(final RunningExchange exchange, final String node, final Path folder) {
         super(exchange, "its journal is damaged", node);
         archive = folder.resolve("archive");

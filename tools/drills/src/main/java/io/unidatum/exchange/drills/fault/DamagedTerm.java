@@ -32,11 +32,7 @@ public final class DamagedTerm implements Fault {
     private final Path file;
     private int loggedBefore;
 
-    /**
-     * Creates it.
-     *
-     * @param folder the follower's data folder.
-     */
+    /** Creates the fault; {@code folder} is the follower's data folder. */
     public DamagedTerm(final RunningExchange exchange, final String follower, final Path folder) {
         this.exchange = exchange;
         this.follower = follower;

@@ -4,7 +4,7 @@ import io.unidatum.exchange.drills.exchange.RunningExchange;
 import java.util.List;
 import java.util.Map;
 
-/** From now on some processes look for a server at a host first that does not answer; they are started again for it. */
+/** Restarts processes with an unresponsive host first in a server list. The setting remains after healing. */
 public final class DeadFirstHost extends Kill {
     private final RunningExchange exchange;
     private final List<String> who;

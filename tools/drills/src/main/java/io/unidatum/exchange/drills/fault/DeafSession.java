@@ -8,7 +8,7 @@ import io.unidatum.exchange.runtime.Unchecked;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** A program asks the cluster for the time, again and again, and never reads a response. */
+/** Opens a cluster session that keeps sending time queries and never reads the responses. */
 public final class DeafSession implements Fault {
     private static final int QUESTIONS = 100;
     private static final long PAUSE_MS = 50;

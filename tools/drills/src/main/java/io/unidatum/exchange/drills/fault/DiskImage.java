@@ -7,10 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/**
- * A folder that is a disk of its own: a file system in a file, which can be made to stand still or to have little room.
- * Needs Linux, ext4 and the right to mount (root).
- */
+/** A loop-mounted file system that can be frozen or filled. Requires Linux, ext4 and root privileges. */
 public final class DiskImage implements AutoCloseable {
     private static final long MEGABYTE = 1 << 20;
 
@@ -23,12 +20,11 @@ public final class DiskImage implements AutoCloseable {
     }
 
     /**
-     * Mounts it.
+     * Creates and mounts a disk, which the caller must close.
      *
-     * @param folder to mount it at; made if it is not there.
-     * @param megabytes that it holds. It takes as much only once it has been written to.
-     * @return the disk, to be closed.
-     * @throws IllegalStateException if the machine does not let it; the message says why.
+     * @param folder the mount point; it is created if necessary.
+     * @param megabytes the capacity; the image file is sparse.
+     * @throws IllegalStateException if formatting or mounting fails.
      */
     public static DiskImage mount(final Path folder, final int megabytes) {
         final DiskImage disk = new DiskImage(folder);
@@ -41,7 +37,7 @@ public final class DiskImage implements AutoCloseable {
         return folder.resolveSibling(folder.getFileName() + ".image");
     }
 
-    /** Makes a folder, and an empty file system in its image. */
+    /** Creates the mount point and an image with an empty file system. */
     static void format(final Path folder, final int megabytes) {
         Unchecked.run(() -> {
             Files.createDirectories(folder);
@@ -52,7 +48,7 @@ public final class DiskImage implements AutoCloseable {
         Commands.run("mkfs.ext4 -q -F -m 0 " + imageOf(folder));
     }
 
-    /** Why disk images cannot be used here; empty if they can. */
+    /** Returns the reason that disk images are unsupported, or empty if they work. */
     public static Optional<String> whyNot() {
         try {
             final Path folder = Files.createTempDirectory("disk-image");
@@ -68,17 +64,17 @@ public final class DiskImage implements AutoCloseable {
         }
     }
 
-    /** From now on whoever writes waits. */
+    /** Freezes the file system, so that all writes block. */
     static void stop(final Path folder) {
         Commands.run("fsfreeze -f " + folder);
     }
 
-    /** What waits is written. */
+    /** Thaws the file system, so that blocked writes proceed. */
     static void goOn(final Path folder) {
         Commands.run("fsfreeze -u " + folder);
     }
 
-    /** Takes all room but a little. */
+    /** Fills the disk until only {@code megabytes} are free, and returns the filler file. */
     static Path fill(final Path folder, final int megabytes) {
         final Path filler = folder.resolve("filler");
         Unchecked.run(() -> {
@@ -92,7 +88,7 @@ public final class DiskImage implements AutoCloseable {
 
     @Override
     public void close() {
-        // Who waits for a disk that stands still cannot even be killed.
+        // Thaw first: a process blocked on a frozen disk cannot be killed.
         Commands.tryToRun("fsfreeze -u " + folder);
         Commands.tryToRun("umount -l " + folder);
         Unchecked.run(() -> Files.deleteIfExists(image));

@@ -2,34 +2,34 @@ package io.unidatum.exchange.drills.fault;
 
 import io.unidatum.exchange.drills.judge.Verdict;
 
-/** Something that goes wrong with a running exchange, once. Used by one thread. */
+/** A single-use fault that can be injected into a running exchange and then healed. Not thread safe. */
 public interface Fault {
-    /** What happens to whom, in a few words for people. */
+    /** Returns a short description of the fault and its target. */
     String description();
 
-    /** Lets it happen. */
+    /** Injects the fault. */
     void begin();
 
-    /** Asks, while it lasts, whether the exchange does as it should meanwhile. */
+    /** Checks the exchange's behaviour while the fault is active. */
     default void check(final Verdict verdict) {}
 
-    /** Asks, once it is healed and all is well again, whether what it hit came back as it should. */
+    /** Checks that the affected component recovered correctly. Called once the exchange is healthy again. */
     default void checkHealed(final Verdict verdict) {}
 
-    /** Ends it. Returns once what it hit runs again, though it need not be well yet. */
+    /** Removes the fault. Returns once the affected component is running, though not necessarily healthy. */
     void heal();
 
     /**
-     * Whether no order can be taken while it lasts: then the service is back a while after it was healed, else a while
-     * after it began.
+     * Returns whether no orders can be accepted during the fault. If so, recovery time is measured from healing rather
+     * than from injection.
      */
     default boolean stopsService() {
         return false;
     }
 
     /**
-     * Whether all nodes begin anew, or so many that the cluster may end the sessions of its gateways: then orders may
-     * be cancelled whose logical connection has no grace period.
+     * Returns whether enough nodes restart for the cluster to close its gateway sessions. Orders on logical connections
+     * without a grace period may then be cancelled.
      */
     default boolean endsSessions() {
         return false;

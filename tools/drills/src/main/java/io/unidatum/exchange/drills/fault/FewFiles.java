@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** A process may open hardly more files than it has open, until somebody raises its limit. */
+/** Lowers a process's open file limit to just above its current usage. */
 public final class FewFiles implements Fault {
     private static final int PERCENT_MORE = 10;
 

@@ -7,7 +7,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** The cable of one node is pulled and plugged in again, every some hundred milliseconds. */
+/** Takes one node's network link down and up at random intervals of 100 to 1,000 ms. */
 public final class FlappingLink implements Fault {
     private static final int LEAST_MS = 100;
     private static final int SPREAD_MS = 900;
@@ -19,11 +19,7 @@ public final class FlappingLink implements Fault {
     private Thread thread;
     private volatile boolean running;
 
-    /**
-     * Creates it.
-     *
-     * @param seed of when.
-     */
+    /** Creates the fault; the seed determines the intervals. */
     public FlappingLink(final NodeNetwork network, final String node, final String who, final long seed) {
         this.network = network;
         this.node = node;

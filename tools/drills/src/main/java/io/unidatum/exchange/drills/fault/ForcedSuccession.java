@@ -21,10 +21,10 @@ public final class ForcedSuccession implements Fault {
     private final Kill follower;
 
     /**
-     * Creates it.
+     * Creates the fault.
      *
-     * @param successor a node that follows at present.
-     * @param promise what the verdict calls it that the successor commits.
+     * @param successor a node that is currently a follower.
+     * @param promise the verdict's name for the check that the successor commits.
      * @param awaitOrders returns once new orders have been acknowledged, and throws if none are.
      */
     public ForcedSuccession(

@@ -13,14 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The disk of one node is full, to the last byte: it must stop serving at once and end, and leave the exchange to the
- * others, instead of going on without its archive. Room is made when it is healed; then it must catch up.
+ * Fills one node's disk completely. The node must promptly stop serving and exit rather than continue without its
+ * archive. Healing frees the space, and the node must then catch up.
  */
 public final class FullDisk implements Fault {
     private static final int BLOCK = 1 << 16;
-    /** Less than the 10 s for which Aeron's components wait for one that has died in silence. */
+    /** This is shorter than the 10 s timeout after which Aeron's components detect a silent failure. */
     private static final Duration AT_ONCE = Duration.ofSeconds(5);
-    /** The process waits for those components before it ends. */
+    /** The exit takes longer, because the process waits for Aeron's components to time out. */
     private static final Duration ENDED = Duration.ofSeconds(30);
 
     private final RunningExchange exchange;
@@ -69,9 +69,9 @@ public final class FullDisk implements Fault {
     }
 
     /**
-     * Writes a file until there is no room left.
+     * Writes to a file until the disk is full.
      *
-     * @throws IllegalStateException if it ends for another reason.
+     * @throws IllegalStateException if writing fails for another reason.
      */
     static void fill(final Path file) {
         final byte[] block = new byte[BLOCK];

@@ -7,11 +7,11 @@ import io.unidatum.exchange.drills.judge.Verdict;
 import java.time.Duration;
 
 /**
- * SIGSTOP of a gateway, as if its machine had frozen; SIGCONT when it is healed. The same process must serve everything
- * again by itself: health, orders, private reads and market data.
+ * Suspends a gateway with SIGSTOP and resumes it when healed. Without a restart, it must again serve health checks,
+ * orders, reads and market data.
  */
 public final class GatewayPause implements Fault {
-    /** Nobody else trades for it. */
+    /** An account reserved for this fault's probe orders. */
     private static final long ACCOUNT = 1_098;
 
     private static final int OK = 200;

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** kill -9 of one process or of several in one moment. They stay dead until it is healed. */
+/** Sends SIGKILL to one or more processes at once, and keeps them down until the fault is healed. */
 public class Kill implements Fault {
     private static final Duration RESTARTED = Duration.ofSeconds(60);
 

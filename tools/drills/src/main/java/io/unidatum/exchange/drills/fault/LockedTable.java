@@ -5,7 +5,7 @@ import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** Somebody's forgotten transaction holds a lock on a table of the ledger. */
+/** Simulates an abandoned transaction that holds a lock on a ledger table. */
 public final class LockedTable implements Fault {
     private final RunningExchange exchange;
     private final String table;
@@ -32,7 +32,7 @@ public final class LockedTable implements Fault {
         }
     }
 
-    /** Nothing is left to do if somebody has ended its connection. */
+    /** Closes the connection; this has no effect if the server has already terminated it. */
     @Override
     public void heal() {
         try {

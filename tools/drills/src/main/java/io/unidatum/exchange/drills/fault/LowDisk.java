@@ -15,14 +15,14 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 
 /**
- * Little room is left on the disks of some nodes. One alone is no reason to refuse anything. With more, orders are
- * refused by name, while reads and cancels go on, and orders are taken again by themselves once there is room. No
- * process may end for it.
+ * Nearly fills the disks of some nodes. A single affected node must not affect service. With more, new orders must be
+ * rejected with ORDER_ENTRY_SUSPENDED while reads and cancels continue, and order entry must resume automatically once
+ * space is freed. No node may exit.
  */
 public final class LowDisk implements Fault {
-    /** Less than Aeron wants for a new recording, unless it is told otherwise. */
+    /** This is below the free space that Aeron requires by default to start a recording. */
     private static final int LEFT_MEGABYTES = 100;
-    /** Nobody else trades for it. */
+    /** An account reserved for this fault's probe orders. */
     private static final long ACCOUNT = 1_099;
 
     private static final String REFUSAL = "ORDER_ENTRY_SUSPENDED";
@@ -40,21 +40,12 @@ public final class LowDisk implements Fault {
     private final List<String> wrong = new ArrayList<>();
     private String order;
 
-    /**
-     * Creates it.
-     *
-     * @param disks where each has a {@link DiskImage} by its name.
-     */
+    /** Creates the fault; {@code disks} contains a mounted {@link DiskImage} named after each node. */
     public LowDisk(final RunningExchange exchange, final List<String> nodes, final Path disks) {
         this(exchange, nodes, disks, LEFT_MEGABYTES);
     }
 
-    /**
-     * Creates it.
-     *
-     * @param disks where each has a {@link DiskImage} by its name.
-     * @param leftMegabytes on each of them.
-     */
+    /** Creates a fault that leaves {@code leftMegabytes} free on each node's {@link DiskImage} under {@code disks}. */
     public LowDisk(
             final RunningExchange exchange, final List<String> nodes, final Path disks, final int leftMegabytes) {
         this.exchange = exchange;

@@ -10,7 +10,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
-/** Programs that have no business with the cluster open sessions and keep them. */
+/** Opens many idle cluster sessions and keeps them alive. */
 public final class ManySessions implements Fault {
     private final RunningExchange exchange;
     private final int count;
@@ -32,7 +32,7 @@ public final class ManySessions implements Fault {
     @Override
     public void begin() {
         source = new ClusterSessions(exchange);
-        // The first would time out before the last is open.
+        // Start the keep-alives now, or the first session would time out before the last one opens.
         keeper = Daemons.start("sessions", this::keepAlive);
         for (int i = 0; i < count; i++) {
             sessions.add(source.open());

@@ -7,9 +7,9 @@ import io.unidatum.exchange.drills.judge.Verdict;
 import java.time.Duration;
 import java.util.List;
 
-/** kill -9 of so many nodes that no majority is left: orders must be refused, with a reason. */
+/** Kills enough nodes to lose the majority. Orders must then be rejected with status 503 and an error code. */
 public final class NoMajority extends Kill {
-    /** Nobody else trades for it. */
+    /** An account reserved for this fault's probe orders. */
     private static final long ACCOUNT = 1_100;
 
     private static final int REFUSED = 503;
@@ -17,11 +17,7 @@ public final class NoMajority extends Kill {
 
     private final RunningExchange exchange;
 
-    /**
-     * Creates it.
-     *
-     * @param victims two or three nodes.
-     */
+    /** Creates the fault for two or three nodes. */
     public NoMajority(final RunningExchange exchange, final String who, final List<String> victims) {
         super(exchange, who, victims);
         this.exchange = exchange;

@@ -9,13 +9,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A network in which each node has a machine's place of its own: a network namespace with an address and a cable to a
- * switch, a bridge in one more namespace. All other processes stay on this machine, which has a cable to the switch,
- * too. Needs Linux, the program ip and the right to use it (root). Used by one thread.
+ * A virtual network that gives each node its own namespace and address, linked by a veth pair to a bridge in a further
+ * namespace. All other processes stay in the host's namespace, which is also linked to the bridge. Requires Linux,
+ * {@code ip} and root privileges. Not thread safe.
  */
 public final class NodeNetwork implements AutoCloseable {
     private static final int OWN_NUMBER = 254;
-    /** Nobody has it: what is sent to it is lost on the way. */
+    /** An unused MAC address; frames sent to it are dropped. */
     private static final String NOWHERE = "02:00:00:00:00:99";
 
     private final String name =
@@ -26,10 +26,9 @@ public final class NodeNetwork implements AutoCloseable {
     private NodeNetwork() {}
 
     /**
-     * Makes the network.
+     * Creates the network, which the caller must close.
      *
-     * @return the network, to be closed.
-     * @throws IllegalStateException if the machine does not let it; the message says why.
+     * @throws IllegalStateException if a set-up command fails.
      */
     public static NodeNetwork create() {
         final NodeNetwork network = new NodeNetwork();
@@ -42,7 +41,7 @@ public final class NodeNetwork implements AutoCloseable {
         return network;
     }
 
-    /** Why such a network cannot be made here; empty if it can. */
+    /** Returns the reason that network namespaces are unsupported, or empty if they work. */
     public static Optional<String> whyNot() {
         try {
             create().close();
@@ -64,7 +63,7 @@ public final class NodeNetwork implements AutoCloseable {
         return settings;
     }
 
-    /** Puts the nodes of an exchange into it, from their next start on. */
+    /** Moves the exchange's nodes into their namespaces at their next start. */
     public void place(final RunningExchange exchange) {
         for (int member = 0; member < RunningExchange.NODES.size(); member++) {
             exchange.processes()
@@ -75,25 +74,24 @@ public final class NodeNetwork implements AutoCloseable {
         }
     }
 
-    /** What one node sends another is lost from now on; what that sends back arrives. */
+    /** Drops all packets from one node to another, in that direction only. */
     void cut(final int from, final int to) {
         within(namespace(from), "ip neigh replace " + addressOf(to) + " lladdr " + NOWHERE + " nud permanent dev eth");
     }
 
-    /** It arrives again. */
+    /** Reverses {@link #cut}. */
     void join(final int from, final int to) {
         within(namespace(from), "ip neigh del " + addressOf(to) + " dev eth");
     }
 
-    /** Pulls a node's cable, or plugs it in. */
+    /** Sets a node's link up or down. */
     void plug(final int member, final boolean in) {
         within(name + "-s", "ip link set " + name + member + " " + (in ? "up" : "down"));
     }
 
     /**
-     * Narrows a node's cable both ways: what is more waits, and is lost once it would wait for too long.
-     *
-     * @param kilobits a second.
+     * Limits a node's link to {@code kilobits} per second in both directions. Excess packets are queued, and dropped if
+     * their delay would exceed {@code maxMillis}.
      */
     void narrow(final int member, final int kilobits, final int mostMillis) {
         final String filter = " root tbf rate " + kilobits + "kbit burst 16kb latency " + mostMillis + "ms";
@@ -101,7 +99,7 @@ public final class NodeNetwork implements AutoCloseable {
         within(name + "-s", "tc qdisc replace dev " + name + member + filter);
     }
 
-    /** It is as wide again as it was. */
+    /** Removes a node's bandwidth limit. */
     void widen(final int member) {
         within(namespace(member), "tc qdisc del dev eth root");
         within(name + "-s", "tc qdisc del dev " + name + member + " root");

@@ -8,17 +8,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 
 /**
- * One node is cut off from the others: both ways, or one way only. Gateways and adapters reach it all the same. A
- * leader that nobody of its own hears must not commit anything.
+ * Partitions one node from the others in one or both directions. Gateways and adapters can still reach it. An isolated
+ * leader must not commit anything.
  */
 public final class Partition implements Fault {
-    /** What is lost. */
+    /** The direction in which packets are dropped. */
     public enum Lost {
-        /** Everything between the node and the others. */
         BOTH_WAYS,
-        /** What the node sends. */
         WHAT_IT_SENDS,
-        /** What the others send. */
         WHAT_IT_IS_SENT
     }
 
@@ -57,7 +54,7 @@ public final class Partition implements Fault {
     @Override
     public void begin() {
         eachLostLink(network::cut);
-        // What was confirmed before arrives and is committed yet.
+        // Allow entries acknowledged before the partition to commit.
         LockSupport.parkNanos(ARRIVED_NS);
         committed = commitPosition();
     }

@@ -3,7 +3,7 @@ package io.unidatum.exchange.drills.fault;
 import io.unidatum.exchange.drills.exchange.Processes;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 
-/** SIGSTOP to one process, as if its machine had frozen; SIGCONT when it is healed. */
+/** Suspends a process with SIGSTOP, as if its host had frozen, and resumes it when healed. */
 public final class Pause implements Fault {
     private final String who;
     private final String victim;

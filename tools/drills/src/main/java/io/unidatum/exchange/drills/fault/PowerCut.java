@@ -6,17 +6,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Some machines lose their power in one moment: their processes die, and their disks lose what was not flushed. */
+/** Simulates a simultaneous power failure: processes are killed, and their disks lose unflushed writes. */
 public final class PowerCut extends Kill {
     private final String who;
     private final List<VolatileDisk> disks;
     private String loss = "";
 
-    /**
-     * Creates it.
-     *
-     * @param victims all processes that use the disks.
-     */
+    /** Creates the fault; {@code victims} must include every process that uses the disks. */
     public PowerCut(
             final RunningExchange exchange,
             final String who,
@@ -32,7 +28,7 @@ public final class PowerCut extends Kill {
         return "power cut at " + who + loss;
     }
 
-    /** The disks first: a process that was killed before would finish its flush. */
+    /** Fails the disks first, because a process killed earlier would still complete its pending flush. */
     @Override
     void kill(final Processes processes, final List<String> victims) {
         disks.forEach(VolatileDisk::beginToFail);

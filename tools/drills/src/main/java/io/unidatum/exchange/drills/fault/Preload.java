@@ -11,15 +11,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A small library that answers for the operating system in some processes, and the numbers by which it does: each
- * process has a file of its own, which it looks at all the time. Needs Linux and a C compiler.
+ * An LD_PRELOAD library that intercepts C library calls. Each process has a parameter file, and changes to it take
+ * effect immediately. Requires Linux and a C compiler.
  */
 record Preload(Path folder, String name, String variable) {
     /**
-     * Builds it.
+     * Compiles the library.
      *
-     * @param name of its source, without the ending.
-     * @throws IllegalStateException if it cannot be built; the message says why.
+     * @param name the source file's name without its extension.
+     * @throws IllegalStateException if compilation fails.
      */
     static Preload build(final Path folder, final String name, final String variable) {
         final Preload built = new Preload(folder, name, variable);
@@ -27,7 +27,7 @@ record Preload(Path folder, String name, String variable) {
         return built;
     }
 
-    /** Why such a library cannot be built here; empty if it can. */
+    /** Returns the reason that the library cannot be built, or empty if it can. */
     static Optional<String> whyNot() {
         try {
             Commands.run("cc --version");
@@ -37,13 +37,13 @@ record Preload(Path folder, String name, String variable) {
         }
     }
 
-    /** The environment variables with which a process loads the library and finds its numbers. */
+    /** Returns the environment variables that load the library and locate a process's parameter file. */
     Map<String, String> settings(final String process) {
         return Map.of(
                 "LD_PRELOAD", library().toString(), variable, numbers(process).toString());
     }
 
-    /** Changes a process's numbers, whether it runs or not. */
+    /** Writes a process's parameters. The process need not be running. */
     void write(final String process, final long... values) {
         final ByteBuffer bytes = ByteBuffer.allocate(values.length * Long.BYTES).order(ByteOrder.nativeOrder());
         for (final long value : values) {

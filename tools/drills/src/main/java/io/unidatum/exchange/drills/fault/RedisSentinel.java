@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A Sentinel that knows an exchange's Redis. */
+/** Runs a Redis Sentinel that monitors the exchange's Redis server. */
 public final class RedisSentinel implements AutoCloseable {
     private final String host;
     private final int port = FreePorts.contiguous(1);

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A port that does not answer at all, as if its machine had no power: nobody is refused, nobody is connected. It
- * listens, takes nobody in, and has no room for more who wait.
+ * A port that neither accepts nor refuses connections, like a host without power. It listens but never accepts, and its
+ * backlog is kept full.
  */
 public final class SilentPort implements AutoCloseable {
     private static final int ENOUGH = 64;
@@ -21,7 +21,7 @@ public final class SilentPort implements AutoCloseable {
     private final ServerSocket server;
     private final List<Socket> waiting = new ArrayList<>();
 
-    /** Opens it on this machine alone. */
+    /** Opens the port on the loopback interface. */
     public SilentPort() {
         try {
             server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
@@ -35,12 +35,12 @@ public final class SilentPort implements AutoCloseable {
         }
     }
 
-    /** The TCP port of 127.0.0.1 that does not answer. */
+    /** Returns the port number on 127.0.0.1. */
     public int port() {
         return server.getLocalPort();
     }
 
-    /** Takes a place in the queue, if there is one left. */
+    /** Opens a connection that occupies a backlog slot; returns false if the backlog is full. */
     private boolean isAnswering() throws IOException {
         final Socket socket = new Socket();
         waiting.add(socket);

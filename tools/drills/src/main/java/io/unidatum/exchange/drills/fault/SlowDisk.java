@@ -3,7 +3,7 @@ package io.unidatum.exchange.drills.fault;
 import java.time.Duration;
 import java.util.List;
 
-/** The disks of some nodes are slow to write. */
+/** Slows down disk writes on some nodes. */
 public final class SlowDisk implements Fault {
     private static final long SECOND_NS = Duration.ofSeconds(1).toNanos();
     private static final int KILOBYTE = 1_000;
@@ -27,16 +27,12 @@ public final class SlowDisk implements Fault {
         this.eachByte = eachByte;
     }
 
-    /** Disks that take their time for each write, be it small or large. */
+    /** Creates a fault that adds a fixed latency to each write, regardless of its size. */
     public static SlowDisk late(final SlowDisks disks, final List<String> nodes, final Duration eachWrite) {
         return new SlowDisk(disks, nodes, eachWrite.toMillis() + " ms a write", eachWrite, Duration.ZERO);
     }
 
-    /**
-     * Disks that write a few bytes at once and many slowly.
-     *
-     * @param kilobytes that one writes in a second.
-     */
+    /** Creates a fault that limits each disk's write bandwidth to {@code kilobytes} per second. */
     public static SlowDisk narrow(final SlowDisks disks, final List<String> nodes, final int kilobytes) {
         return new SlowDisk(
                 disks,

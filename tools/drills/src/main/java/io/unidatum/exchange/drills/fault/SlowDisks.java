@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Disks of the nodes that a drill makes as slow as it likes; the machine's stays as it is. Each node is started with a
- * small library, built here, that keeps it waiting when it writes to its log, journal or snapshot. Unlike a disk that
- * stands still, it keeps nobody else: the node answers meanwhile. Needs Linux and a C compiler.
+ * Adds adjustable delays to the nodes' Raft log, journal and snapshot writes through a preloaded library. The real disk
+ * is unaffected. Unlike a frozen disk, the delay blocks only the writing thread, so the node still responds. Requires
+ * Linux and a C compiler.
  */
 public final class SlowDisks {
     private final Preload library;
@@ -19,9 +19,9 @@ public final class SlowDisks {
     }
 
     /**
-     * Builds the library.
+     * Compiles the library.
      *
-     * @throws IllegalStateException if it cannot be built; the message says why.
+     * @throws IllegalStateException if compilation fails.
      */
     public static SlowDisks create(final Path folder) {
         final SlowDisks disks = new SlowDisks(Preload.build(folder, "slow-disk", "SLOW_DISK"));
@@ -29,22 +29,22 @@ public final class SlowDisks {
         return disks;
     }
 
-    /** Why the library cannot be built here; empty if it can. */
+    /** Returns the reason that the library cannot be built, or empty if it can. */
     public static Optional<String> whyNot() {
         return Preload.whyNot().map(reason -> "disks cannot be slowed down without a C compiler: " + reason);
     }
 
-    /** Gives the nodes of an exchange their disks, from their next start on. */
+    /** Preloads the library into the exchange's nodes at their next start. */
     public void place(final RunningExchange exchange) {
         RunningExchange.NODES.forEach(node -> exchange.processes().addSettings(node, settings(node)));
     }
 
-    /** The environment variables that give a process a node's disk. */
+    /** Returns the environment variables that apply a node's write delays to a process. */
     Map<String, String> settings(final String node) {
         return library.settings(node);
     }
 
-    /** Makes a node's disk slow, or quick again. */
+    /** Sets a node's write delays; zero restores normal speed. */
     void set(final String node, final Duration eachWrite, final Duration eachByte) {
         library.write(node, eachWrite.toNanos(), eachByte.toNanos());
     }

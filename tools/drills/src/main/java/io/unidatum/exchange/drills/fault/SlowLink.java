@@ -2,7 +2,7 @@ package io.unidatum.exchange.drills.fault;
 
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 
-/** The cable of one node carries little: what it is sent waits, and is lost once it would wait for too long. */
+/** Throttles one node's network link, so that packets are queued and eventually dropped. */
 public record SlowLink(NodeNetwork network, String node, String who) implements Fault {
     private static final int KILOBITS = 4_000;
     private static final int MOST_MS = 300;

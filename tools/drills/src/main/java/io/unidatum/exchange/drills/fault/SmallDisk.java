@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** A folder that is a small file system of its own, in memory. Needs Linux and the right to mount (root). */
+/** A small tmpfs mount. Requires Linux and root privileges. */
 public final class SmallDisk implements AutoCloseable {
     private final Path folder;
 
@@ -15,11 +15,10 @@ public final class SmallDisk implements AutoCloseable {
     }
 
     /**
-     * Mounts it.
+     * Mounts a disk, which the caller must close.
      *
-     * @param folder to mount it at; made if it is not there.
-     * @return the disk, to be closed.
-     * @throws IllegalStateException if the machine does not let it; the message says why.
+     * @param folder the mount point; it is created if necessary.
+     * @throws IllegalStateException if mounting fails.
      */
     public static SmallDisk mount(final Path folder, final int megabytes) {
         Unchecked.run(() -> Files.createDirectories(folder));
@@ -27,7 +26,7 @@ public final class SmallDisk implements AutoCloseable {
         return new SmallDisk(folder);
     }
 
-    /** Why such a file system cannot be mounted here; empty if it can. */
+    /** Returns the reason that a tmpfs cannot be mounted, or empty if it can. */
     public static Optional<String> whyNot() {
         try {
             final Path folder = Files.createTempDirectory("small-disk");

@@ -4,17 +4,13 @@ import io.unidatum.exchange.drills.exchange.RunningExchange;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The disks of some nodes stand still: whatever is written to them waits, log and journal alike. */
+/** Freezes the disks of some nodes, so that all writes block, including those to the Raft log and the journal. */
 public final class StalledDisk implements Fault {
     private final String who;
     private final List<String> nodes;
     private final Path disks;
 
-    /**
-     * Creates it.
-     *
-     * @param disks where each has a {@link DiskImage} by its name.
-     */
+    /** Creates the fault; {@code disks} contains a mounted {@link DiskImage} named after each node. */
     public StalledDisk(final String who, final List<String> nodes, final Path disks) {
         this.who = who;
         this.nodes = List.copyOf(nodes);

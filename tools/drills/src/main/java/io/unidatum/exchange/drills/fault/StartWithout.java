@@ -9,12 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A node does not answer, though nobody is refused by it, and processes are started again meanwhile: each must find the
- * other nodes by itself.
+ * Restarts processes while one node is suspended, so that requests to it time out. Each process must connect to the
+ * other nodes automatically.
  */
 public final class StartWithout implements Fault {
     private static final Duration RESTARTED = Duration.ofSeconds(60);
-    /** As long as the start of an exchange may take: how fast a machine starts a process is not judged. */
+    /** This matches the exchange's start timeout, because start-up speed is not under test. */
     private static final Duration SERVES = Duration.ofSeconds(180);
 
     private final RunningExchange exchange;
@@ -23,10 +23,10 @@ public final class StartWithout implements Fault {
     private final List<String> started;
 
     /**
-     * Creates it.
+     * Creates the fault.
      *
-     * @param node name of the process that does not answer.
-     * @param started first copies of gateway, ledger or market-data.
+     * @param node the node to suspend.
+     * @param started the processes to restart: the first instances of gateway, ledger or market-data.
      */
     public StartWithout(final RunningExchange exchange, final String node, final List<String> started) {
         this.exchange = exchange;

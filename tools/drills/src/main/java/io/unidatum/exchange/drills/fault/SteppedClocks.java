@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Wall clocks of the processes' own, which a drill sets as it likes; the machine's stays as it is. Each process is
- * started with a small library, built here, that answers when it asks for the time. Needs Linux and a C compiler.
+ * Gives processes adjustable wall clocks through a preloaded library that intercepts time calls. The system clock is
+ * unaffected. Requires Linux and a C compiler.
  */
 public final class SteppedClocks {
     private final Preload library;
@@ -18,9 +18,9 @@ public final class SteppedClocks {
     }
 
     /**
-     * Builds the library.
+     * Compiles the library.
      *
-     * @throws IllegalStateException if it cannot be built; the message says why.
+     * @throws IllegalStateException if compilation fails.
      */
     public static SteppedClocks create(final Path folder) {
         final SteppedClocks clocks = new SteppedClocks(Preload.build(folder, "stepped-clock", "STEPPED_CLOCK"));
@@ -28,17 +28,17 @@ public final class SteppedClocks {
         return clocks;
     }
 
-    /** Why the library cannot be built here; empty if it can. */
+    /** Returns the reason that the library cannot be built, or empty if it can. */
     public static Optional<String> whyNot() {
         return Preload.whyNot().map(reason -> "clocks cannot be stepped without a C compiler: " + reason);
     }
 
-    /** Gives the nodes of an exchange their clocks, from their next start on. */
+    /** Preloads the library into the exchange's nodes at their next start. */
     public void place(final RunningExchange exchange) {
         RunningExchange.NODES.forEach(node -> place(exchange, node));
     }
 
-    /** Gives any process a clock, from its next start on. */
+    /** Preloads the library into one process at its next start. */
     public void place(final RunningExchange exchange, final String process) {
         set(process, Duration.ZERO);
         exchange.processes().addSettings(process, settings(process));
@@ -49,7 +49,7 @@ public final class SteppedClocks {
         return library.settings(process);
     }
 
-    /** Sets a process's clock. */
+    /** Sets the offset of a process's clock from the system clock. */
     public void set(final String process, final Duration ahead) {
         library.write(process, ahead.toNanos());
     }

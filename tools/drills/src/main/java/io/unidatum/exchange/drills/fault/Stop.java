@@ -4,7 +4,7 @@ import io.unidatum.exchange.drills.exchange.Processes;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import java.util.List;
 
-/** SIGTERM to one process, as in a planned restart. It stays down until it is healed. */
+/** Stops a process with SIGTERM, as in a planned restart, and keeps it down until the fault is healed. */
 public class Stop extends Kill {
     private final String description;
 

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Somebody steals a process's time: it stands still for a while, runs for a while, and so on. */
+/** Simulates CPU steal by repeatedly suspending and resuming a process. */
 public final class Stutter implements Fault {
     private final String who;
     private final String victim;
@@ -18,12 +18,7 @@ public final class Stutter implements Fault {
     private final CountDownLatch end = new CountDownLatch(1);
     private Thread thief;
 
-    /**
-     * Creates it.
-     *
-     * @param stands how long it stands still each time.
-     * @param runs how long it runs in between.
-     */
+    /** Creates a fault that alternates between pauses of {@code pause} and running periods of {@code runs}. */
     public Stutter(
             final RunningExchange exchange,
             final String who,

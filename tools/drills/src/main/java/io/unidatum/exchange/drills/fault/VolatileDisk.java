@@ -13,9 +13,9 @@ import java.util.Random;
 import org.agrona.IoUtil;
 
 /**
- * A {@link DiskImage} whose power can fail: what was not flushed is gone then, wholly or in part, also from files that
- * are mapped into memory. The image lies behind a small program, built here, that plays the disk's write cache. Needs
- * Linux, root, a C compiler and libfuse 3 with its headers. Used by one thread.
+ * A {@link DiskImage} that supports simulated power cuts, in which some or all unflushed writes are lost, including
+ * writes to memory-mapped files. The image is accessed through a small FUSE program that emulates a disk's write cache.
+ * Requires Linux, root, a C compiler and libfuse 3 with its headers. Not thread safe.
  */
 public final class VolatileDisk implements AutoCloseable {
     private static final String PROGRAM = "write-cache";
@@ -39,17 +39,17 @@ public final class VolatileDisk implements AutoCloseable {
     }
 
     /**
-     * What a disk had in its cache when its power failed.
+     * The state of the write cache at a power cut.
      *
-     * @param lost sectors that did not reach the disk.
-     * @param written sectors since the last flush.
+     * @param lost the number of sectors that did not reach the disk.
+     * @param written the number of sectors written since the last flush.
      */
     record Loss(long lost, long written) {}
 
     /**
-     * Mounts a new one.
+     * Creates and mounts a disk.
      *
-     * @throws IllegalStateException if the machine does not let it; the message says why.
+     * @throws IllegalStateException if a set-up step fails.
      */
     public static VolatileDisk mount(final Path folder, final int megabytes, final long seed) {
         final VolatileDisk disk = new VolatileDisk(folder, seed);
@@ -66,7 +66,7 @@ public final class VolatileDisk implements AutoCloseable {
         return disk;
     }
 
-    /** What this machine lacks for such disks; empty if nothing. A fault of our own program is no such reason. */
+    /** Describes a missing prerequisite, if any. The FUSE program is not run, so a bug in it cannot cause a skip. */
     public static Optional<String> whyNot() {
         if (!Files.exists(Path.of(FUSE_HEADERS, "fuse.h")) || !Files.isWritable(Path.of("/dev/fuse"))) {
             return Optional.of("a disk that loses power needs /dev/fuse and libfuse3-dev");
@@ -74,21 +74,21 @@ public final class VolatileDisk implements AutoCloseable {
         return Preload.whyNot().or(DiskImage::whyNot);
     }
 
-    /** Moves a folder that nobody uses to this disk, and leaves a link. */
+    /** Moves a folder, which must not be in use, to this disk and leaves a symbolic link in its place. */
     public void takeOver(final Path other) {
         Commands.run("mv " + other + " " + folder);
         Commands.run("ln -s " + folder.resolve(other.getFileName()) + " " + other);
         Commands.run("sync -f " + folder);
     }
 
-    /** Has the power fail at one of the next flushes. */
+    /** Schedules the power cut for one of the next flushes. */
     void beginToFail() {
         Commands.run("kill -USR1 " + cache.pid());
-        // An idle disk would get no flush; and the system may write what it has in memory at any time.
+        // Force flushes, as an idle disk would get none. This is realistic: the kernel may write back at any time.
         flusher = start("sh", "-c", "while sync -f \"$0\"; do :; done", folder.toString());
     }
 
-    /** Waits until the disk answers no more. Whoever uses it waits for it until {@link #switchOff}. */
+    /** Waits for the power cut. All I/O on the disk then blocks until {@link #switchOff}. */
     Loss awaitFailure() {
         final BufferedReader said = cache.inputReader(StandardCharsets.US_ASCII);
         return Unchecked.get(() -> {
@@ -98,7 +98,7 @@ public final class VolatileDisk implements AutoCloseable {
         });
     }
 
-    /** From now on all that is asked of the disk fails. */
+    /** Makes all pending and future I/O on the disk fail. */
     void switchOff() {
         for (final Process process : new Process[] {cache, flusher}) {
             if (process != null) {
@@ -107,7 +107,7 @@ public final class VolatileDisk implements AutoCloseable {
         }
     }
 
-    /** Forgets what the system has in memory, and mounts what the disk has. Its users must have been killed. */
+    /** Remounts the disk, which discards the page cache. All processes that use it must have been killed. */
     void switchOnAgain() {
         Await.until("nobody uses " + folder, TIMEOUT, () -> Commands.tryToRun("umount " + folder));
         Commands.run("umount -l " + device);
@@ -116,7 +116,7 @@ public final class VolatileDisk implements AutoCloseable {
 
     @Override
     public void close() {
-        // Who waits for a disk that stands still cannot even be killed.
+        // Thaw first: a process blocked on a frozen disk cannot be killed.
         Commands.tryToRun("fsfreeze -u " + folder);
         switchOff();
         Commands.tryToRun("umount -l " + folder);

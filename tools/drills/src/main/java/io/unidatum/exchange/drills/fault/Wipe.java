@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** kill -9 of a node, and its folder is gone when it comes again, as on a new machine. */
+/** Kills a node and deletes its data folder, so that it restarts as if on a new machine. */
 public final class Wipe extends Kill {
     private final Path folder;
 
@@ -17,7 +17,7 @@ public final class Wipe extends Kill {
         this(exchange, who, node, exchange.dataFolder().resolve(node));
     }
 
-    /** Creates it for a node whose folder is elsewhere. */
+    /** Creates the fault for a node with a non-default data folder. */
     public Wipe(final RunningExchange exchange, final String who, final String node, final Path folder) {
         super(exchange, who + ", its folder deleted", List.of(node));
         this.folder = folder;

@@ -5,11 +5,11 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Has PostgreSQL note which ledger adapter changes the ledger and the records of settlement, since the rows themselves
- * do not tell. What is not committed leaves no note either.
+ * Uses triggers to record which ledger adapter writes to the ledger and settlement tables, since the rows do not
+ * identify their writer. Only committed writes are recorded.
  */
 final class WriterNotes {
-    /** Every batch of the ledger moves the first; settlement writes the others before it posts, and afterwards. */
+    /** Every ledger batch updates the first table. Settlement writes the others before and after each transfer. */
     private static final List<String> TABLES =
             List.of("journal_position", "settlement_batches", "settlement_transfers", "settlement_wallets");
 
@@ -35,7 +35,7 @@ final class WriterNotes {
         this.database = database;
     }
 
-    /** From now on it is noted. */
+    /** Installs the triggers. */
     void begin() throws SQLException {
         database.execute(FUNCTION);
         for (final String table : TABLES) {
@@ -43,7 +43,7 @@ final class WriterNotes {
         }
     }
 
-    /** The adapter that was promoted last, by the name of its connections, which no other process has. */
+    /** Returns the unique application name of the most recently promoted adapter. */
     String active() throws SQLException {
         return database.text("SELECT holder FROM ledger_term");
     }
@@ -53,7 +53,7 @@ final class WriterNotes {
         return database.number(IN_THIS_TERM + "= holder");
     }
 
-    /** The number of rows that anybody else has written since the active adapter was promoted. */
+    /** Returns the number of rows that other processes have written since the active adapter was promoted. */
     long ofOthers() throws SQLException {
         return database.number(IN_THIS_TERM + "<> holder");
     }

@@ -1,5 +1,5 @@
 /**
- * What can happen to a running exchange, and how it ends.
+ * Faults that can be injected into a running exchange and then healed.
  *
  * <p>Start with {@link io.unidatum.exchange.drills.fault.Fault}.
  */

@@ -4,13 +4,13 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 
 /**
- * What a client was told.
+ * A successful response, as recorded in a history.
  *
- * @param sequence of a write: the last event of the command; of a read: what its kind says.
- * @param firstSequence of a write: the first event of the command; 0 if the answer does not tell (REST).
- * @param orders the order that was written; those that were read, and none if there was no such order.
- * @param trades fills that the answer told of; none if it did not tell.
- * @param truncated true if there were more open orders than the answer could hold.
+ * @param sequence for a write, the command's last event; for a read, see {@link Kind}.
+ * @param firstSequence for a write, the command's first event; 0 if not reported, as over REST.
+ * @param orders the order written, or the orders read; empty if none was found.
+ * @param trades the fills included in the response, if any.
+ * @param truncated true if the response holds only part of the open orders.
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 public record Answer(
@@ -21,7 +21,7 @@ public record Answer(
         List<SeenBalance> balances,
         boolean truncated) {
 
-    /** Fills in what is left out. */
+    /** Replaces null lists with empty ones. */
     public Answer {
         orders = orders == null ? List.of() : List.copyOf(orders);
         trades = trades == null ? List.of() : List.copyOf(trades);
@@ -41,7 +41,7 @@ public record Answer(
         return new Answer(sequence, 0, List.of(), List.of(), balances, false);
     }
 
-    /** The order that was written, the only one in the answer. */
+    /** Returns the order of a single-order response. */
     public SeenOrder order() {
         return orders.get(0);
     }

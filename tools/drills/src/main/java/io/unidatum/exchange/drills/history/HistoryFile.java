@@ -15,10 +15,9 @@ public final class HistoryFile {
     private HistoryFile() {}
 
     /**
-     * Reads a history.
+     * Reads a history file, ignoring a truncated last line.
      *
-     * @param file that was written, whole or cut off within its last line.
-     * @return its operations in the order of sending; those without a fate are {@link Outcome#UNKNOWN}.
+     * @return the operations in send order; those without a recorded outcome are {@link Outcome#UNKNOWN}.
      */
     public static List<Operation> read(final Path file) throws IOException {
         final ObjectReader json = HistoryJson.MAPPER.readerFor(HistoryLine.class);

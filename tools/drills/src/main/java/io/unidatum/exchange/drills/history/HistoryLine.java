@@ -2,7 +2,7 @@ package io.unidatum.exchange.drills.history;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 
-/** A line of a history's file: a request that is sent (it has a client), or the fate of one (it has an outcome). */
+/** A line of a history file: either an invocation, which has a client, or a completion, which has an outcome. */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 record HistoryLine(
         long id,

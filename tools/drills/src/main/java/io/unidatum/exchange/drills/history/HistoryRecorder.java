@@ -6,9 +6,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Writes a history down as it happens: a line when a request is sent, and a line when its fate is known, so that what
- * was in flight when everything ended is in it as well. Thread safe, and cheap for those who call it: a thread of its
- * own writes. Holds nothing in memory; read it by {@link HistoryFile#read} once it is closed.
+ * Records a history as it happens. It writes one line per invocation and one per completion, so requests still in
+ * flight at the end are included. A background thread does the I/O, and written lines are not kept in memory. Read the
+ * file with {@link HistoryFile#read} after closing. Thread safe.
  */
 public final class HistoryRecorder implements AutoCloseable {
     private final HistoryWriter writer;
@@ -23,11 +23,7 @@ public final class HistoryRecorder implements AutoCloseable {
         return new HistoryRecorder(new HistoryWriter(file));
     }
 
-    /**
-     * A request is about to be sent. Call it right before.
-     *
-     * @return to be told its fate.
-     */
+    /** Records an invocation, and returns the handle for its outcome. Call immediately before sending. */
     public Invocation invoke(final String client, final String gateway, final long account, final Request request) {
         final long id = lastId.incrementAndGet();
         open.incrementAndGet();
@@ -38,12 +34,12 @@ public final class HistoryRecorder implements AutoCloseable {
         return pending;
     }
 
-    /** The number of requests whose fate is not known yet. */
+    /** Returns the number of requests without a recorded outcome. */
     public long inFlight() {
         return open.get();
     }
 
-    /** Ends the history: what is still in flight is unknown for ever. */
+    /** Closes the history. The outcome of requests still in flight remains unknown. */
     @Override
     public void close() throws IOException {
         writer.close();

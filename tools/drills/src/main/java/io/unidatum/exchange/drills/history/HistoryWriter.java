@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** Writes lines in the order in which they come, from a thread of its own; on disk at the latest when it is idle. */
+/** Writes history lines in order on a background thread, and flushes whenever the queue is empty. */
 final class HistoryWriter implements AutoCloseable {
     private static final HistoryLine END = new HistoryLine(0, null, null, 0, null, 0, 0, null, null, null);
 

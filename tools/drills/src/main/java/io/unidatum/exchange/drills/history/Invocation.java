@@ -1,21 +1,20 @@
 package io.unidatum.exchange.drills.history;
 
 /**
- * A request that is on its way. Exactly one of the methods is called, once, when its fate is known; any thread. A
- * request that is sent again under its id has failed only if every sending of it certainly had no effect: once one of
- * them is in doubt, no later 503 makes it certain.
+ * A request in flight. Exactly one method is called once, from any thread, to record its outcome. A retried request has
+ * failed only if every attempt definitely had no effect: once an attempt is in doubt, a later 503 does not resolve it.
  */
 public interface Invocation {
-    /** It was acknowledged. */
+    /** Records that the request was acknowledged. */
     void ok(Answer answer);
 
     /**
-     * It was refused, and certainly had no effect.
+     * Records that the request was rejected and definitely had no effect.
      *
      * @param code the reason, such as {@code UNKNOWN_ORDER}.
      */
     void failed(String code);
 
-    /** Nobody knows: no answer, a broken connection, 504. */
+    /** Records that the outcome is unknown, as after a timeout, a broken connection or a 504. */
     void unknown(String reason);
 }

@@ -1,17 +1,17 @@
 package io.unidatum.exchange.drills.history;
 
-/** What a client asked for. */
+/** The type of a client request. */
 public enum Kind {
     NEW,
-    /** The cancel of one order. */
+    /** Cancels one order. */
     CANCEL,
-    /** Another price or quantity of one order. */
+    /** Changes an order's price or quantity. */
     AMEND,
-    /** One order by its id; the answer's sequence is the order's last event. */
+    /** Reads one order by id. The response carries the sequence of the order's last event. */
     READ_ORDER,
-    /** All open orders of the account; the answer's sequence is the whole exchange's. */
+    /** Reads the account's open orders. The response carries the global journal sequence. */
     READ_OPEN_ORDERS,
-    /** All balances of the account; the answer's sequence is the whole exchange's. */
+    /** Reads the account's balances. The response carries the global journal sequence. */
     READ_BALANCE;
 
     public boolean isRead() {

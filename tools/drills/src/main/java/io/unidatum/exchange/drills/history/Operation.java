@@ -1,17 +1,17 @@
 package io.unidatum.exchange.drills.history;
 
 /**
- * One request and what became of it.
+ * A request and its outcome.
  *
- * @param id in the order of sending, from 1.
- * @param client that sent it; one of several that act for the account.
- * @param gateway that it was sent to, and which life of it: {@code gateway-1#2} once it has been started again, for a
- *     process's promises die with it.
- * @param invokedNs when it was sent, {@link System#nanoTime()} of this process.
- * @param completedNs when the answer was there; {@link Long#MAX_VALUE} if none came.
- * @param sentAtMs when it was sent, milliseconds since 1970.
- * @param code why it was refused, or is unknown; empty if it was acknowledged.
- * @param answer what the client was told; null unless it was acknowledged.
+ * @param id the position in send order, starting at 1.
+ * @param client the sender, one of the account's clients.
+ * @param gateway the target gateway and its incarnation, such as {@code gateway-1#2} after one restart. A gateway's
+ *     read guarantees do not survive a restart.
+ * @param invokedNs the send time, from {@link System#nanoTime()}.
+ * @param completedNs the response time, or {@link Long#MAX_VALUE} if the outcome is unknown.
+ * @param sentAtMs the send time in epoch milliseconds.
+ * @param code the reason for a rejection or an unknown outcome; empty if acknowledged.
+ * @param answer the response; null unless acknowledged.
  */
 public record Operation(
         long id,
@@ -34,12 +34,11 @@ public record Operation(
         return outcome == Outcome.OK;
     }
 
-    /** Whether it asked for a change and was told that the change was made. */
     public boolean isAcknowledgedWrite() {
         return isOk() && !kind().isRead();
     }
 
-    /** One line with what a person needs to find it. */
+    /** Returns a one-line description that identifies the operation. */
     public String describe() {
         final StringBuilder text = new StringBuilder()
                 .append(kind())

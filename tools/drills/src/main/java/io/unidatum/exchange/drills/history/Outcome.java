@@ -1,11 +1,11 @@
 package io.unidatum.exchange.drills.history;
 
-/** What a client knows of the effect of its request. */
+/** The outcome of a request from the client's point of view. */
 public enum Outcome {
-    /** Acknowledged: it was carried out, as the answer says. */
+    /** The request was executed and acknowledged. */
     OK,
-    /** Refused: it certainly had no effect, and never will. */
+    /** The request was rejected; it had no effect and never will. */
     FAILED,
-    /** No answer, or one that does not say: it had its effect once, or never, or will have it yet. */
+    /** There was no conclusive response. The request may have taken effect, or may still do so, at most once. */
     UNKNOWN
 }

@@ -3,18 +3,17 @@ package io.unidatum.exchange.drills.history;
 import com.fasterxml.jackson.annotation.JsonInclude;
 
 /**
- * What a client asks for. Fields that a kind does not have are 0 or empty, and so is what an amendment leaves alone.
+ * A client request. Fields that do not apply to its kind, or that an amendment leaves unchanged, are 0 or empty.
  *
- * @param requestId by which the exchange recognises it, 32 hex digits ({@link RequestIds}); of a write. A request that
- *     is sent again under the same id is one operation, from the first sending to the last answer.
- * @param orderId of the order meant; 0 for a new one, or if it is named by the client's id.
- * @param clientOrderId the client's own id.
- * @param symbol such as {@code DEC/USD}.
+ * @param requestId the id of a write, as 32 hex digits (see {@link RequestIds}). Retries with the same id form one
+ *     operation, from the first attempt to the last response.
+ * @param orderId the target order; 0 for a new order or one identified by client order id.
+ * @param symbol the symbol, such as {@code DEC/USD}.
  * @param side {@code buy} or {@code sell}.
- * @param type such as {@code limit}.
- * @param timeInForce such as {@code GTC}.
- * @param price in units of 10<sup>-8</sup>.
- * @param quantity in units of 10<sup>-8</sup>; of an amendment: the new total.
+ * @param type the order type, such as {@code limit}.
+ * @param timeInForce the time in force, such as {@code GTC}.
+ * @param price the price in units of 10<sup>-8</sup>.
+ * @param quantity the quantity in units of 10<sup>-8</sup>; for an amendment, the new total.
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 public record Request(
@@ -30,7 +29,7 @@ public record Request(
         long quantity,
         long minSequence) {
 
-    /** Fills in what is left out. */
+    /** Replaces null strings with empty ones. */
     public Request {
         requestId = requestId == null ? "" : requestId;
         clientOrderId = clientOrderId == null ? "" : clientOrderId;
@@ -61,32 +60,32 @@ public record Request(
         return new Request(Kind.NEW, requestId, 0, clientOrderId, symbol, side, "market", "IOC", 0, quantity, 0);
     }
 
-    /** The cancel of an order by the exchange's id. */
+    /** Creates a cancel by order id. */
     public static Request cancel(final String requestId, final long orderId) {
         return new Request(Kind.CANCEL, requestId, orderId, "", "", "", "", "", 0, 0, 0);
     }
 
-    /** The cancel of an order by the client's own id. */
+    /** Creates a cancel by client order id. */
     public static Request cancel(final String requestId, final String clientOrderId) {
         return new Request(Kind.CANCEL, requestId, 0, clientOrderId, "", "", "", "", 0, 0, 0);
     }
 
-    /** Another price, quantity or both for an order; 0 leaves one as it is. */
+    /** Creates an amendment; a price or quantity of 0 leaves that value unchanged. */
     public static Request amend(final String requestId, final long orderId, final long price, final long quantity) {
         return new Request(Kind.AMEND, requestId, orderId, "", "", "", "", "", price, quantity, 0);
     }
 
-    /** A read of one order; {@code minSequence} 0 demands nothing. */
+    /** Creates a read of one order; a {@code minSequence} of 0 sets no lower bound. */
     public static Request readOrder(final long orderId, final long minSequence) {
         return new Request(Kind.READ_ORDER, "", orderId, "", "", "", "", "", 0, 0, minSequence);
     }
 
-    /** A read of all open orders; {@code minSequence} 0 demands nothing. */
+    /** Creates a read of all open orders; a {@code minSequence} of 0 sets no lower bound. */
     public static Request readOpenOrders(final long minSequence) {
         return new Request(Kind.READ_OPEN_ORDERS, "", 0, "", "", "", "", "", 0, 0, minSequence);
     }
 
-    /** A read of all balances; {@code minSequence} 0 demands nothing. */
+    /** Creates a read of all balances; a {@code minSequence} of 0 sets no lower bound. */
     public static Request readBalance(final long minSequence) {
         return new Request(Kind.READ_BALANCE, "", 0, "", "", "", "", "", 0, 0, minSequence);
     }

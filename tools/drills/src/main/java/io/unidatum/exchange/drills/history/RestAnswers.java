@@ -5,15 +5,11 @@ import io.unidatum.exchange.protocol.Decimal8;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What REST's answers tell, as docs/rest-api.md says. */
+/** Parses the REST responses specified in docs/rest-api.md. */
 public final class RestAnswers {
     private RestAnswers() {}
 
-    /**
-     * Reads an answer.
-     *
-     * @param body of a 200 or 201.
-     */
+    /** Parses the body of a 200 or 201 response. */
     public static Answer answer(final Kind kind, final JsonNode body) {
         final long sequence = body.path("sequence").asLong();
         return switch (kind) {
@@ -44,7 +40,7 @@ public final class RestAnswers {
                 amount(json, "remaining_quantity"));
     }
 
-    /** All fills of the order so far, of which a new order's are the command's own. */
+    /** Returns all fills of the order so far. For a new order, these were all caused by this command. */
     private static List<SeenTrade> trades(final JsonNode json) {
         final List<SeenTrade> trades = new ArrayList<>();
         json.path("fills")

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.drills.history;
 
 /**
- * A balance as an answer showed it.
+ * A balance reported in a response.
  *
  * @param asset such as {@code USD}.
  * @param available in units of 10<sup>-8</sup>.

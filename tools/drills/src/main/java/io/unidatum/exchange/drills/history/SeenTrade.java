@@ -1,7 +1,7 @@
 package io.unidatum.exchange.drills.history;
 
 /**
- * A fill that an answer told of.
+ * A fill reported in a response.
  *
  * @param price in units of 10<sup>-8</sup>.
  * @param quantity in units of 10<sup>-8</sup>.

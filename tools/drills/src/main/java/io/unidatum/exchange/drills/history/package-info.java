@@ -1,8 +1,8 @@
 /**
- * What clients asked of the exchange and what they were told, with the times at which they asked and were told: the
- * evidence that every judge works on. May use nothing of the exchange but its notation of amounts.
+ * Records client requests and responses with their timestamps, as the input for verification. This package must not
+ * depend on exchange logic, apart from the format of amounts.
  *
- * <p>Start with {@link io.unidatum.exchange.drills.history.HistoryRecorder}, which a load writes into, and
- * {@link io.unidatum.exchange.drills.history.Operation}, which judges read.
+ * <p>Start with {@link io.unidatum.exchange.drills.history.HistoryRecorder}, which loads write to, and
+ * {@link io.unidatum.exchange.drills.history.Operation}, which the checks read.
  */
 package io.unidatum.exchange.drills.history;

@@ -1,8 +1,7 @@
 package io.unidatum.exchange.drills.journal;
 
-/** What an account has of an asset, in units of 10<sup>-8</sup>. */
+/** An account's balance of one asset, in units of 10<sup>-8</sup>. */
 public record Balance(long available, long held) {
-    /** None of it. */
     public static final Balance NOTHING = new Balance(0, 0);
 
     public long total() {

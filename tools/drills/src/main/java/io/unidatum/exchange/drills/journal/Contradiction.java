@@ -1,14 +1,14 @@
 package io.unidatum.exchange.drills.journal;
 
-/** Something in a journal that cannot be. */
+/** An internal inconsistency in a journal. */
 public record Contradiction(Kind kind, String text) {
-    /** What can be wrong with a journal by itself. */
+    /** The kinds of inconsistency. */
     public enum Kind {
-        /** An id that is given once was given twice. */
+        /** An order id or trade id was used twice. */
         DOUBLED,
-        /** Something happened to an order that had ended. */
+        /** An order traded or changed after it was closed. */
         RESURRECTED,
-        /** Quantities do not add up, or an order is not there. */
+        /** Quantities do not add up, or an event refers to an unknown order. */
         WRONG
     }
 }

@@ -4,9 +4,9 @@ import io.unidatum.exchange.drills.history.Operation;
 import io.unidatum.exchange.drills.history.SeenOrder;
 
 /**
- * What an operation did, by the journal.
+ * The effect of an operation according to the journal.
  *
- * @param order as the command left it; null if the command touched none.
+ * @param order the order's state after the command, or null if no order was affected.
  */
 public record Effect(Operation operation, JournalCommand command, SeenOrder order) {
     public long firstSequence() {

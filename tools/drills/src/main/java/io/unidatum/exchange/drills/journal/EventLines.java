@@ -3,7 +3,7 @@ package io.unidatum.exchange.drills.journal;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.drills.journal.JournalEvent.Half;
 
-/** The lines of {@code exchange journal dump}: the fields are named as in the schema of events. */
+/** Parses the output of {@code exchange journal dump}, whose field names follow the event schema. */
 final class EventLines {
     private static final String NOBODY = "0".repeat(32);
 

@@ -11,12 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A journal from its first event on.
+ * A journal, starting at its first event.
  *
- * @param chainHash over all of it, hex; empty if it is not known.
+ * @param chainHash the chain hash of the whole journal in hex, or empty if unknown.
  */
 public record Journal(List<JournalCommand> commands, String chainHash) {
-    /** Reads what {@code exchange journal dump} has printed: a line for each event, and one behind each frame. */
+    /** Reads the output of {@code exchange journal dump}, which has one line per event and one after each frame. */
     public static Journal read(final Path file) throws IOException {
         final ObjectReader json = new ObjectMapper().readerFor(JsonNode.class);
         final List<JournalCommand> commands = new ArrayList<>();

@@ -3,18 +3,13 @@ package io.unidatum.exchange.drills.journal;
 import java.util.List;
 
 /**
- * What one command did, or what the exchange did by itself because a time had come.
+ * The events caused by one command or timer.
  *
- * @param requestId of the command, 32 hex digits; empty if nobody sent one.
- * @param events in their order, at least one.
+ * @param requestId the command's id as 32 hex digits; empty for a timer.
+ * @param events at least one event, in journal order.
  */
 public record JournalCommand(String requestId, List<JournalEvent> events) {
-    /**
-     * Groups events into a command.
-     *
-     * @param events in their order, at least one.
-     * @return the command, under the request id that an event of it tells of.
-     */
+    /** Groups a non-empty, ordered list of events into a command, using the first request id found in them. */
     public static JournalCommand of(final List<JournalEvent> events) {
         for (final JournalEvent event : events) {
             if (!event.requestId().isEmpty()) {

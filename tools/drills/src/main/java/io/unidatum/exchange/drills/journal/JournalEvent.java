@@ -1,28 +1,28 @@
 package io.unidatum.exchange.drills.journal;
 
-/** An event of the journal, as far as judges look at it. Amounts are in units of 10<sup>-8</sup>. */
+/** A journal event, reduced to the fields that the checks need. Amounts are in units of 10<sup>-8</sup>. */
 public sealed interface JournalEvent {
-    /** Its number in the journal, from 1. */
+    /** Returns the journal sequence, starting at 1. */
     long sequence();
 
-    /** The id of the command that caused it, 32 hex digits; empty if the event does not say, or if no command did. */
+    /** Returns the id of the originating command as 32 hex digits, or an empty string if the event has none. */
     default String requestId() {
         return "";
     }
 
-    /** An asset was made. */
+    /** An asset was created. */
     record AssetCreated(long sequence, int assetId, String name) implements JournalEvent {}
 
-    /** An instrument was made. */
+    /** An instrument was created. */
     record InstrumentCreated(long sequence, long instrumentId, int baseAsset, int quoteAsset, String symbol)
             implements JournalEvent {}
 
-    /** A balance changed without a trade; {@code change} is that of the total. */
+    /** A balance changed without a trade; {@code change} is the change in the total balance. */
     record BalanceSet(
             long sequence, String requestId, long account, int assetId, long change, long available, long held)
             implements JournalEvent {}
 
-    /** A withdrawal ended; {@code left} is what has left the exchange, the house's balance is account 2's. */
+    /** A withdrawal ended. {@code left} is the amount that left the exchange; the house is account 2. */
     record WithdrawalEnded(
             long sequence,
             String requestId,
@@ -35,7 +35,7 @@ public sealed interface JournalEvent {
             long houseHeld)
             implements JournalEvent {}
 
-    /** An order began; {@code available} and {@code held} are of the asset that it holds. */
+    /** An order was accepted; {@code available} and {@code held} are the balances of the asset that it reserves. */
     record Accepted(
             long sequence,
             String requestId,
@@ -77,7 +77,7 @@ public sealed interface JournalEvent {
             long held)
             implements JournalEvent {}
 
-    /** An order was given another price or quantity. */
+    /** An order's price or quantity was amended. */
     record Amended(
             long sequence,
             String requestId,
@@ -90,7 +90,7 @@ public sealed interface JournalEvent {
             long held)
             implements JournalEvent {}
 
-    /** The exchange took open quantity off an order. */
+    /** The exchange reduced an order's open quantity. */
     record Reduced(
             long sequence,
             String requestId,
@@ -102,13 +102,13 @@ public sealed interface JournalEvent {
             long held)
             implements JournalEvent {}
 
-    /** A waiting order entered the market. */
+    /** A stop order was triggered. */
     record Triggered(long sequence, long orderId, long account, long price, long available, long held)
             implements JournalEvent {}
 
     /** The hash of the whole state as it was before this event. */
     record StateHash(long sequence, String requestId, String hash) implements JournalEvent {}
 
-    /** Anything that judges do not look at. */
+    /** Any event that the checks ignore. */
     record Other(long sequence, String requestId, String name) implements JournalEvent {}
 }

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.drills.journal;
 
-/** An order as the journal has it so far. Confined to the thread of its {@link Replay}. */
+/** The state of an order at the current replay position. Confined to the thread of its {@link Replay}. */
 public final class OrderState {
     private final JournalEvent.Accepted accepted;
     private long price;
@@ -42,32 +42,31 @@ public final class OrderState {
         lastSequence = sequence;
     }
 
-    /** Its first event, which says what it was accepted as. */
+    /** Returns the acceptance event, which holds the order's original terms. */
     public JournalEvent.Accepted accepted() {
         return accepted;
     }
 
-    /** Whether it can still trade. */
     public boolean isOpen() {
         return closedAt == 0;
     }
 
-    /** The sequence of its last event; {@link Long#MAX_VALUE} while it is open. */
+    /** Returns the sequence at which the order closed, or {@link Long#MAX_VALUE} while it is open. */
     public long closedAt() {
         return closedAt == 0 ? Long.MAX_VALUE : closedAt;
     }
 
-    /** The sequence of the event that last touched it. */
+    /** Returns the sequence of the order's most recent event. */
     public long lastSequence() {
         return lastSequence;
     }
 
-    /** Its limit price, in units of 10<sup>-8</sup>. */
+    /** Returns the limit price, in units of 10<sup>-8</sup>. */
     public long price() {
         return price;
     }
 
-    /** Its whole quantity, in units of 10<sup>-8</sup>. */
+    /** Returns the total quantity, in units of 10<sup>-8</sup>. */
     public long quantity() {
         return quantity;
     }
@@ -82,7 +81,7 @@ public final class OrderState {
         return leaves;
     }
 
-    /** Its status as REST calls it, such as {@code partially_filled}. */
+    /** Returns the order's REST status, such as {@code partially_filled}. */
     public String status() {
         if (!isOpen()) {
             return end;

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Orders and balances as they follow from a journal, event by event, and what in it contradicts itself. One thread.
- * The journal must begin with its first event.
+ * Rebuilds orders and balances from a journal and collects any inconsistencies. Replay must start at the first event.
+ * Not thread safe.
  */
 public final class Replay {
     private static final long FEE_ACCOUNT = 1;
@@ -27,8 +27,7 @@ public final class Replay {
     private final Map<Integer, Long> inside = new TreeMap<>();
     private final List<Contradiction> contradictions = new ArrayList<>();
 
-    /** Creates it: before the first event. */
-    /** Goes on by one event. */
+    /** Applies the next event. */
     public void apply(final JournalEvent event) {
         if (event instanceof JournalEvent.Accepted accepted) {
             accept(accepted);
@@ -90,7 +89,7 @@ public final class Replay {
         return openByAccount.getOrDefault(account, Map.of());
     }
 
-    /** A copy of an account's balances by the asset's name, without those that are 0. */
+    /** Returns a copy of an account's non-zero balances by asset name. */
     public Map<String, Balance> balances(final long account) {
         final Map<String, Balance> named = new TreeMap<>();
         balances.getOrDefault(account, Map.of()).forEach((asset, balance) -> {
@@ -112,11 +111,7 @@ public final class Replay {
         return contradictions;
     }
 
-    /**
-     * Whether money is conserved: all balances of an asset are together what came in from outside.
-     *
-     * @return one line for each asset of which that is not so.
-     */
+    /** Checks that each asset's balances sum to its net inflow, and returns one line per asset that fails. */
     public List<String> imbalances() {
         final List<String> wrong = new ArrayList<>();
         inside.forEach((asset, sum) -> {

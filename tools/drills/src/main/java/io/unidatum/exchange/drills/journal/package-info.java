@@ -1,8 +1,7 @@
 /**
- * A node's event journal as {@code exchange journal dump} prints it, and what follows from it: orders and balances at
- * any sequence.
+ * Parses the output of {@code exchange journal dump}, and derives the orders and balances at any sequence.
  *
- * <p>Start with {@link io.unidatum.exchange.drills.journal.Journal}; {@link
- * io.unidatum.exchange.drills.journal.Replay} goes through it event by event.
+ * <p>Start with {@link io.unidatum.exchange.drills.journal.Journal}; {@link io.unidatum.exchange.drills.journal.Replay}
+ * applies its events.
  */
 package io.unidatum.exchange.drills.journal;

@@ -15,7 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Holds the answers to writes against what they did, by the journal. */
+/** Compares the responses to writes with their effects in the journal. */
 final class AnswerCheck {
     private final Map<Long, JournalEvent.Traded> trades = new HashMap<>();
     private final Map<String, List<OrderState>> byClientId = new HashMap<>();
@@ -40,7 +40,7 @@ final class AnswerCheck {
         }
     }
 
-    /** A write, and what it did: null if it is not in the journal. */
+    /** Checks one write; {@code effect} is null if the write is not in the journal. */
     void check(final Operation operation, final Effect effect) {
         if (effect != null && effect.firstSequence() <= bounds.reachedBefore(operation.invokedNs())) {
             add(

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Compares credits with what addresses have really received: the balance, plus what their own transactions have spent,
- * less gas funding. It reads no trace and no record of the exchange. Blocks must no longer be replaced.
+ * Compares credits with the amounts that addresses actually received: the balance, plus what their own transactions
+ * spent, minus gas funding. It uses neither traces nor the exchange's records. No reorg may occur while it is in use.
  */
 public final class BalanceJudge {
     private static final String BALANCE_OF = "0x70a08231" + "0".repeat(24);
@@ -64,7 +64,7 @@ public final class BalanceJudge {
         return wrong;
     }
 
-    /** What each target has received up to the newest block, in the ledger's units, by {@link DepositTarget#key}. */
+    /** Returns each target's total receipts up to the chain tip, in ledger units, by {@link DepositTarget#key}. */
     Map<String, Long> received(final List<DepositTarget> targets) throws IOException {
         final long newest = number(node.call("eth_blockNumber")).longValue();
         while (height < newest) {

@@ -9,7 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Asks each gateway for a minute's candle one second after the minute has ended, and remembers what it was told. */
+/** Records each gateway's one-minute candle one second after the minute ends. */
 public final class CandleWitness implements AutoCloseable {
     private static final long MINUTE_MS = TimeUnit.MINUTES.toMillis(1);
     private static final long AFTER_MS = 1_000;
@@ -20,7 +20,7 @@ public final class CandleWitness implements AutoCloseable {
 
     private record Seen(int gateway, long minute, MinuteCandle candle) {}
 
-    /** Begins with the minute that runs. */
+    /** Starts sampling with the current minute. */
     public CandleWitness(final RunningExchange exchange) {
         this.exchange = exchange;
         final long nowMs = System.currentTimeMillis();
@@ -28,7 +28,7 @@ public final class CandleWitness implements AutoCloseable {
                 this::look, MINUTE_MS - nowMs % MINUTE_MS + AFTER_MS, MINUTE_MS, TimeUnit.MILLISECONDS);
     }
 
-    /** Compares all that it was told with the journal. */
+    /** Compares the recorded candles with the journal. */
     public synchronized void judge(final TradeRecord record, final Verdict verdict) {
         final List<String> wrong = new ArrayList<>();
         for (final Seen each : seen) {
@@ -47,7 +47,7 @@ public final class CandleWitness implements AutoCloseable {
         clock.shutdownNow();
     }
 
-    /** A gateway that is dead or has just started says so, and is passed over. */
+    /** Samples every gateway, skipping those that return no candle because they are down or starting. */
     private synchronized void look() {
         final long minute = System.currentTimeMillis() / MINUTE_MS - 1;
         for (int gateway = 0; gateway < exchange.copies("GATEWAYS"); gateway++) {

@@ -19,9 +19,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Compares what a network has of deposits and withdrawals with the books.
+ * Compares a network's on-chain deposits and withdrawals with the ledger.
  *
- * @param timeout how long everything may take to be credited and paid.
+ * @param timeout the maximum wait for all credits and payouts.
  */
 public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration timeout) {
     private static final String CREDITED = """
@@ -36,9 +36,9 @@ public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration
             "SELECT account_id || ' ' || asset, count(*) FROM held_items_open WHERE kind = 'deposit' GROUP BY 1";
 
     /**
-     * Judges a load that has ended.
+     * Verifies a completed load.
      *
-     * @param sequence of the last event before it began.
+     * @param sequence the last journal sequence before the load started.
      */
     public void judge(final ChainLoad load, final long sequence, final Verdict verdict)
             throws SQLException, IOException {
@@ -61,7 +61,7 @@ public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration
         wrong.addAll(miscredited(balances, targets, sequence));
         verdict.check("credits match the chain's balances (" + targets.size() + ")", wrong);
         verdict.check("the solvent exchange has never paused withdrawals", pauses());
-        // What a token adds by rebasing is a real surplus.
+        // A rebasing token produces a legitimate surplus.
         verdict.check(
                 "wallets = ledger + reserve - costs",
                 reconciled(line -> !line.contains(AwkwardDeposits.Token.REBASES.name())));
@@ -75,7 +75,7 @@ public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration
         database.pairs(SUMS.formatted(sequence)).forEach((key, sum) -> credited.put(key, Long.valueOf(sum)));
         final List<String> wrong = new ArrayList<>(
                 balances.violations(targets, credited, database.pairs(HELD).keySet()));
-        // The nodes are sound again, so a transaction that stays set aside is one that the exchange cannot read.
+        // The nodes are healthy again, so a transaction that is still set aside is one that the exchange cannot read.
         database.pairs("SELECT block_height, reason FROM network_doubts")
                 .forEach((height, reason) -> wrong.add("block " + height + " is still set aside, since " + reason));
         return wrong;

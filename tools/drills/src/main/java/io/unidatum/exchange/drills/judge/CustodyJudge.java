@@ -10,17 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Once settlement is at rest, custody on chain is what the ledger says, and reconciliation finds no difference. */
+/** Checks that, once settlement is idle, on-chain custody matches the ledger and reconciliation is clean. */
 public final class CustodyJudge {
     private final RunningExchange exchange;
     private final Database database;
     private final Duration timeout;
 
-    /**
-     * Creates it.
-     *
-     * @param timeout how long settlement may take to come to rest.
-     */
+    /** Creates a check that waits up to {@code timeout} for settlement to become idle. */
     public CustodyJudge(final RunningExchange exchange, final Duration timeout) {
         this.exchange = exchange;
         this.timeout = timeout;
@@ -60,7 +56,7 @@ public final class CustodyJudge {
         }
     }
 
-    /** Standbys know nothing of settlement. */
+    /** Returns the active adapter's health; standbys do not report settlement. */
     private JsonNode activeLedger() {
         JsonNode health = exchange.ledgerHealth(0);
         for (int copy = 1; copy < exchange.copies("LEDGERS") && !isActive(health); copy++) {

@@ -6,25 +6,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Whether subscribers of a book were told all of it, also by a gateway that fell silent without closing anything. */
+/** Checks that subscribers received every book update. This also detects a gateway that silently stops sending. */
 final class FeedJudge {
     private final List<FollowedBook> books;
     private final Duration timeout;
 
-    /**
-     * Creates it.
-     *
-     * @param timeout how long an update may be on its way.
-     */
+    /** Creates a check that waits up to {@code timeout} for an update to arrive. */
     FeedJudge(final List<FollowedBook> books, final Duration timeout) {
         this.books = List.copyOf(books);
         this.timeout = timeout;
     }
 
     /**
-     * Waits, while there is a load, until each subscriber is told of something new.
+     * Waits until every subscriber receives a new update. The load must be running.
      *
-     * @throws IllegalStateException if one is not; the message says which.
+     * @throws IllegalStateException on timeout; the message names the subscriber.
      */
     void awaitUpdates(final String after) {
         books.forEach(FollowedBook::beginAnew);
@@ -33,7 +29,7 @@ final class FeedJudge {
         }
     }
 
-    /** Judges, once there is no load any more. */
+    /** Checks that every subscriber reaches sequence {@code last} without gaps. The load must have stopped. */
     void judge(final long last, final Verdict verdict) {
         final List<String> wrong = new ArrayList<>();
         for (final FollowedBook book : books) {

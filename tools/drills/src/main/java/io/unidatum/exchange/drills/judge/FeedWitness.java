@@ -15,8 +15,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A subscriber of one book at each gateway's public WebSocket. It comes back when it is cut off, and keeps to the rule
- * that each update begins where the last one ended: so it sees what a trader would miss or be told twice. Thread safe.
+ * Subscribes to one book on each gateway's WebSocket, and reconnects after a disconnect. Each update must start where
+ * the previous one ended, which exposes gaps and duplicates. Thread safe.
  */
 public final class FeedWitness implements AutoCloseable {
     private static final String SYMBOL = "DEC/USD";
@@ -31,9 +31,9 @@ public final class FeedWitness implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * Subscribes.
+     * Subscribes on every gateway.
      *
-     * @param timeout how long a gateway may take until it sends updates again.
+     * @param timeout the maximum time for a gateway to resume sending updates.
      */
     public FeedWitness(final RunningExchange exchange, final Duration timeout) {
         this.exchange = exchange;
@@ -46,16 +46,17 @@ public final class FeedWitness implements AutoCloseable {
     }
 
     /**
-     * Waits, while there is a load, until each gateway sends something new.
+     * Waits until every subscriber receives a new update. The load must be running.
      *
-     * @throws IllegalStateException if one does not; the message says which.
+     * @throws IllegalStateException on timeout; the message names the subscriber.
      */
     public void awaitUpdates(final String after) {
         judge.awaitUpdates(after);
     }
 
     /**
-     * Says what it saw. The load must have stopped, and the book in Redis be the journal's: it says where the end is.
+     * Verifies the received updates. The final sequence is read from Redis, so the load must have stopped and Redis
+     * must have caught up with the journal.
      */
     public void judge(final Verdict verdict) throws IOException {
         final long last = new ObjectMapper()
@@ -71,7 +72,7 @@ public final class FeedWitness implements AutoCloseable {
         subscribers.forEach(Subscriber::abort);
     }
 
-    /** Its listener's methods are called one at a time. */
+    /** One WebSocket subscription. The listener methods are never called concurrently. */
     private final class Subscriber implements WebSocket.Listener {
         private final int port;
         private final FollowedBook book;

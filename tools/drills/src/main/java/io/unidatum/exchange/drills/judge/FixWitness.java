@@ -13,14 +13,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A FIX client that places orders until it is stopped or loses its connection. Afterwards its session must go on where
- * it was, and resend each report that the client had, under the same number. Used by one thread.
+ * A FIX client that places orders until it is stopped or disconnected. Its session must then resume, and resend every
+ * report already received with the same sequence number. Not thread safe.
  */
 public final class FixWitness {
     private static final long ACCOUNT = 1_089;
     private static final Duration BACK = Duration.ofSeconds(60);
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
-    /** It never trades and never rests. */
+    /** An IOC order far from the market, which neither trades nor rests. */
     private static final String ORDER = "55=DECUSD|54=1|40=2|38=1|44=1|59=3|";
 
     private final FixLine line;
@@ -28,14 +28,14 @@ public final class FixWitness {
     private final Thread thread = new Thread(this::trade, "fix-witness");
     private volatile boolean isStopped;
 
-    /** Logs on and begins. */
+    /** Logs on and starts placing orders. */
     public FixWitness(final RunningExchange exchange) throws IOException {
         line = new FixLine(exchange.host(), exchange.ports().fix(0), ACCOUNT);
         thread.setDaemon(true);
         thread.start();
     }
 
-    /** Logs on again, and returns what is wrong with the session. */
+    /** Logs on again, verifies the resent reports and returns any violations. */
     public List<String> judge() throws IOException, InterruptedException {
         isStopped = true;
         thread.join();
@@ -80,11 +80,11 @@ public final class FixWitness {
                 LockSupport.parkNanos(PAUSE_NS);
             }
         } catch (final IOException ex) {
-            // The connection is lost, as it may be.
+            // A disconnect is expected during the fault.
         }
     }
 
-    /** What the session has before its new log-on. */
+    /** Requests a resend of all messages before the new Logon, and returns the reports by sequence number. */
     private Map<Integer, String> resent(final int logOn) throws IOException {
         final Map<Integer, String> resent = new TreeMap<>();
         line.send("2", "7=1|16=" + (logOn - 1) + "|");

@@ -6,9 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * What one subscriber is told of one book, by its sequences: each update begins where the last one ended. Thread safe.
- */
+/** Tracks one subscriber's updates of one book, and checks that their sequences are contiguous. Thread safe. */
 final class FollowedBook {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final int NONE = -1;
@@ -24,11 +22,7 @@ final class FollowedBook {
         this.subscriber = subscriber;
     }
 
-    /**
-     * Takes a message of the gateway.
-     *
-     * @return false if the gateway refused to send a book: ask again.
-     */
+    /** Processes a gateway message. Returns false if the subscription was rejected and must be retried. */
     synchronized boolean take(final String text) {
         final JsonNode message;
         try {
@@ -46,12 +40,12 @@ final class FollowedBook {
         return true;
     }
 
-    /** The connection is lost, and the book with it. */
+    /** Discards the book after a disconnect. */
     synchronized void cutOff() {
         sequence = NONE;
     }
 
-    /** From now on updates count as later ones. */
+    /** Resets the count that {@link #laterUpdates()} returns. */
     synchronized void beginAnew() {
         updatesBefore = updates;
     }
@@ -66,12 +60,12 @@ final class FollowedBook {
         return sequence;
     }
 
-    /** What was missed or told twice, one line each. */
+    /** Returns one line per gap, duplicate or invalid message. */
     synchronized List<String> wrong() {
         return List.copyOf(wrong);
     }
 
-    /** The subscriber, in words for people. */
+    /** Returns the subscriber's name for use in messages. */
     String subscriber() {
         return subscriber;
     }

@@ -11,17 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Every deposit on chain is credited once, every acknowledged withdrawal paid once, each with its own amount. */
+/** Checks that every on-chain deposit is credited, and every acknowledged withdrawal paid, exactly once and in full. */
 public final class FundsJudge {
     private final RunningExchange exchange;
     private final Database database;
     private final Duration timeout;
 
-    /**
-     * Creates it.
-     *
-     * @param timeout how long deposits may take to be credited, and withdrawals to be paid.
-     */
+    /** Creates a check that waits up to {@code timeout} for credits and payouts. */
     public FundsJudge(final RunningExchange exchange, final Duration timeout) {
         this.exchange = exchange;
         this.timeout = timeout;
@@ -38,10 +34,10 @@ public final class FundsJudge {
     }
 
     /**
-     * Pays in and out once more at an exchange that went back to an earlier time, and judges that and what was sent
-     * before: it may have forgotten withdrawals, but has paid none twice, and gives none of their numbers to others.
+     * Runs and verifies new deposits and withdrawals on an exchange restored to an earlier state, and verifies the
+     * earlier ones. Earlier withdrawals may be lost, but none may be paid twice or have its id reused.
      *
-     * @param before load that had stopped before.
+     * @param before the stopped load from before the restore.
      */
     public void judgeAfter(final FundsLoad before, final Verdict verdict) throws SQLException {
         try (FundsLoad after = FundsLoad.beside(exchange, before.seed() + 1)) {

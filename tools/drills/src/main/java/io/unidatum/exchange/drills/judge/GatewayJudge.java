@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What each gateway answers against the journal: balances and open orders of each account, at the journal's end. */
+/** Compares the balances and open orders reported by each gateway with the state at the end of the journal. */
 record GatewayJudge(RunningExchange exchange, Duration timeout) {
     private static final int OK = 200;
 

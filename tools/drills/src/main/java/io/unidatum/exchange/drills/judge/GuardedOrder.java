@@ -14,13 +14,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One order that is to be cancelled when its client is gone, and that client, who never goes: he answers, and comes
- * back at once when he is cut off. Asked by one thread, else thread safe.
+ * A client with one cancel-on-disconnect order. It keeps its connection alive and reconnects immediately, so the order
+ * should survive. The checks must run on a single thread; the other methods are thread safe.
  */
 final class GuardedOrder implements WebSocket.Listener {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final int OK = 200;
-    /** Who does not hear his gateway for so long may be taken for gone. */
+    /** After this long without a pong, the exchange may legitimately treat the client as disconnected. */
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final RunningExchange exchange;
@@ -44,22 +44,22 @@ final class GuardedOrder implements WebSocket.Listener {
         trader = exchange.trader(account, copy);
     }
 
-    /** Keeps the connection, and places the order if there is none. Never throws. */
+    /** Maintains the connection and places the order if necessary. Never throws. */
     void tend() {
         try {
             if (connection() != null) {
                 place();
             }
         } catch (final RuntimeException ex) {
-            // The gateway is away: next time.
+            // The gateway is unavailable; retry on the next call.
         }
     }
 
     /**
-     * What has become of the order, once the exchange is well.
+     * Checks the order once the exchange is healthy.
      *
-     * @param sessionsEnded whether the cluster may have ended the gateway's session.
-     * @return empty if it is there, or had reason to go.
+     * @param sessionsEnded whether the cluster may have closed the gateway's session.
+     * @return the violation, or empty if the order survived or could legitimately be cancelled.
      */
     Optional<String> whatIsWrong(final boolean sessionsEnded) {
         final String id;
@@ -76,7 +76,7 @@ final class GuardedOrder implements WebSocket.Listener {
             proofs++;
             return Optional.empty();
         }
-        // What may still be cancelled for what has happened proves nothing later: another one takes its place.
+        // Replace the order, so that a late cancel caused by this fault is not blamed on the next one.
         trader.cancel(id);
         synchronized (this) {
             orderId = "";
@@ -87,7 +87,7 @@ final class GuardedOrder implements WebSocket.Listener {
                         + " s of grace: " + answer.status() + " " + answer.body());
     }
 
-    /** Why the client is not back at his gateway; empty if he is. */
+    /** Describes why the client has not reconnected, or returns empty if it is authenticated. */
     synchronized Optional<String> whyAway() {
         return isAuthenticated
                 ? Optional.empty()
@@ -95,7 +95,7 @@ final class GuardedOrder implements WebSocket.Listener {
                         "the client of account " + trader.account() + " is not back; he heard last: " + lastHeard);
     }
 
-    /** How often the order was still there, though any doubt would have cancelled it. */
+    /** Returns the number of checks in which the order had to survive and did. */
     int proofs() {
         return proofs;
     }

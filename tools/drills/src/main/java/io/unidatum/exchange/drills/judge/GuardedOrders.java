@@ -11,9 +11,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Traders who are always there, two at each gateway, each with one order that is to be cancelled when he is gone: at
- * once, or after a minute. So no order may ever be cancelled for it, whatever happens to the exchange, unless his
- * gateway took the connection with it. Used by one thread.
+ * Detects spurious cancel-on-disconnect. Each gateway has two persistent clients with one order each, with grace
+ * periods of zero and one minute. No fault may cancel these orders, except that an order without a grace period may be
+ * cancelled if its connection or its gateway's session was lost. Not thread safe.
  */
 public final class GuardedOrders implements AutoCloseable {
     private static final long FIRST_ACCOUNT = 1_090;
@@ -38,7 +38,7 @@ public final class GuardedOrders implements AutoCloseable {
     }
 
     /**
-     * Looks whether all orders are still there, once all is well.
+     * Checks that the orders survived. Call once the exchange is healthy.
      *
      * @param sessionsEnded whether the cluster may have ended the sessions of its gateways.
      */
@@ -48,9 +48,9 @@ public final class GuardedOrders implements AutoCloseable {
         }
     }
 
-    /** Looks for the last time, and says what was found. */
+    /** Runs a final check and adds the results to the verdict. */
     public void judge(final Verdict verdict) {
-        // Who stays away loses his order rightly, in the middle of what is judged next.
+        // Wait for all clients to reconnect; otherwise a legitimate cancel could occur during the later checks.
         for (final GuardedOrder order : orders) {
             try {
                 Await.until("back", BACK, () -> order.whyAway().isEmpty());

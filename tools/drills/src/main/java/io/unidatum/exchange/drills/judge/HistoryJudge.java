@@ -17,9 +17,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Judges a whole run: holds the history against every node's journal, searches it for a linearization account by
- * account, and compares the ledger, Redis and each gateway's answers with the journal. The load must have stopped, and
- * all processes run.
+ * Verifies a whole run. It checks the history against the nodes' journals, checks each account's history for
+ * linearizability, and compares the ledger, Redis and every gateway with the journal. The load must have stopped, and
+ * all processes must be running.
  */
 public final class HistoryJudge {
     private static final long MAX_STEPS = 50_000_000;
@@ -28,17 +28,13 @@ public final class HistoryJudge {
     private final RunningExchange exchange;
     private final Duration timeout;
 
-    /**
-     * Creates it.
-     *
-     * @param timeout how long journals and their consumers may take to come to rest.
-     */
+    /** Creates a check that waits up to {@code timeout} for the journals and their consumers to catch up. */
     public HistoryJudge(final RunningExchange exchange, final Duration timeout) {
         this.exchange = exchange;
         this.timeout = timeout;
     }
 
-    /** Judges. What the custody of DEC must be, {@link CustodyJudge} says. */
+    /** Runs all checks except DEC custody, which {@link CustodyJudge} covers. */
     public void judge(final List<Operation> operations, final List<Integer> gatewayPorts, final Verdict verdict)
             throws IOException, SQLException {
         final Journal journal = new JournalJudge(exchange, timeout).judge(verdict);
@@ -52,10 +48,10 @@ public final class HistoryJudge {
     }
 
     /**
-     * Judges a history by a journal alone.
+     * Verifies a history against a journal only.
      *
-     * @param journal from its first event on.
-     * @return what the journal says of the operations.
+     * @param journal the journal, starting at its first event.
+     * @return the operations' effects and the final state according to the journal.
      */
     static Witness judge(final List<Operation> operations, final Journal journal, final Verdict verdict) {
         final Witness witness = Witness.verify(operations, journal);

@@ -6,15 +6,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Reads a member's journal as an operator does. */
+/** Reads a member's journal with {@code exchange journal dump}. */
 public final class JournalDump {
     private JournalDump() {}
 
-    /**
-     * Reads the journal of member 0.
-     *
-     * @param until sequence up to which it is read; the member must have it.
-     */
+    /** Reads the journal of member 0 up to sequence {@code until}, which the member must have reached. */
     public static Journal read(final RunningExchange exchange, final long until) throws IOException {
         final Path file = Files.createTempFile("journal", ".jsonl");
         try {

@@ -15,11 +15,11 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * Reads every node's journal from its own archive, and holds them against each other: the same events up to the same
- * sequence, by the chained hash over all of them, and the same state hash at the same sequence.
+ * Reads every node's journal from its own archive and compares them. Their chain hashes and state hashes must be equal
+ * at the same sequences.
  */
 record JournalJudge(RunningExchange exchange, Duration timeout) {
-    /** Judges, and returns the journal of member 0 up to a sequence that all members have. */
+    /** Compares the journals, and returns that of member 0 up to a sequence that all members have reached. */
     Journal judge(final Verdict verdict) throws IOException {
         exchange.run(0, "admin", "state-hash");
         final long until = awaitEverywhere();
@@ -34,7 +34,10 @@ record JournalJudge(RunningExchange exchange, Duration timeout) {
         return journal;
     }
 
-    /** Other events than the drill's go on: the furthest that every member has. */
+    /**
+     * Returns the current highest sequence once all members reach it. The target is fixed, as background events
+     * continue.
+     */
     private long awaitEverywhere() {
         final long sequence = lastSequences().reduce(0, Math::max);
         Await.until("all nodes have event " + sequence, timeout, () -> lastSequences()

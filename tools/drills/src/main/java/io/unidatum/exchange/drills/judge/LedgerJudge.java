@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** PostgreSQL against the journal: each order and each trade, row by row, and the ledger against itself. */
+/** Compares every order and trade in PostgreSQL with the journal, and checks the ledger's internal consistency. */
 final class LedgerJudge {
     private static final List<String> STATUSES =
             List.of("", "new", "partially_filled", "filled", "cancelled", "rejected", "expired");

@@ -13,18 +13,19 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Holds what was acknowledged before all nodes were lost against an exchange that was restored from a backup: up to the
- * restored sequence everything must be there, and what came later must be named, as far as PostgreSQL had it.
+ * Checks the writes acknowledged before a total loss against the restored exchange. All writes up to the restored
+ * sequence must be present, and later ones that reached PostgreSQL must be reported as lost.
  */
 public final class LostTimeJudge {
     /**
-     * Acknowledged writes by what became of them.
+     * Counts of acknowledged writes by outcome.
      *
-     * @param named are not, but on the list of what was lost.
-     * @param beyond were acknowledged, and had not reached PostgreSQL yet.
+     * @param kept writes up to the restored sequence.
+     * @param named later writes that must appear in the loss report.
+     * @param beyond writes that had not yet reached PostgreSQL.
      */
     public record Result(long kept, long named, long beyond) {
-        /** Each as a figure, by its name. */
+        /** Returns the counts by figure name. */
         public Map<String, Long> figures() {
             return new TreeMap<>(Map.of("kept", kept, "named_as_lost", named, "beyond_postgres", beyond));
         }
@@ -33,11 +34,10 @@ public final class LostTimeJudge {
     private LostTimeJudge() {}
 
     /**
-     * Judges.
+     * Verifies the acknowledged writes and returns their counts.
      *
-     * @param operations before the loss.
-     * @param restored journal, from its first event to its last.
-     * @return how many there were of each.
+     * @param operations the history before the loss.
+     * @param restored the complete restored journal.
      */
     public static Result judge(
             final List<Operation> operations,
@@ -82,7 +82,7 @@ public final class LostTimeJudge {
         return new Result(kept, named, beyond);
     }
 
-    /** An order's answer tells of all its trades: those in the restored journal are not lost. */
+    /** Returns whether the loss report lists the order and each of its trades that is not in the restored journal. */
     private static boolean isNamed(final Operation operation, final Set<Long> kept, final String list) {
         if (!list.contains(" order_id=" + operation.answer().order().orderId() + " ")) {
             return false;

@@ -9,9 +9,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Holds reads of one order against the journal while it is replayed. Their sequence is the order's last event: the
- * order must be as the command of that event left it, and between that and the sequence that was promised nothing may
- * have happened to it.
+ * Checks single-order reads during journal replay. A read carries the sequence of the order's last event. It must show
+ * the state after that event's command, and the order must not have changed again up to the read's guaranteed minimum
+ * sequence.
  */
 final class OrderReadCheck {
     private final Replay replay;
@@ -40,7 +40,7 @@ final class OrderReadCheck {
                 .toList();
     }
 
-    /** What has these sequences is about to be replayed. */
+    /** Checks the reads that are due before the command with this sequence range is replayed. */
     void before(final long firstSequence, final long lastSequence) {
         while (nextAt < bySequence.size() && bySequence.get(nextAt).answer().sequence() < firstSequence) {
             compare(bySequence.get(nextAt++));
@@ -50,7 +50,7 @@ final class OrderReadCheck {
         }
     }
 
-    /** Whether the reads' sequences fit their times. */
+    /** Checks that no read reflects a write that was sent after the read completed. */
     void checkTimes(final SequenceBounds bounds) {
         for (final Operation read : bySequence) {
             final long first = bounds.firstAfter(read.completedNs());

@@ -9,17 +9,14 @@ import java.util.Map;
 import java.util.PriorityQueue;
 
 /**
- * From which sequence on a read must see, by docs/rest-api.md: from its {@code min_sequence}, and from the sequence of
- * every answer that the same life of the same gateway had given the same account before the read was sent.
+ * Computes the minimum sequence that each read must reflect, as specified in docs/rest-api.md. It is the maximum of the
+ * read's {@code min_sequence} and the sequences of all responses that the same gateway incarnation had returned to the
+ * account before the read was sent.
  */
 final class Promises {
     private final Map<Long, Long> floors = new HashMap<>();
 
-    /**
-     * Works them out.
-     *
-     * @param operations of the whole history.
-     */
+    /** Computes the minimum sequences for a complete history. */
     Promises(final List<Operation> operations) {
         final Map<String, List<Operation>> groups = new HashMap<>();
         for (final Operation operation : operations) {
@@ -31,7 +28,7 @@ final class Promises {
         groups.values().forEach(this::addGroup);
     }
 
-    /** The sequence that a read must have reached; 0 if any will do. */
+    /** Returns the minimum sequence that a read must reflect, or 0 if there is none. */
     long floor(final Operation read) {
         return floors.getOrDefault(read.id(), read.request().minSequence());
     }

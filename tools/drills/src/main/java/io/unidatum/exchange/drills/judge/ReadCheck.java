@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Holds reads of a whole account against the journal while it is replayed: each shows the account at its sequence, and
- * that is as late as was promised. A read stands between two commands, never within one.
+ * Checks reads of open orders and balances during journal replay. Each must show the account's state at its sequence,
+ * which must meet the guaranteed minimum and lie on a command boundary.
  */
 final class ReadCheck {
     private final Replay replay;
@@ -40,7 +40,7 @@ final class ReadCheck {
                 .toList();
     }
 
-    /** What has these sequences is about to be replayed. */
+    /** Checks the reads that are due before the command with this sequence range is replayed. */
     void before(final long firstSequence, final long lastSequence) {
         while (nextAt < atSequence.size() && atSequence.get(nextAt).answer().sequence() < lastSequence) {
             final Operation read = atSequence.get(nextAt++);
@@ -55,7 +55,7 @@ final class ReadCheck {
         }
     }
 
-    /** Whether the reads' sequences fit their times and promises. */
+    /** Checks that no read is stale or reflects a write that was sent after the read completed. */
     void checkTimes(final SequenceBounds bounds) {
         for (final Operation read : atSequence) {
             final long sequence = read.answer().sequence();
@@ -107,7 +107,7 @@ final class ReadCheck {
         }
     }
 
-    /** Those that are not 0, by asset. */
+    /** Returns the non-zero balances by asset. */
     static Map<String, Balance> balances(final Answer answer) {
         final Map<String, Balance> seen = new TreeMap<>();
         for (final SeenBalance balance : answer.balances()) {

@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The books in Redis against the journal: each level's quantity and number of orders, as far as Redis keeps them. */
+/** Compares the quantity and order count of each book level stored in Redis with the journal. */
 record RedisJudge(RunningExchange exchange, Duration timeout) {
     private static final ObjectMapper MAPPER = new ObjectMapper();
-    /** Levels of a side that the publisher keeps in Redis. */
+    /** The number of levels per side that the publisher stores in Redis. */
     private static final int DEPTH = 50;
 
     void judge(final long sequence, final Replay replay, final Verdict verdict) throws IOException {

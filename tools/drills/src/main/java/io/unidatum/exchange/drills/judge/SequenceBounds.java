@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What real time says of sequences, over all accounts: the commands that were answered before a moment have lower
- * sequences than all that were sent after it.
+ * Derives bounds on the journal sequence from real time. Across all accounts, commands that completed before an instant
+ * must have lower sequences than commands sent after it.
  */
 final class SequenceBounds {
     private final long[] completedNs;
@@ -38,14 +38,14 @@ final class SequenceBounds {
         }
     }
 
-    /** The sequence of the last event that is certainly there at a moment; 0 if there is none. */
+    /** Returns the highest sequence of the commands completed before the given time, or 0 if there are none. */
     long reachedBefore(final long ns) {
         final int count = firstAtLeast(completedNs, ns);
         return count == 0 ? 0 : highest[count - 1];
     }
 
     /**
-     * The sequence of the first event that is certainly not there yet at a moment; {@link Long#MAX_VALUE} if there is
+     * Returns the lowest sequence of the commands sent after the given time, or {@link Long#MAX_VALUE} if there are
      * none.
      */
     long firstAfter(final long ns) {

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** An instrument's trades as a node's journal has them, and the candles that they make. Not thread safe. */
+/** An instrument's trades as read from a node's journal, and the candles derived from them. Not thread safe. */
 public final class TradeRecord {
-    /** So many events are dumped at a time: a million trades are gigabytes of text. */
+    /** The number of events per dump; a single dump of a million trades would take gigabytes. */
     private static final long EVENTS = 400_000;
 
     private static final String TRADE = "\"event\":\"Trade\"";
@@ -31,11 +31,7 @@ public final class TradeRecord {
         this.instrumentId = instrumentId;
     }
 
-    /**
-     * Reads the journal of member 0.
-     *
-     * @param until sequence up to which it is read; the member must have it.
-     */
+    /** Reads the journal of member 0 up to sequence {@code until}, which the member must have reached. */
     public static TradeRecord read(final RunningExchange exchange, final long instrumentId, final long until)
             throws IOException {
         final TradeRecord record = new TradeRecord(instrumentId);
@@ -62,7 +58,7 @@ public final class TradeRecord {
         return record;
     }
 
-    /** All trades in their order, each as id, price and quantity. */
+    /** Returns all trades in journal order, each as id, price and quantity. */
     public List<String> trades() {
         return trades;
     }
@@ -79,7 +75,7 @@ public final class TradeRecord {
                     final JsonNode line = MAPPER.readTree(text);
                     final JsonNode fields = line.path("fields");
                     final long sequence = line.path("sequence").asLong();
-                    // Frames are dumped whole: a stretch may begin with what the one before ended with.
+                    // Dumps contain whole frames, so consecutive dumps may overlap.
                     if (sequence > last && fields.path("instrumentId").asLong() == instrumentId) {
                         last = sequence;
                         add(line.path("time").asLong(), fields);

@@ -3,7 +3,7 @@ package io.unidatum.exchange.drills.judge;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a judge has found: what was checked, and what was wrong. Confined to one thread. */
+/** Collects the checks of a drill and their violations. Not thread safe. */
 public final class Verdict {
     private static final int SHOWN = 20;
 
@@ -12,12 +12,11 @@ public final class Verdict {
     private long lost;
     private long doubled;
 
-    /** Creates it: nothing checked, nothing wrong. */
     /**
-     * Adds a check.
+     * Records a check.
      *
-     * @param name of the check, in words: what must be so.
-     * @param wrong what is not so; empty if all is.
+     * @param name a statement of the expected property.
+     * @param wrong the violations; empty if the check passed.
      */
     public void check(final String name, final List<String> wrong) {
         checks.add((wrong.isEmpty() ? "ok      " : "FAILED  ") + name);
@@ -30,48 +29,44 @@ public final class Verdict {
         violations.addAll(wrong);
     }
 
-    /** A check of one fact, with what to say if it does not hold. */
+    /** Records a check of one condition; {@code otherwise} is the failure message. */
     public void check(final String name, final boolean holds, final String otherwise) {
         check(name, holds ? List.of() : List.of(otherwise));
     }
 
-    /**
-     * Adds what should be known beside the checks.
-     *
-     * @param text in words; empty for nothing.
-     */
+    /** Adds an informational note, unless the text is empty. */
     public void note(final String text) {
         if (!text.isEmpty()) {
             checks.add("note    " + text);
         }
     }
 
-    /** Counts promises that were not kept. */
+    /** Adds to the count of lost operations. */
     void lost(final long count) {
         lost += count;
     }
 
-    /** Counts what took effect twice. */
+    /** Adds to the count of operations that took effect twice. */
     void doubled(final long count) {
         doubled += count;
     }
 
-    /** Whether nothing was wrong. */
+    /** Returns true if there are no violations. */
     public boolean isClean() {
         return violations.isEmpty();
     }
 
-    /** The number of promises that were not kept. */
+    /** Returns the number of lost operations. */
     public long lost() {
         return lost;
     }
 
-    /** How many things took effect twice. */
+    /** Returns the number of operations that took effect twice. */
     public long doubled() {
         return doubled;
     }
 
-    /** All that was wrong, one line each. */
+    /** Returns one line per violation. */
     public List<String> violations() {
         return List.copyOf(violations);
     }

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Takes the journal as the order in which everything happened, and verifies that this order explains the whole history:
- * each answer and each read is what the journal says, and the order agrees with real time. One pass; one thread.
+ * Uses the journal as the proposed total order of a history, and verifies it in one pass: every response must match the
+ * journal, and the order must be consistent with real time. Not thread safe.
  */
 public final class Witness {
     private final Replay replay = new Replay();
@@ -40,11 +40,7 @@ public final class Witness {
         }
     }
 
-    /**
-     * Verifies a history.
-     *
-     * @param journal from its first event on, to the end.
-     */
+    /** Verifies a history against the complete journal. */
     public static Witness verify(final List<Operation> operations, final Journal journal) {
         final Witness witness = new Witness(operations);
         witness.run(journal);
@@ -55,7 +51,7 @@ public final class Witness {
         return List.copyOf(violations);
     }
 
-    /** What operations did, by the operation's id, without those that did nothing. */
+    /** Returns the effects by operation id. Operations without an effect are absent. */
     public Map<Long, Effect> effects() {
         return effects;
     }

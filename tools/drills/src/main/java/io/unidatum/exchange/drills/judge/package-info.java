@@ -1,2 +1,5 @@
-/** Holds what was promised against what the journals, the ledger and the chain say. */
+/**
+ * Verifies the exchange's responses against the journals, the ledger and the chain. A judge is a class that runs one
+ * group of checks and adds the results to a {@link io.unidatum.exchange.drills.judge.Verdict}.
+ */
 package io.unidatum.exchange.drills.judge;

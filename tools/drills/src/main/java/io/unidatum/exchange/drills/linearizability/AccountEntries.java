@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The history of one account, made into entries of a search. */
+/** Converts one account's history into entries for the linearizability search. */
 final class AccountEntries {
     private static final int[] NONE = {};
 
@@ -37,7 +37,7 @@ final class AccountEntries {
         return entries;
     }
 
-    /** What an entry is, for people. */
+    /** Returns a readable description of an entry. */
     String name(final int index) {
         return names.get(index);
     }
@@ -46,12 +46,12 @@ final class AccountEntries {
         return numbers.size();
     }
 
-    /** The number of an order in this search. */
+    /** Returns an order's index within this search, assigning one on first use. */
     int number(final long orderId) {
         return numbers.computeIfAbsent(orderId, id -> numbers.size());
     }
 
-    /** An order that has a client order id. */
+    /** Registers an order under its client order id, if it has one. */
     void named(final long orderId, final String clientOrderId) {
         if (!clientOrderId.isEmpty()) {
             final List<Integer> orders = byName.computeIfAbsent(clientOrderId, name -> new ArrayList<>());
@@ -61,7 +61,7 @@ final class AccountEntries {
         }
     }
 
-    /** An operation of this account. Added to the search by {@link #finish}. */
+    /** Collects an operation, which {@link #finish} later adds to the search. */
     void add(final Operation operation, final Effect effect) {
         operations.add(operation);
         final SeenOrder seen = seen(operation, effect);
@@ -70,7 +70,7 @@ final class AccountEntries {
         }
     }
 
-    /** Something that another's command, or nobody's, did to this account: behind what the journal has before it. */
+    /** Adds a step caused by another command or by a timer. Such steps must keep their journal order. */
     void force(final AccountStep step, final Operation cause, final long sequence, final String name) {
         final long callNs = cause == null ? Long.MIN_VALUE : cause.invokedNs();
         final long returnNs = cause == null ? Long.MAX_VALUE : cause.completedNs();
@@ -81,7 +81,7 @@ final class AccountEntries {
         names.add(name);
     }
 
-    /** Adds the operations, all orders and names being known. */
+    /** Creates the entries for the collected operations. Call once all orders and client order ids are known. */
     void finish(final Map<Long, Effect> effects) {
         final List<Operation> reads = new ArrayList<>();
         for (final Operation operation : operations) {

@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Searches each account's history for an order that explains it. Of the journal it takes what clients cannot know: that
- * others' commands filled or ended their orders, in the journal's order; and what became of requests without an answer.
- * It trusts no sequence but the {@code min_sequence} that reads ask for.
+ * Checks each account's history for linearizability. The journal supplies only the facts that clients cannot know: the
+ * fills and cancellations caused by other commands, in journal order, and the outcomes of in-doubt requests. Sequences
+ * in responses are used only to enforce the {@code min_sequence} of reads.
  */
 public final class AccountSearch {
     private final Map<Long, AccountEntries> accounts = new TreeMap<>();
@@ -29,19 +29,18 @@ public final class AccountSearch {
     }
 
     /**
-     * What was found of an account.
+     * The result for one account.
      *
-     * @param explanation for people; empty if all is well.
+     * @param explanation a description of the failure; empty if the history is linearizable.
      */
     public record Result(long account, Finding finding, String explanation) {}
 
     /**
-     * Searches.
+     * Runs the search and returns one result per account.
      *
-     * @param operations of the whole history.
-     * @param journal from its first event on.
-     * @param atMost for each account.
-     * @return one result for each account of the history.
+     * @param operations the complete history.
+     * @param journal the journal, starting at its first event.
+     * @param atMost the time limit per account.
      */
     public static List<Result> run(
             final List<Operation> operations,

@@ -3,45 +3,45 @@ package io.unidatum.exchange.drills.linearizability;
 import io.unidatum.exchange.drills.history.SeenOrder;
 import java.util.List;
 
-/** Something that was done to an account, or seen of it. Orders are numbered within the search. */
+/** A change to an account or an observation of it. Orders are identified by their index within the search. */
 sealed interface AccountStep {
-    /** A step that only looks. */
+    /** A read-only step. */
     sealed interface Read extends AccountStep {}
 
     default boolean isRead() {
         return this instanceof Read;
     }
 
-    /** A new order and how it stood afterwards; {@code sameName} are orders with the same client order id. */
+    /** A new order and its resulting state; {@code sameName} lists the other orders with the same client order id. */
     record Placed(int order, long quantity, SeenOrder seen, int[] sameName) implements AccountStep {}
 
     /** A cancel that was acknowledged. */
     record Cancelled(int order, SeenOrder seen) implements AccountStep {}
 
-    /** An amendment that was acknowledged; quantity 0 leaves it as it is. */
+    /** An acknowledged amendment; a quantity of 0 means unchanged. */
     record Amended(int order, long quantity, SeenOrder seen) implements AccountStep {}
 
-    /** Another's order traded with this one, by the journal. */
+    /** A fill caused by another command, taken from the journal. */
     record Filled(int order, long quantity, long leaves) implements AccountStep {}
 
-    /** The exchange ended an order, by the journal. */
+    /** A cancellation or expiry by the exchange, taken from the journal. */
     record Ended(int order, String status) implements AccountStep {}
 
-    /** Something else set an order to what it is then, by the journal. */
+    /** An order state that was set outside the history, taken from the journal. */
     record Set(int order, long quantity, SeenOrder seen) implements AccountStep {}
 
-    /** Refused, since none of these was open. */
+    /** A rejection because none of the candidate orders was open. */
     record NotOpen(int[] candidates) implements Read {}
 
-    /** Refused, since one of these was open. */
+    /** A rejection because an open candidate order had the same client order id. */
     record NameInUse(int[] candidates) implements Read {}
 
-    /** Refused, since so much of it was filled already. */
+    /** A rejection because at least {@code quantity} was already filled. */
     record BelowFilled(int order, long quantity) implements Read {}
 
     /** One order was read; {@code seen} is null if it was not found. */
     record SawOrder(int order, SeenOrder seen) implements Read {}
 
-    /** All open orders were read; if truncated, some of them. */
+    /** The open orders were read; a truncated read shows only a subset. */
     record SawOpenOrders(int[] orders, List<SeenOrder> seen, boolean isTruncated) implements Read {}
 }

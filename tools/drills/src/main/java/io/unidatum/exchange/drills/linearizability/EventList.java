@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Calls and returns in the order of time, as a doubly linked list that entries are taken out of and put back into, the
- * last one first. Events are numbered: the head is 0, the call of entry i is 2i + 1, its return 2i + 2.
+ * A doubly linked list of calls and returns in time order. Removed entries must be restored in reverse order. The head
+ * is event 0; entry i has call event 2i + 1 and return event 2i + 2.
  */
 final class EventList {
     static final int HEAD = 0;
@@ -22,7 +22,7 @@ final class EventList {
         next = new int[end + 1];
         previous = new int[end + 1];
         hasReturn = new boolean[count];
-        // At the same time calls come first: operations that touch are taken to overlap.
+        // On equal timestamps, calls sort first, so that adjacent operations count as concurrent.
         final int[] order = IntStream.range(1, end)
                 .filter(event -> !isReturn(event) || entries.get(entry(event)).mustHappen())
                 .boxed()

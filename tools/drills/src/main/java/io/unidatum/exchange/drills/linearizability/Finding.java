@@ -3,24 +3,20 @@ package io.unidatum.exchange.drills.linearizability;
 import java.util.List;
 
 /**
- * What a search has found.
+ * The result of a search.
  *
- * @param order indices of entries in an order that explains the history; of a history that has none, the longest
- *     beginning that could be explained.
- * @param blocked index of the entry that has no place behind that beginning; -1 if there is none.
+ * @param order the entry indices of a linearization or, if none was found, of the longest valid prefix.
+ * @param blocked the index of the entry that cannot follow that prefix, or -1.
  */
 public record Finding(Verdict verdict, List<Integer> order, int blocked, long steps) {
-    /** Whether there is such an order. */
+    /** The possible conclusions of a search. */
     public enum Verdict {
-        /** There is. */
         LINEARIZABLE,
-        /** There is none. */
         NOT_LINEARIZABLE,
-        /** The search was given up. */
+        /** The search reached its step or time limit. */
         UNDECIDED
     }
 
-    /** Whether an order was found that explains the whole history. */
     public boolean isLinearizable() {
         return verdict == Verdict.LINEARIZABLE;
     }

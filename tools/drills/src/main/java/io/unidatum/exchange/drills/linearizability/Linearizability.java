@@ -9,13 +9,16 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Searches for an order of a history's operations that the specification allows and that agrees with real time: what
- * returned before another was called stands before it. Depth first over the calls that precede the first open return;
- * sets of operations that were reached with the same state before are not gone through again. Operations that only look
- * are placed as soon as they fit: that never takes a way from any other. One use, one thread.
+ * Searches for a linearization: an order of operations that the specification allows, and in which an operation that
+ * returned before another was called comes first.
  *
- * @param <S> state of the object.
- * @param <O> its operations.
+ * <p>The search is depth first. The candidates at each step are the calls before the earliest remaining return. Each
+ * pair of placed operations and resulting state is memoised, since the rest of the search depends on nothing else.
+ * Read-only operations are placed as soon as they match the state; they do not change it, so this excludes no solution.
+ * An instance runs one search on one thread.
+ *
+ * @param <S> the state type.
+ * @param <O> the operation type.
  */
 public final class Linearizability<S, O> {
     private static final int DEADLINE_MASK = 0xfff;
@@ -68,13 +71,7 @@ public final class Linearizability<S, O> {
                 IntStream.range(0, rank.length).mapToObj(this::entry).toList());
     }
 
-    /**
-     * Searches.
-     *
-     * @param maxSteps after which the search is given up.
-     * @param maxNs after which the search is given up, ns.
-     * @param <S> state of the object.
-     */
+    /** Runs a search, and gives up after {@code maxSteps} steps or {@code maxNs} nanoseconds. */
     public static <S, O> Finding check(
             final Specification<S, O> specification,
             final List<Entry<O>> entries,
@@ -109,7 +106,7 @@ public final class Linearizability<S, O> {
         return new Finding(Finding.Verdict.LINEARIZABLE, order(), -1, steps);
     }
 
-    /** Places an operation that changes something, if it may stand here. */
+    /** Tries to append a state-changing operation to the linearization. */
     private boolean place(final int rank) {
         if (isReadOnly[rank] || !isReady(rank)) {
             return false;
@@ -154,9 +151,7 @@ public final class Linearizability<S, O> {
         required -= entry(rank).mustHappen() ? 1 : 0;
     }
 
-    /**
-     * Takes back the last choice that had an alternative, and returns the event behind it; the head if there is none.
-     */
+    /** Backtracks to the last state-changing choice. Returns the event after its call, or the head if none remains. */
     private int back() {
         while (!choices.isEmpty()) {
             final Choice<S> last = choices.remove(choices.size() - 1);

@@ -3,9 +3,9 @@ package io.unidatum.exchange.drills.linearizability;
 import io.unidatum.exchange.drills.history.SeenOrder;
 
 /**
- * An order of an account.
+ * The modelled state of an order.
  *
- * @param quantity whole, filled part included.
+ * @param quantity the total quantity, including the filled part.
  */
 record OrderFacts(long quantity, SeenOrder seen) {
     boolean isOpen() {

@@ -3,8 +3,8 @@ package io.unidatum.exchange.drills.linearizability;
 import java.util.Objects;
 
 /**
- * An immutable array of orders whose copies share what they have in common, so that a state costs little more than what
- * changed in it. Numbered from 0; what was never set is null.
+ * A persistent array of orders. Versions share unchanged nodes, so each search state costs little more than its
+ * changes. Indices start at 0, and unset elements are null.
  */
 final class OrderVector {
     private static final int BITS = 4;

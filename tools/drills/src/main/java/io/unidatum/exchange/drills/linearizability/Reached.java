@@ -3,7 +3,10 @@ package io.unidatum.exchange.drills.linearizability;
 import java.util.Arrays;
 import java.util.BitSet;
 
-/** A set of operations that were placed, and the state that they led to. Most are placed up to some one: left out. */
+/**
+ * A memoisation key: the set of placed operations and the resulting state. The leading run of placed operations is
+ * stored as a count to save memory.
+ */
 final class Reached<S> {
     private final int allBefore;
     private final long[] beyond;

@@ -1,23 +1,18 @@
 package io.unidatum.exchange.drills.linearizability;
 
 /**
- * What an object does, one operation after the other.
+ * The sequential specification of an object.
  *
- * @param <S> its state: immutable, with {@code equals} and {@code hashCode}.
- * @param <O> an operation together with what its client was told.
+ * @param <S> the state, which must be immutable and implement {@code equals} and {@code hashCode}.
+ * @param <O> an operation together with its observed response.
  */
 public interface Specification<S, O> {
     /** The object's state before all operations. */
     S initial();
 
-    /**
-     * Carries out an operation.
-     *
-     * @param state before it.
-     * @return the state after it; null if the client could not have been told that in this state.
-     */
+    /** Returns the state after an operation, or null if its observed response is impossible in the given state. */
     S step(S state, O operation);
 
-    /** Whether an operation only looks: {@link #step} gives the same state or null. */
+    /** Returns whether an operation is read-only, so that {@link #step} returns either the same state or null. */
     boolean isReadOnly(O operation);
 }

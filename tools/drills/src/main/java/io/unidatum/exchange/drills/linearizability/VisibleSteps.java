@@ -10,16 +10,16 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Which steps of an account each read must see: what the same life of the same gateway had answered before the read was
- * sent, and what lies within its {@code min_sequence}. Anything else it may see or not, so a read begins when the last
- * of what it must see began, rather than when it was sent.
+ * Computes the steps that each read must observe: those that the same gateway incarnation completed before the read was
+ * sent, and those up to its {@code min_sequence}. A read may miss any other step. To allow for this, its interval
+ * starts at the latest call of a required step rather than at its own send time.
  */
 final class VisibleSteps {
     private final List<Step> steps = new ArrayList<>();
     private final List<Step> reads = new ArrayList<>();
     private Bound[] bounds;
 
-    /** A write that was acknowledged, or is known from the journal. */
+    /** Adds a write that was acknowledged or is known from the journal. */
     void written(final int index, final Operation operation, final long sequence) {
         steps.add(new Step(
                 index,
@@ -30,17 +30,17 @@ final class VisibleSteps {
                 operation));
     }
 
-    /** A step that nobody was told of. */
+    /** Adds a step that no response to this account reported. */
     void written(final int index, final long callNs, final long returnNs, final long sequence) {
         steps.add(new Step(index, null, callNs, returnNs, sequence, null));
     }
 
-    /** A read; numbered from 0 in the order in which they are told of. */
+    /** Adds a read. Reads must be numbered consecutively from 0. */
     void read(final int number, final Operation operation) {
         reads.add(new Step(number, operation.gateway(), operation.invokedNs(), operation.completedNs(), 0, operation));
     }
 
-    /** Where a read begins. The reads' own entries begin at an index. */
+    /** Returns the lower bound of a read; {@code firstRead} is the entry index of read 0. */
     Bound bound(final int number, final int firstRead) {
         if (bounds == null) {
             bounds = new Bound[reads.size()];
@@ -99,9 +99,9 @@ final class VisibleSteps {
     }
 
     /**
-     * Where a read begins.
+     * The lower bound of a read.
      *
-     * @param after what it must see that could return later than that.
+     * @param after the required steps that had not returned before {@code callNs}.
      */
     record Bound(long callNs, int[] after) {}
 
@@ -115,7 +115,7 @@ final class VisibleSteps {
         }
     }
 
-    /** A set of steps: when the last of them began, and those that were not over then. */
+    /** Summarises a set of steps as their latest call time and the steps still in progress at that time. */
     private static final class Horizon {
         private long callNs = Long.MIN_VALUE;
         private long[] returns = {};
@@ -140,7 +140,7 @@ final class VisibleSteps {
         }
 
         void addAll(final Horizon other) {
-            // What is over before the other's last one began need not be named: it is before that one.
+            // Steps that returned before the other set's latest call are already ordered by time and need no entry.
             for (int i = 0; i < other.indices.length; i++) {
                 add(other.indices[i], Long.MIN_VALUE, other.returns[i]);
             }

@@ -1,9 +1,9 @@
 /**
- * Whether a history can be explained by an order of its operations, each taking effect at one moment between its
- * invocation and its completion: the search of Wing and Gong with the memory of Lowe, as in Porcupine and Knossos.
+ * Checks linearizability: whether each operation of a history can take effect at one instant between its invocation and
+ * completion. It uses the Wing and Gong algorithm with Lowe's memoisation, as Porcupine and Knossos do.
  *
- * <p>{@link io.unidatum.exchange.drills.linearizability.Linearizability} knows nothing of exchanges; {@link
- * io.unidatum.exchange.drills.linearizability.AccountSpecification} is what an account does. Start with {@link
- * io.unidatum.exchange.drills.linearizability.AccountSearch}.
+ * <p>{@link io.unidatum.exchange.drills.linearizability.Linearizability} is generic, and
+ * {@link io.unidatum.exchange.drills.linearizability.AccountSpecification} models an account. Start with
+ * {@link io.unidatum.exchange.drills.linearizability.AccountSearch}.
  */
 package io.unidatum.exchange.drills.linearizability;

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * What the clients of one account know together: orders that may be open, and how far the exchange has told them that
- * it is. So they race each other on the same orders. Thread safe.
+ * State shared by the clients of one account: the orders that may be open, and the highest sequence seen. Sharing it
+ * makes the clients race on the same orders. Thread safe.
  */
 final class AccountOrders {
     private static final int MOST = 200;
@@ -31,7 +31,7 @@ final class AccountOrders {
         return known;
     }
 
-    /** Its id is known now. */
+    /** Records the order id from an acknowledgement. */
     synchronized void acknowledged(final String clientOrderId, final long orderId) {
         for (int i = orders.size() - 1; i >= 0; i--) {
             final Known known = orders.get(i);
@@ -42,27 +42,27 @@ final class AccountOrders {
         }
     }
 
-    /** It is closed, or was never there. */
+    /** Removes an order that is closed or was never accepted. */
     synchronized void closed(final String clientOrderId) {
         orders.removeIf(known -> known.clientOrderId().equals(clientOrderId));
     }
 
-    /** The exchange has told of this event. */
+    /** Records a sequence seen in a response. */
     synchronized void seen(final long told) {
         sequence = Math.max(sequence, told);
     }
 
-    /** The last event that the exchange has told of. */
+    /** Returns the highest sequence seen in a response. */
     synchronized long sequence() {
         return sequence;
     }
 
-    /** How many may be open. */
+    /** Returns the number of orders that may be open. */
     synchronized int count() {
         return orders.size();
     }
 
-    /** A random one of these orders; null if there is none. */
+    /** Returns a random order, or null if there are none. */
     synchronized Known any(final Random random) {
         return orders.isEmpty() ? null : orders.get(random.nextInt(orders.size()));
     }

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.LongStream;
 
-/** When orders were acknowledged since the last fault, to see while a drill runs that service is back. Thread safe. */
+/** Records the times of order acknowledgements since the last fault, to detect and measure recovery. Thread safe. */
 public final class Acknowledgements {
     private record Acknowledgement(long invokedNs, long completedNs) {}
 
@@ -30,24 +30,24 @@ public final class Acknowledgements {
         return acknowledgements.size();
     }
 
-    /** Forgets what is older than a fault that comes now. */
+    /** Discards the recorded times; called just before a fault. */
     public void clear() {
         acknowledgements.clear();
     }
 
     /**
-     * A time without an acknowledgement.
+     * An interval without acknowledgements.
      *
-     * @param afterMs when it began, milliseconds after the moment that was asked for.
-     * @param ms how long it lasted.
+     * @param afterMs its start, relative to the time passed to {@link Acknowledgements#longestGap}.
+     * @param ms its duration.
      */
     public record Gap(long afterMs, long ms) {}
 
     /**
-     * The longest time without an acknowledgement of an order that was sent after a moment, the time to the first of
-     * them included.
+     * Returns the longest gap between acknowledgements of orders sent since a given time, including the wait for the
+     * first one.
      *
-     * @param sinceNs of {@link System#nanoTime()}.
+     * @param sinceNs a {@link System#nanoTime()} value.
      */
     public Gap longestGap(final long sinceNs) {
         final long[] times = LongStream.concat(

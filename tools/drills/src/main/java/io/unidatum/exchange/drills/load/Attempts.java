@@ -12,9 +12,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Brings requests to their last answer, and writes them into the history. One that is in doubt is asked for again under
- * its key, for as long as the exchange certainly remembers the key; what is in doubt then stays so. It is asked for at
- * the same gateway while that lives, since what a gateway has acknowledged it also shows. Thread safe.
+ * Sends and retries requests, and records them in the history. An in-doubt request is retried with the same key for as
+ * long as the exchange is guaranteed to remember it; after that, its outcome stays unknown. Retries use the same
+ * gateway while it is available, because read-your-writes holds per gateway. Thread safe.
  */
 final class Attempts {
     private static final long PAUSE_MS = 100;
@@ -41,7 +41,7 @@ final class Attempts {
         this.clock = clock;
     }
 
-    /** A request under way, to be sent on a line. */
+    /** The state of one attempt to send a request on a line. */
     private record Attempt(
             Call call,
             AccountOrders orders,
@@ -55,11 +55,7 @@ final class Attempts {
         }
     }
 
-    /**
-     * Sends a request.
-     *
-     * @param done is called once it has its last answer.
-     */
+    /** Sends a request, and calls {@code done} after its final response. */
     void send(final Call call, final AccountOrders orders, final Runnable done) {
         counts.sent();
         final int line = lineFor(way -> way.carries(call.request().kind()), call.client() % lines.size());
@@ -78,7 +74,7 @@ final class Attempts {
         });
     }
 
-    /** The first line from one on that is fit and whose gateway is there; if none is there, the first that is fit. */
+    /** Returns the next suitable line, starting at {@code first} and preferring lines whose gateway is available. */
     private int lineFor(final Predicate<Line> isFit, final int first) {
         int fit = first;
         for (int i = lines.size() - 1; i >= 0; i--) {

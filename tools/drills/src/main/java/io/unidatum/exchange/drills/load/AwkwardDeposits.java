@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongFunction;
 
-/** Deposits through random contracts and of awkward tokens. None of them takes anything from a careful exchange. */
+/** Sends deposits through random contracts and in non-standard tokens. None may cause the exchange a loss. */
 public final class AwkwardDeposits {
-    /** The test accounts from this one on get no ordinary deposits. */
+    /** The first account reserved for these deposits; it and later accounts get no ordinary ones. */
     public static final int FIRST_ACCOUNT = 1061;
 
     public static final int LAST_ACCOUNT = 1100;
@@ -33,7 +33,7 @@ public final class AwkwardDeposits {
     private final Map<Token, AwkwardToken> tokens = new EnumMap<>(Token.class);
     private int rounds;
 
-    /** The tokens, by their names at the exchange. */
+    /** The non-standard tokens; each constant's name is its asset name. */
     public enum Token {
         FREEZES,
         PAUSES,
@@ -44,7 +44,7 @@ public final class AwkwardDeposits {
             return FIRST_ASSET_ID + ordinal();
         }
 
-        /** Adds it to a network's list of assets. */
+        /** Adds this token to a network's asset list. */
         public void addTo(final ArrayNode assets) {
             assets.addObject()
                     .put("asset", name())
@@ -52,7 +52,7 @@ public final class AwkwardDeposits {
                     .put("contract", contract())
                     .put("decimals", 6)
                     .put("minimum", 1)
-                    // A sweep that loses a fee would be a real shortfall.
+                    // Never sweep the fee-charging token: the fee would cause a real shortfall.
                     .put("sweep_minimum", this == CHARGES ? Integer.MAX_VALUE : 0);
         }
 
@@ -61,7 +61,7 @@ public final class AwkwardDeposits {
         }
     }
 
-    /** Installs the contracts. The blocks that this makes must not be replaced later. */
+    /** Installs the contracts. The resulting blocks must not be removed by a later reorg. */
     public AwkwardDeposits(final EthereumDevnet node, final LongFunction<String> addresses, final long seed)
             throws IOException {
         this.node = node;
@@ -104,7 +104,7 @@ public final class AwkwardDeposits {
         }
     }
 
-    /** Lets the paused token move, after which its deposits have to be credited. */
+    /** Unpauses the paused token, after which its deposits must be credited. */
     public void unpause() throws IOException {
         tokens.get(Token.PAUSES).pause(false);
     }

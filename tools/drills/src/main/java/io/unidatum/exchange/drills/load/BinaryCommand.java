@@ -9,10 +9,10 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A request as an SBE command; account, actor, connection and validUntil are the session's to set.
+ * A request encoded as an SBE command. The session sets the account, actor, connection and validUntil fields.
  *
- * @param buffer that holds it from index 0 on.
- * @param length in bytes.
+ * @param buffer holds the command at offset 0.
+ * @param length the encoded length in bytes.
  */
 record BinaryCommand(UnsafeBuffer buffer, int length) {
     private static final int HEX = 16;

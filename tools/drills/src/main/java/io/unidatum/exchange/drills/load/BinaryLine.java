@@ -22,15 +22,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The binary protocol, a session for each account, as test accounts in development mode. A session goes to the next
- * gateway by itself when it loses its own, and asks again for what is in doubt until the command's deadline.
+ * Sends commands over the binary protocol, with one session per test account. Each session fails over to the next
+ * gateway automatically, and retries in-doubt commands until their deadline.
  */
 final class BinaryLine implements Line {
-    /** Its name among gateways: what one of them shows over REST is not promised to follow from its answers. */
+    /** A separate gateway name in the history, because REST reads need not reflect binary responses. */
     static final String NAME = "binary";
 
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
-    /** Not remembered: the same request could be taken later. */
+    /** Transient rejections, which the exchange does not remember, so that a retry may succeed. */
     private static final Set<RejectReason> FOR_NOW = Set.of(
             RejectReason.RATE_LIMITED,
             RejectReason.OVERLOADED,

@@ -3,11 +3,11 @@ package io.unidatum.exchange.drills.load;
 import io.unidatum.exchange.drills.history.Request;
 
 /**
- * What one client asks for.
+ * A request from one client of the load.
  *
- * @param client of the load, one number each.
- * @param key by which the request is known when it is sent again; null of a read.
- * @param target the order that is meant, or placed; null if there is none.
+ * @param client the client's number.
+ * @param key the idempotency key; null for a read.
+ * @param target the order being placed or referred to, or null.
  */
 record Call(long account, int client, String key, Request request, AccountOrders.Known target) {
     boolean isCommand() {

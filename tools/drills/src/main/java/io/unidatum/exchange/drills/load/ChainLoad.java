@@ -23,8 +23,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
- * Customers who deposit and withdraw ether and tokens in turn, each time another amount. They ask again until they have
- * an answer.
+ * Simulates customers who deposit and withdraw ether and tokens alternately, with a distinct amount each time. Requests
+ * are retried until they succeed.
  */
 public final class ChainLoad implements Callable<Void> {
     private static final int FIRST_ACCOUNT = 1001;
@@ -43,16 +43,16 @@ public final class ChainLoad implements Callable<Void> {
     private int sent;
 
     /**
-     * What an account deposits, and withdraws to an address that nobody else uses.
+     * An amount that an account deposits and then withdraws to a unique address.
      *
-     * @param amount units of 10<sup>-8</sup>.
+     * @param amount the amount in units of 10<sup>-8</sup>.
      */
     public record Transfer(long account, String asset, long amount, String outside) {
         public boolean isEther() {
             return "ETH".equals(asset);
         }
 
-        /** The amount as the network counts it. */
+        /** Returns the amount in the asset's on-chain units. */
         public BigInteger units() {
             return BigDecimal.valueOf(amount, 8)
                     .movePointRight(isEther() ? 18 : 6)
@@ -76,7 +76,7 @@ public final class ChainLoad implements Callable<Void> {
         return transfers;
     }
 
-    /** The deposits that the chain has now, by transaction. */
+    /** Returns the deposits currently on chain, by transaction id. */
     public Map<String, Transfer> onChain() throws IOException {
         final Map<String, Transfer> there = new HashMap<>();
         for (final Map.Entry<String, Transfer> each : deposits.entrySet()) {
@@ -93,7 +93,7 @@ public final class ChainLoad implements Callable<Void> {
         return null;
     }
 
-    /** Deposits and withdraws until so many of each have been sent. */
+    /** Sends deposits and withdrawals until {@code count} of each have been sent in total. */
     public void send(final int count) throws IOException, InterruptedException {
         for (; sent < count; sent++) {
             TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
@@ -102,7 +102,7 @@ public final class ChainLoad implements Callable<Void> {
         }
     }
 
-    /** Asks a site that has taken over for the withdrawals that it lacks, as customers would, and sends the rest. */
+    /** Switches to a promoted site, resubmits the withdrawals that it lacks, and sends the remaining transfers. */
     public void goOnAt(final RunningExchange site) throws IOException, InterruptedException, SQLException {
         exchange = site;
         final Map<String, String> known = new Database(site).pairs("SELECT lower(address), state FROM withdrawals");
@@ -121,7 +121,7 @@ public final class ChainLoad implements Callable<Void> {
                 transfer);
     }
 
-    /** The addresses that have been paid, for each asset. */
+    /** Returns the distinct combinations of address and asset that were sent deposits. */
     public List<DepositTarget> targets() {
         return deposits.values().stream()
                 .map(each -> new DepositTarget(

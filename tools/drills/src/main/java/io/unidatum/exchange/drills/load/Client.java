@@ -6,8 +6,8 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * One of the clients of an account: draws what it asks for next from a seed of its own and from what its account's
- * clients know. Confined to the load's thread.
+ * One client of an account. It chooses requests at random, using its own seed and the account's shared order list.
+ * Confined to the load's thread.
  */
 final class Client {
     private static final int STEPS = 10;
@@ -38,7 +38,7 @@ final class Client {
         this.random = new Random(settings.seed() * 1_000_003 + number);
     }
 
-    /** Sends its next request; returns false if it has as many in flight as it may. */
+    /** Sends the next request; returns false if the client is at its in-flight limit. */
     boolean sendNext() {
         if (inFlight.get() >= settings.inFlight()) {
             return false;

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What became of a load's requests, in numbers. Thread safe. */
+/** Counts a load's requests by outcome. Thread safe. */
 public final class Counts {
     private final AtomicInteger inFlight = new AtomicInteger();
     private final LongAdder sent = new LongAdder();
@@ -22,46 +22,44 @@ public final class Counts {
 
     Counts() {}
 
-    /** Requests without their last answer. */
+    /** Returns the number of requests awaiting their final response. */
     public int inFlight() {
         return inFlight.get();
     }
 
-    /** Requests sent, each counted once. */
+    /** Returns the number of requests sent, excluding retries. */
     public long requests() {
         return sent.sum();
     }
 
-    /** Requests that were due while every client had as many in flight as it may. */
+    /** Returns the number of requests skipped because every client was at its in-flight limit. */
     public long heldBack() {
         return heldBack.sum();
     }
 
-    /** Requests whose fate was never learnt. */
+    /** Returns the number of requests whose outcome remained unknown. */
     public long unknown() {
         return unknown.sum();
     }
 
-    /** How often the exchange could not take a request at the moment, by status and code. */
+    /** Returns the counts of transient rejections by status and code. */
     public Map<String, Integer> refusals() {
         return new TreeMap<>(refusals);
     }
 
-    /** How often an attempt had no answer and the request was sent again, by what happened. */
+    /** Returns the retry counts by cause. */
     public Map<String, Integer> attempts() {
         return new TreeMap<>(attempts);
     }
 
-    /** How often a request was rejected for good, by status and code. */
+    /** Returns the counts of permanent rejections by status and code. */
     public Map<String, Integer> rejects() {
         return new TreeMap<>(rejects);
     }
 
     /**
-     * What clients saw that they should not see while the exchange serves: no answer, no connection, a refusal for want
-     * of service.
-     *
-     * @return one line for each kind, with how often; empty if there was none.
+     * Returns the availability errors that clients saw: timeouts, connection failures and transient rejections. There
+     * is one line, with a count, per kind of error.
      */
     public List<String> errors() {
         final List<String> lines = new ArrayList<>();

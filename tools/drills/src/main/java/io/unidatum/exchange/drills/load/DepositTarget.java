@@ -9,14 +9,14 @@ import java.math.BigInteger;
  * @param contract of a token with 6 decimals; null for ether.
  */
 public record DepositTarget(long account, String address, String asset, String contract, Credit credit) {
-    /** How much of what the address has received must be credited. */
+    /** The part of the received amount that must be credited. */
     public enum Credit {
         ALL,
-        /** Less is right if the account has a held deposit of the asset. */
+        /** Everything, unless the account has a held deposit of the asset. */
         ALL_OR_HELD,
-        /** The balance also grows without deposits. */
+        /** At most the received amount, because the balance also grows without deposits. */
         AT_MOST,
-        /** The exchange cannot move it. */
+        /** Nothing, because the exchange cannot move the funds. */
         NONE
     }
 

@@ -11,7 +11,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 
-/** A FIX session of a test account that does as little as it can, so that the exchange's work is what is measured. */
+/** A minimal FIX client for a test account, which adds as little overhead as possible to measurements. */
 public final class FixLine implements AutoCloseable {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HH:mm:ss.SSS");
     private static final int TIMEOUT_MS = 20_000;
@@ -25,16 +25,16 @@ public final class FixLine implements AutoCloseable {
     private InputStream in;
     private int next = 1;
 
-    /** Logs on. */
+    /** Connects and logs on. */
     public FixLine(final String host, final int port, final long account) throws IOException {
         address = new InetSocketAddress(host, port);
         this.account = account;
-        // An older session would first be told of all that its account has done over REST since.
+        // Use a new session name: an existing session would first receive reports of the account's recent REST orders.
         name = account + "-" + Long.toString(run, Character.MAX_RADIX);
         logOn("141=Y|");
     }
 
-    /** Goes on with the session over a new connection, and returns the exchange's log-on. */
+    /** Resumes the session on a new connection and returns the exchange's Logon message. */
     public String logOnAgain() throws IOException {
         close();
         return logOn("");
@@ -47,7 +47,7 @@ public final class FixLine implements AutoCloseable {
         return begin < key.length() ? "" : message.substring(begin, message.indexOf(END, begin));
     }
 
-    /** Answers a resend request: nothing is sent again. */
+    /** Responds to a ResendRequest with a gap fill. */
     public void skipFrom(final int number) throws IOException {
         send("4", number, "43=Y|122=" + now() + "|123=Y|36=" + next + "|");
     }
@@ -78,7 +78,7 @@ public final class FixLine implements AutoCloseable {
         }
     }
 
-    /** Sends the next message; each of its fields ends with a bar. */
+    /** Sends the next message. Each field must end with '|', which stands for SOH. */
     public void send(final String type, final String fields) throws IOException {
         send(type, next++, fields);
     }
@@ -97,7 +97,7 @@ public final class FixLine implements AutoCloseable {
                         .getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** Reads the next message: its second field says how long it is. */
+    /** Reads the next message, using its BodyLength field. */
     public String read() throws IOException {
         final StringBuilder text = new StringBuilder();
         text.append(nextField()).append(END);

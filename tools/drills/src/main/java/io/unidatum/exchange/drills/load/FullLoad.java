@@ -7,12 +7,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Whether a load is as fast as it was asked to be while nothing is wrong with the exchange: a fault is to strike under
- * full load, and a verdict has to say if it did not. Used by one thread.
+ * Measures whether the load reaches its target rate before each fault, so that the verdict can report a shortfall. Not
+ * thread safe.
  */
 public final class FullLoad {
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
-    /** Of what is asked for: a second's edges and a stutter of the processor are no shortfall. */
+    /** The share of the target rate that counts as full load; the margin allows for sampling and scheduling jitter. */
     private static final int ENOUGH_PERCENT = 95;
 
     private final LoadSettings settings;
@@ -20,9 +20,9 @@ public final class FullLoad {
     private final List<Pace> paces = new ArrayList<>();
 
     /**
-     * What was sent in a while.
+     * The rate measured over one second.
      *
-     * @param heldBack whether some were due and not sent, since each client had as many under way as it may.
+     * @param heldBack whether requests were skipped because every client was at its in-flight limit.
      */
     record Pace(long requestsPerSecond, boolean heldBack) {}
 
@@ -35,10 +35,7 @@ public final class FullLoad {
         this.counts = counts;
     }
 
-    /**
-     * Waits for a second at full load, and notes how fast the last one was. Returns also if there is none: then the
-     * machine does not carry it.
-     */
+    /** Waits for one second at full load, or until the timeout, and records the rate of the last second. */
     public void await(final Duration atMost) {
         final long startNs = System.nanoTime();
         Pace pace = nextSecond();
@@ -52,14 +49,12 @@ public final class FullLoad {
         paces.add(pace);
     }
 
-    /** The rate in the slowest of the seconds that were noted, in requests a second; 0 if none was noted. */
+    /** Returns the lowest recorded rate in requests per second, or 0 if none was recorded. */
     public long lowest() {
         return paces.stream().mapToLong(Pace::requestsPerSecond).min().orElse(0);
     }
 
-    /**
-     * One line for people: how fast the load was before the faults and, if too slow, why; empty if nothing was noted.
-     */
+    /** Describes the rate before the faults and the cause of any shortfall; empty if nothing was recorded. */
     public String inWords() {
         if (paces.isEmpty()) {
             return "";

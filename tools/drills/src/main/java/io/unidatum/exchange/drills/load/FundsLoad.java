@@ -16,10 +16,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Deposits of DEC from the chain and withdrawals to it, one after the other, by test accounts of a running exchange.
- * Remembers every transfer that the node may have taken and every acknowledged withdrawal. A withdrawal without
- * an answer is asked for again under the same key, as a careful client does, while the exchange knows the key; later it
- * is looked for.
+ * Sends DEC deposits and withdrawals for test accounts, one at a time. It records every deposit that the node may have
+ * accepted and every acknowledged withdrawal. An in-doubt withdrawal is retried with the same idempotency key while the
+ * exchange remembers the key, and is looked up after that.
  */
 public final class FundsLoad implements AutoCloseable {
     private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -28,7 +27,7 @@ public final class FundsLoad implements AutoCloseable {
     private static final int FIRST_SPARE_ACCOUNT = 1_081;
     private static final int SPARE_ACCOUNTS = 5;
     private static final long SLOW_PAUSE_MS = 500;
-    /** After which the same key makes another withdrawal: docs/rest-api.md. */
+    /** The idempotency window (docs/rest-api.md); after it, the same key would create a second withdrawal. */
     private static final long REMEMBERED_NS = TimeUnit.SECONDS.toNanos(25);
 
     /**
@@ -39,10 +38,10 @@ public final class FundsLoad implements AutoCloseable {
     public record Deposit(String transactionId, long account, long amount) {}
 
     /**
-     * A withdrawal that was acknowledged.
+     * An acknowledged withdrawal.
      *
-     * @param amount in base units.
-     * @param address that it goes to; no other withdrawal does.
+     * @param amount the amount in base units.
+     * @param address the destination, which is unique to this withdrawal.
      */
     public record Withdrawal(String withdrawalId, long account, long amount, String address) {}
 
@@ -62,7 +61,7 @@ public final class FundsLoad implements AutoCloseable {
     private long unansweredSinceNs;
     private int count;
 
-    /** Creates it; nothing is sent yet. */
+    /** Creates the load without starting it. */
     public FundsLoad(final RunningExchange exchange, final int firstAccount, final int accounts, final long seed) {
         this.exchange = exchange;
         this.firstAccount = firstAccount;
@@ -71,7 +70,7 @@ public final class FundsLoad implements AutoCloseable {
         random = new Random(seed);
     }
 
-    /** Starts a slow one, on accounts that do not trade. */
+    /** Starts a low-rate load on accounts that do not trade. */
     public static FundsLoad beside(final RunningExchange exchange, final long seed) {
         final FundsLoad load = new FundsLoad(exchange, FIRST_SPARE_ACCOUNT, SPARE_ACCOUNTS, seed);
         load.start(SLOW_PAUSE_MS);
@@ -82,12 +81,12 @@ public final class FundsLoad implements AutoCloseable {
         return seed;
     }
 
-    /** Begins: one deposit or withdrawal after each pause. */
+    /** Starts sending deposits and withdrawals, with the given pause between them. */
     public void start(final long pauseMillis) {
         clock.scheduleWithFixedDelay(this::next, 0, pauseMillis, TimeUnit.MILLISECONDS);
     }
 
-    /** Stops, once what is being asked for has its answer or has none for the last time. */
+    /** Stops after the current request, and makes a final attempt to resolve any in-doubt withdrawal. */
     public void stop() {
         clock.shutdown();
         Unchecked.await(() -> {
@@ -100,7 +99,7 @@ public final class FundsLoad implements AutoCloseable {
         }
     }
 
-    /** A live view of the deposits that the node may have taken, by transaction id. */
+    /** Returns a live view of the deposits that the node may have accepted, by transaction id. */
     public Map<String, Deposit> deposits() {
         return deposits;
     }
@@ -110,7 +109,7 @@ public final class FundsLoad implements AutoCloseable {
         return withdrawals;
     }
 
-    /** One line on what became of the deposits and withdrawals. */
+    /** Returns a one-line summary of the deposits, withdrawals and rejections. */
     public String summary() {
         return "deposits sent " + deposits.size() + ", withdrawals acknowledged " + withdrawals.size() + ", refused "
                 + refusals;
@@ -198,7 +197,7 @@ public final class FundsLoad implements AutoCloseable {
         unanswered = null;
     }
 
-    /** By its address, which no other withdrawal has. */
+    /** Looks up the in-doubt withdrawal by its unique address. */
     private void lookFor() {
         final Trader.Answer answer = exchange.trader(unansweredAccount).get("/api/v1/account/withdrawals");
         if (answer.status() != OK) {

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which life of each gateway it is: what a gateway has shown its clients holds until it dies. Looks at the launcher's
- * list of processes, often enough to see a process gone before it serves again. Thread safe.
+ * Tracks each gateway's incarnation number, because its read guarantees last only until it restarts. The launcher's pid
+ * file must be polled often enough to notice an exit before the new process serves. Thread safe.
  */
 final class GatewayRestarts {
     private final RunningExchange exchange;
@@ -34,7 +34,7 @@ final class GatewayRestarts {
         return copy == 0 ? "gateway" : "gateway-" + copy;
     }
 
-    /** Looks who lives and who serves. One thread. */
+    /** Detects restarted gateways and those that are serving again. Must not be called concurrently. */
     void look() {
         final Map<String, Long> running = exchange.processes().all();
         for (int copy = 0; copy < copies; copy++) {
@@ -46,7 +46,9 @@ final class GatewayRestarts {
         }
     }
 
-    /** Leaves the gateways that say that they are about to stop, as a load balancer does. Any one thread. */
+    /**
+     * Takes gateways that are shutting down out of rotation, as a load balancer does. Call from one thread at a time.
+     */
     void lookWhoLeaves() {
         for (int copy = 0; copy < copies; copy++) {
             if (isThere(name(copy)) && exchange.health(copy).path("stopping").asBoolean()) {
@@ -55,17 +57,17 @@ final class GatewayRestarts {
         }
     }
 
-    /** The name and life of a gateway, such as {@code gateway-1#2}; the name alone if it is no gateway. */
+    /** Returns a gateway's name and incarnation, such as {@code gateway-1#2}. Other names are returned unchanged. */
     synchronized String label(final String gateway) {
         return lives.containsKey(gateway) ? gateway + "#" + lives.get(gateway) : gateway;
     }
 
-    /** Whether a gateway serves in its present life; false from when its process was seen to be gone. */
+    /** Returns whether a gateway's current incarnation is known to be serving. */
     synchronized boolean isThere(final String gateway) {
         return serving.contains(gateway) || !lives.containsKey(gateway);
     }
 
-    /** As a load balancer asks: it goes by the answer's status, 503 for what is unhealthy. */
+    /** Mirrors a load balancer's health check, which fails on no response or on the 503 of an unhealthy gateway. */
     private static boolean serves(final JsonNode health) {
         return !health.isMissingNode()
                 && !"unhealthy".equals(health.path("status").asText());

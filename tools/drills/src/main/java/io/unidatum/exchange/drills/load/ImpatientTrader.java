@@ -17,8 +17,8 @@ import java.util.Random;
 import java.util.concurrent.Callable;
 
 /**
- * Places one order after the other, and sends each again under the same {@code newClientOrderId} until it is answered.
- * It stops listening so soon at first that most orders are sent more than once. Runs on a thread of its own.
+ * Places orders one at a time, retrying each with the same {@code newClientOrderId} until it gets a response. The first
+ * timeouts are so short that most orders are sent more than once. Runs on its own thread.
  */
 public final class ImpatientTrader implements Callable<Map<String, String>> {
     private static final int MOST_FIRST_MS = 12;
@@ -28,9 +28,9 @@ public final class ImpatientTrader implements Callable<Map<String, String>> {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final int TOO_MANY = 429;
     private static final int SERVER_ERROR = 500;
-    /** The time stamp came too late: sent again, it has a new one. */
+    /** The error code for an expired timestamp. A retry carries a new timestamp. */
     private static final int TOO_LATE = -1021;
-    /** Within what the exchange promises to remember an order for. */
+    /** The retry limit, which lies within the exchange's deduplication window. */
     private static final long TIMEOUT_NS = Duration.ofSeconds(20).toNanos();
 
     private final HttpClient http;
@@ -43,9 +43,9 @@ public final class ImpatientTrader implements Callable<Map<String, String>> {
     private volatile int requests;
 
     /**
-     * Creates it with a new API key.
+     * Creates a trader with a new API key.
      *
-     * @param side of all its orders, so that it never meets its own.
+     * @param side the side of all its orders, which rules out self-trades.
      */
     public ImpatientTrader(
             final RunningExchange exchange,
@@ -63,15 +63,12 @@ public final class ImpatientTrader implements Callable<Map<String, String>> {
         this.random = new Random(seed);
     }
 
-    /** How often it has sent an order, first attempts included. */
+    /** Returns the number of requests sent, including retries. */
     public int requests() {
         return requests;
     }
 
-    /**
-     * Places the orders, and returns the exchange's order ids by the client's; the id of an order that was never
-     * answered is empty.
-     */
+    /** Places the orders and returns their ids by client order id. The id is empty if no response was received. */
     @Override
     public Map<String, String> call() {
         final Map<String, String> ids = new HashMap<>();
@@ -99,7 +96,7 @@ public final class ImpatientTrader implements Callable<Map<String, String>> {
         return "";
     }
 
-    /** Sends an order as programs made for other exchanges do; returns nothing if it is in doubt what became of it. */
+    /** Sends an order over the common spot API; returns empty if it must be retried. */
     private Optional<JsonNode> send(final String parameters, final Duration timeout) {
         final String text = parameters + "&timestamp=" + System.currentTimeMillis();
         final HttpRequest request = HttpRequest.newBuilder(URI.create(url + text + "&signature=" + key.signSpot(text)))

@@ -3,33 +3,29 @@ package io.unidatum.exchange.drills.load;
 import io.unidatum.exchange.drills.history.Kind;
 import java.util.concurrent.CompletableFuture;
 
-/** One way to the exchange: a protocol, to one gateway. Thread safe. */
+/** A connection to a gateway over one protocol. Thread safe. */
 interface Line extends AutoCloseable {
-    /**
-     * Sends a request.
-     *
-     * @return the reply; never fails: what goes wrong is a reply, too.
-     */
+    /** Sends a request. The future never fails; errors are reported as a {@link Reply}. */
     CompletableFuture<Reply> send(Call call);
 
-    /** Whether requests of a kind can go this way. */
+    /** Returns whether this line supports the given kind of request. */
     boolean carries(Kind kind);
 
     /**
-     * Whether a command that went another way may be asked for again this way: in another protocol it would have other
-     * bytes, and the exchange refuses an id that comes back with other content.
+     * Returns whether a command first sent on another line may be retried on this one. A different protocol would
+     * encode it differently, and the exchange rejects a reused id with different content.
      */
     boolean repeats(Line other);
 
     /**
-     * For how long a command that is in doubt may be sent again under its id: once the exchange has forgotten the id,
-     * it would take effect a second time.
+     * Returns how long an in-doubt command may be retried. Once the exchange has forgotten its id, a retry could take
+     * effect a second time.
      *
-     * @return ns since it was first sent; 0 if this way has done so by itself already.
+     * @return the window in ns from the first attempt, or 0 if the line retries internally.
      */
     long askAgainNs();
 
-    /** The gateway that it goes to, by the name of its process. */
+    /** Returns the process name of the target gateway. */
     String gateway();
 
     @Override

@@ -1,13 +1,13 @@
 package io.unidatum.exchange.drills.load;
 
 /**
- * How an exchange is loaded.
+ * The parameters of a load.
  *
- * @param name of the load, which begins the ids of its requests: two loads of one exchange have two names.
- * @param clientsPerAccount that race each other.
- * @param rate requests a second, reads included; or {@link #MEASURED_RATE}.
- * @param inFlight most requests that one client has without an answer.
- * @param seed of what is sent; when, and who is first, the machine decides.
+ * @param name the prefix of the request ids, which must differ between loads on the same exchange.
+ * @param clientsPerAccount the number of concurrent clients per account.
+ * @param rate requests per second, including reads, or {@link #MEASURED_RATE}.
+ * @param inFlight the maximum number of outstanding requests per client.
+ * @param seed the seed for request contents; timing and interleaving are not deterministic.
  */
 public record LoadSettings(
         String name,
@@ -25,9 +25,7 @@ public record LoadSettings(
     public static final int MEASURED_RATE = 0;
 
     /**
-     * Accounts with three clients each, all over REST.
-     *
-     * @param rate requests a second.
+     * Creates the settings for a REST-only load with three clients per account, at {@code rate} requests per second.
      */
     public static LoadSettings of(final String name, final int accounts, final int rate, final long seed) {
         return new LoadSettings(name, FIRST_TEST_ACCOUNT, accounts, 3, rate, 4, seed, false);
@@ -38,17 +36,17 @@ public record LoadSettings(
         return accounts * clientsPerAccount;
     }
 
-    /** The same load, with half of its writes over the binary port. */
+    /** Returns a copy that also sends writes over the binary port. */
     public LoadSettings withBinary() {
         return new LoadSettings(name, firstAccount, accounts, clientsPerAccount, rate, inFlight, seed, true);
     }
 
-    /** The same load by other accounts, from the given one on. */
+    /** Returns a copy with a different first account. */
     public LoadSettings from(final int account) {
         return new LoadSettings(name, account, accounts, clientsPerAccount, rate, inFlight, seed, binary);
     }
 
-    /** The same load at another rate. */
+    /** Returns a copy with a different rate. */
     public LoadSettings at(final int newRate) {
         return new LoadSettings(name, firstAccount, accounts, clientsPerAccount, newRate, inFlight, seed, binary);
     }

@@ -3,12 +3,9 @@ package io.unidatum.exchange.drills.load;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.util.List;
 
-/**
- * An instrument to trade, and the few prices that a load trades it at. Prices and quantities in units of
- * 10<sup>-8</sup>.
- */
+/** An instrument and the price grid on which a load trades it. Amounts are in units of 10<sup>-8</sup>. */
 record Market(int instrumentId, String symbol, long middle, long step, long lot) {
-    /** What {@code exchange run} sets up. */
+    /** The instruments that {@code exchange run} creates. */
     static final List<Market> ALL = List.of(
             of(1, "DEC/USD", "100", "0.01", "0.1"),
             of(2, "BTC/USD", "60000", "1", "0.001"),
@@ -27,7 +24,7 @@ record Market(int instrumentId, String symbol, long middle, long step, long lot)
                 .orElseThrow();
     }
 
-    /** The price so many steps from the middle. */
+    /** Returns the price that is {@code steps} steps from the mid price. */
     long price(final int steps) {
         return middle + step * steps;
     }

@@ -17,9 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Several clients on each of many accounts place, amend, cancel and read the same orders in a race, at a steady rate,
- * open loop: the next request goes out when it is due, whether or not the last one was answered. A request in doubt is
- * asked for again under its key, as a careful client does.
+ * An open-loop load in which several clients per account concurrently place, amend, cancel and read the same orders.
+ * Requests are sent at a fixed rate without waiting for responses. In-doubt requests are retried with the same
+ * idempotency key.
  */
 public final class RacingLoad implements AutoCloseable {
     private static final long LOOK_MS = 150;
@@ -38,12 +38,12 @@ public final class RacingLoad implements AutoCloseable {
     private final Thread pacer = new Thread(this::pace, "load");
     private volatile boolean running = true;
 
-    /** Requests a second at present; 0 while the load pauses. */
+    /** The current rate in requests per second; 0 while the load is paused. */
     private volatile int rate;
 
     private volatile String reasonForRate = "as requested";
 
-    /** Creates it; nothing is sent yet. */
+    /** Creates the load without starting it. */
     public RacingLoad(final RunningExchange exchange, final LoadSettings settings, final Path historyFile)
             throws IOException {
         this.settings = settings;
@@ -67,7 +67,7 @@ public final class RacingLoad implements AutoCloseable {
         }
     }
 
-    /** Begins to send. If the rate is to be measured, returns once it has been chosen. */
+    /** Starts the load. If the rate has to be measured, blocks until it has been chosen. */
     public void start() {
         looks.scheduleWithFixedDelay(this::look, LOOK_MS, LOOK_MS, TimeUnit.MILLISECONDS);
         looks.scheduleWithFixedDelay(restarts::lookWhoLeaves, HEALTH_MS, HEALTH_MS, TimeUnit.MILLISECONDS);
@@ -91,19 +91,19 @@ public final class RacingLoad implements AutoCloseable {
         }
     }
 
-    /** Stops sending; what is in flight is still answered. */
+    /** Stops sending; requests in flight still complete. */
     public void stop() {
         running = false;
         Unchecked.await(pacer::join);
     }
 
-    /** Waits until every request has its last answer, and ends the history. */
+    /** Waits for all requests to complete, and closes the history. */
     public void awaitAnswers(final Duration atMost) throws IOException {
         Await.until("all requests are answered", atMost, () -> counts().inFlight() == 0);
         history.close();
     }
 
-    /** Live counts of what became of the requests. */
+    /** Returns the live request counts. */
     public Counts counts() {
         return counts;
     }
@@ -135,7 +135,7 @@ public final class RacingLoad implements AutoCloseable {
         try {
             restarts.look();
         } catch (final RuntimeException ex) {
-            // The list is being replaced: next time.
+            // The pid file is being replaced; retry on the next poll.
         }
     }
 
@@ -170,7 +170,7 @@ public final class RacingLoad implements AutoCloseable {
         }
     }
 
-    /** Lets the next client that may send something do so, and returns whose turn it is then. */
+    /** Sends a request from the next client below its in-flight limit, and returns the index to try next time. */
     private int sendOne(final int first) {
         for (int i = 0; i < clients.size(); i++) {
             final int turn = (first + i) % clients.size();

@@ -40,12 +40,12 @@ public final class RandomContracts {
     private static final String INVALID = "fe";
     private static final String SELFDESTRUCT = "ff";
 
-    /** GAS, PUSH1 1, SHR: a callee that fails leaves its caller enough to go on. */
+    /** GAS, PUSH1 1, SHR: forwards half the gas, so that the caller can continue if the callee fails. */
     private static final String HALF_THE_GAS = "5a60011c";
 
     private static final String NO_DATA = PUSH0.repeat(4);
 
-    /** Init code of ten bytes that returns the code behind it, whose length is filled in. */
+    /** A template for ten bytes of init code that return the code after them; the placeholder is that code's length. */
     private static final String DEPLOYER = "61%04x80600a5f395ff3";
 
     private final Random random;
@@ -109,7 +109,7 @@ public final class RandomContracts {
         };
     }
 
-    /** CALLCODE names a recipient and a value, but moves nothing. */
+    /** Encodes a payment. Some use CALLCODE, which specifies a recipient and a value but transfers nothing. */
     private String payment() {
         final BigInteger value = UNIT.multiply(BigInteger.valueOf(1 + random.nextInt(3)));
         return NO_DATA + push(value) + target() + HALF_THE_GAS + (random.nextInt(6) == 0 ? CALLCODE : CALL) + POP;
@@ -150,7 +150,7 @@ public final class RandomContracts {
         return code + push(initCode.length() / 2) + PUSH0 + push(value) + CREATE;
     }
 
-    /** Usually enough for a program of this depth, so that some calls also fail for lack of ether. */
+    /** Returns an amount that usually, but not always, funds a program of this depth, so that some calls fail. */
     private static BigInteger endowment(final int depth) {
         return UNIT.shiftLeft(2 * depth + 2);
     }

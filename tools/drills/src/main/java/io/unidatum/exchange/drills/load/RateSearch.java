@@ -8,7 +8,9 @@ import java.util.function.IntFunction;
  * throughput would be a poor guide: the exchange batches its work, so it fills the processors long before its peak.
  */
 final class RateSearch {
-    /** Requests a second. The lowest is used even without headroom, because a drill would prove little below it. */
+    /**
+     * The candidate rates per second. The lowest is used even without headroom, as a slower drill would prove little.
+     */
     private static final List<Integer> RATES = List.of(50, 75, 110, 170, 250, 400, 700, 1_100);
 
     private static final double MAX_PROCESSOR_LOAD = 0.8;

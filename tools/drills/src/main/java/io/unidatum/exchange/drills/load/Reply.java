@@ -3,32 +3,32 @@ package io.unidatum.exchange.drills.load;
 import io.unidatum.exchange.drills.history.Answer;
 
 /**
- * What became of one attempt.
+ * The result of one attempt.
  *
- * @param code status and stable code of an error; what broke, if nothing was answered; empty if it was accepted.
- * @param answer what was told; null unless it was accepted.
+ * @param code the status and error code, or the transport error; empty if accepted.
+ * @param answer the response; null unless accepted.
  */
 record Reply(Result result, String code, Answer answer) {
-    /** What an attempt can come to. */
+    /** The possible outcomes of an attempt. */
     enum Result {
-        /** It took effect, or was read. */
+        /** The write or read succeeded. */
         ACCEPTED,
-        /** It was rejected, for good. */
+        /** The request was rejected permanently. */
         REJECTED,
-        /** It certainly had no effect; it could have later. */
+        /** The request had no effect, but a retry may succeed. */
         REFUSED,
-        /** Nobody was there to take it. */
+        /** No connection could be established. */
         UNREACHABLE,
-        /** It may have had its effect. */
+        /** The request may have taken effect. */
         IN_DOUBT
     }
 
-    /** The attempt took effect, or was a read that was answered. */
+    /** Creates the reply for a successful attempt. */
     static Reply accepted(final Answer answer) {
         return new Reply(Result.ACCEPTED, "", answer);
     }
 
-    /** The attempt had no effect, for now or for good, or nobody knows. */
+    /** Creates the reply for a failed or in-doubt attempt. */
     static Reply without(final Result result, final String code) {
         return new Reply(result, code, null);
     }

@@ -19,12 +19,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** REST, many requests in flight on many connections, as test accounts in development mode. */
+/** Sends concurrent REST requests over multiple connections, as test accounts in development mode. */
 final class RestLine implements Line {
     private static final ObjectMapper MAPPER = new ObjectMapper();
-    /** Ids are remembered 25 s of the cluster's time, which goes on while there is no leader. */
+    /** The retry window. Ids are remembered for 25 s of cluster time, which also passes while there is no leader. */
     private static final long ASK_AGAIN_NS = TimeUnit.SECONDS.toNanos(16);
-    /** A gateway answers within 8 s, or never. */
+    /** This exceeds the gateway's own response deadline of 8 s. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
@@ -37,7 +37,7 @@ final class RestLine implements Line {
     private static final int NOT_AVAILABLE = 503;
 
     private final HttpClient http = HttpClient.newBuilder()
-            // Over HTTP/2 a client has 100 requests in flight at most.
+            // HTTP/2 would limit the client to 100 requests in flight.
             .version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(CONNECT_TIMEOUT)
             .build();
@@ -79,7 +79,7 @@ final class RestLine implements Line {
 
     @Override
     public void close() {
-        // It closes with the last reference to it.
+        // The HTTP client closes when it is garbage collected.
     }
 
     private HttpRequest httpRequest(final Call call) {
@@ -135,7 +135,7 @@ final class RestLine implements Line {
         return HttpRequest.BodyPublishers.ofString(json.toString());
     }
 
-    /** Tells what is certain from what is not. */
+    /** Classifies an HTTP response as accepted, rejected, refused or in doubt. */
     static Reply reply(final Kind kind, final int status, final byte[] text) {
         final JsonNode body;
         try {

@@ -8,11 +8,11 @@ import java.time.Duration;
 import java.util.Random;
 
 /**
- * Makes many trades of few orders: an iceberg that shows a hundredth of what it has, and one order that takes all of
- * it. The two accounts take turns, so that neither runs out of money. Runs on a thread of its own.
+ * Generates many trades from few orders: an iceberg order that displays a hundredth of its quantity, and one order that
+ * fills it. The two accounts swap roles so that neither runs out of funds. Runs on its own thread.
  */
 public final class TradeGenerator implements Runnable {
-    /** What each pair of orders makes. */
+    /** The number of trades per pair of orders. */
     public static final int TRADES = 100;
 
     private static final String SYMBOL = "DEC/USD";
@@ -27,19 +27,14 @@ public final class TradeGenerator implements Runnable {
     private final long pairs;
     private final Random random;
 
-    /**
-     * Creates it.
-     *
-     * @param first of two accounts that nobody else trades with.
-     * @param trades at least so many.
-     */
+    /** Creates a generator of at least {@code trades} trades between two accounts that are not otherwise in use. */
     public TradeGenerator(final Trader first, final Trader second, final long trades, final long seed) {
         this.traders = new Trader[] {first, second};
         this.pairs = (trades + TRADES - 1) / TRADES;
         this.random = new Random(seed);
     }
 
-    /** How many trades it makes in the end: as many as were asked for, or a few more. */
+    /** Returns the total number of trades: the requested number, rounded up to whole pairs of orders. */
     public long trades() {
         return pairs * TRADES;
     }
@@ -74,14 +69,14 @@ public final class TradeGenerator implements Runnable {
         place(taker, other, takerKey);
     }
 
-    /** Under its key the order is placed once, however often it is sent. */
+    /** Retries until the order is accepted. The idempotency key prevents duplicates. */
     private static void place(final Trader trader, final ObjectNode order, final String key) {
         Await.until("order " + key + " is taken", TIMEOUT, () -> {
             final Trader.Answer answer;
             try {
                 answer = trader.post("/api/v1/orders", order, key);
             } catch (final UncheckedIOException ex) {
-                // Its gateway is dead, and will be started again.
+                // The gateway is down; retry until it has restarted.
                 return false;
             }
             if (answer.status() >= BAD_REQUEST && answer.status() < SERVER_ERROR && answer.status() != TOO_MANY) {

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Reads all trades of DEC/USD page by page, oldest first, while more come in. When its gateway does not answer, it goes
- * on at the next one, behind the last trade that it has. Runs on a thread of its own.
+ * Pages through all DEC/USD trades, oldest first, while new ones arrive. If a gateway fails, it continues on the other
+ * one after the last trade read. Runs on its own thread.
  */
 public final class TradePager implements Runnable {
-    /** How long it waits for the last trades: an empty page says that there are no more yet. */
+    /** The maximum wait for new trades; an empty page only means that there are none yet. */
     private static final long TIMEOUT_NS = Duration.ofMinutes(2).toNanos();
 
     private static final long PAUSE_NS = Duration.ofMillis(20).toNanos();
@@ -36,17 +36,17 @@ public final class TradePager implements Runnable {
         return read;
     }
 
-    /** The number of the gateway that it reads from now. */
+    /** Returns the index of the gateway currently in use. */
     public int gateway() {
         return gateway;
     }
 
-    /** How often it went on at another gateway; to be asked once it has ended. */
+    /** Returns the number of gateway failovers. Call only after the pager has finished. */
     public int changes() {
         return changes;
     }
 
-    /** All trades in the order they came, each as id, price and quantity; to be asked for once it has ended. */
+    /** Returns the trades in the order read, each as id, price and quantity. Call only after the pager has finished. */
     public List<String> trades() {
         return trades;
     }

@@ -1,2 +1,2 @@
-/** What traders do to a running exchange, with a record of what they were promised. */
+/** Load generators that simulate traders and record the exchange's responses. */
 package io.unidatum.exchange.drills.load;
